@@ -13,12 +13,12 @@ import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.FileErrorMessages;
 import io.millrace.common.ListenException;
 import io.millrace.common.SystemClock;
-import io.millrace.common.text.UnescapedPathCheck;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.ConfigException;
 import io.millrace.common.config.ConfigSources;
 import io.millrace.common.config.ExposedPasswordCheck;
 import io.millrace.common.config.MisspelledVariables;
+import io.millrace.common.text.UnescapedPathCheck;
 import io.millrace.server.MillraceBroker;
 import io.millrace.server.NodeRestore;
 import io.millrace.server.SocketMemory;
@@ -39,10 +39,10 @@ public final class Main {
     }
 
     private static RunningNode startNode(StartRequest request) {
-        DeserializationFilter.filter(); // before anything can be received
-        DnsCacheTtl.repeatSoon(); // before any DNS lookup
-        SocketMemory.share(); // before any socket is opened
-        MisspelledVariables.remark(System.getenv()).ifPresent(Console.system()::note);
+        DeserializationFilter.install(); // before anything can be received
+        DnsCacheTtl.shorten(); // before any DNS lookup
+        SocketMemory.useSharedPool(); // before any socket is opened
+        MisspelledVariables.warning(System.getenv()).ifPresent(Console.system()::printErr);
         try {
             return MillraceBroker.start(config(request), SystemClock.INSTANCE, Main::halt);
         } catch (ConfigException misconfigured) {
@@ -51,14 +51,14 @@ public final class Main {
         } catch (ListenException refused) {
             throw CommandFailure.failed(String.valueOf(refused.getMessage()), refused);
         } catch (IOException refused) {
-            throw CommandFailure.failed(EmbeddedMessage.ended(FileErrorMessages.of(refused)), refused);
+            throw CommandFailure.failed(EmbeddedMessage.asSentence(FileErrorMessages.describe(refused)), refused);
         }
     }
 
     /** Exits without a clean shutdown, which would need heap. The next startup recovers as after a crash. */
     private static void halt(String reason) {
         try {
-            Console.system().note(reason);
+            Console.system().printErr(reason);
         } finally {
             Runtime.getRuntime().halt(ExitCode.FAILED);
         }
@@ -71,7 +71,7 @@ public final class Main {
             throw CommandFailure.usage(
                     String.valueOf(misconfigured.getMessage()).lines().toList());
         } catch (IOException unreadable) {
-            throw CommandFailure.failed(EmbeddedMessage.ended(FileErrorMessages.of(unreadable)), unreadable);
+            throw CommandFailure.failed(EmbeddedMessage.asSentence(FileErrorMessages.describe(unreadable)), unreadable);
         }
     }
 
@@ -85,8 +85,8 @@ public final class Main {
         Optional<Path> file = request.configFile();
         if (file.isPresent()) {
             sources.file(file.get());
-            UnescapedPathCheck.remark(file.get()).ifPresent(Console.system()::note);
-            ExposedPasswordCheck.remark(file.get()).ifPresent(Console.system()::note);
+            UnescapedPathCheck.warning(file.get()).ifPresent(Console.system()::printErr);
+            ExposedPasswordCheck.warning(file.get()).ifPresent(Console.system()::printErr);
         }
         sources.environment(System.getenv());
         if (request.dev()) {

@@ -8,23 +8,18 @@ import io.millrace.cli.client.QuorumProbe;
 import io.millrace.cli.cluster.ClusterCommand;
 import io.millrace.cli.cluster.NodeCommand;
 import io.millrace.cli.cluster.PartitionCommand;
-import io.millrace.feature.queues.cli.DeadLetterCommand;
 import io.millrace.cli.group.GroupCommand;
-import io.millrace.feature.mirror.cli.MigrateCommand;
-import io.millrace.feature.mirror.cli.MirrorCommand;
 import io.millrace.cli.quota.QuotaCommand;
 import io.millrace.cli.records.ConsumeCommand;
 import io.millrace.cli.records.DumpLogCommand;
 import io.millrace.cli.records.ProduceCommand;
 import io.millrace.cli.role.RoleCommand;
-import io.millrace.feature.schemas.cli.SchemaCommand;
 import io.millrace.cli.start.DevClusterCommand;
 import io.millrace.cli.start.LoadClassesCommand;
 import io.millrace.cli.start.NodeStarter;
 import io.millrace.cli.start.Restoration;
 import io.millrace.cli.start.RestoreCommand;
 import io.millrace.cli.start.StartCommand;
-import io.millrace.feature.iceberg.cli.TableCommand;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DurationText;
@@ -36,6 +31,11 @@ import io.millrace.cli.user.UserCommand;
 import io.millrace.common.Clock;
 import io.millrace.common.logging.LogLevel;
 import io.millrace.common.logging.LogSettings;
+import io.millrace.feature.iceberg.cli.TableCommand;
+import io.millrace.feature.mirror.cli.MigrateCommand;
+import io.millrace.feature.mirror.cli.MirrorCommand;
+import io.millrace.feature.queues.cli.DeadLetterCommand;
+import io.millrace.feature.schemas.cli.SchemaCommand;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -71,7 +71,7 @@ public final class CommandRunner {
                 clock);
     }
 
-    public CommandRunner(Console console, NodeStarter starter, Restoration.Maker restorer, Clock clock) {
+    public CommandRunner(Console console, NodeStarter starter, Restoration.Planner restorer, Clock clock) {
         this.console = console;
         commands.put("start", () -> new StartCommand(console, starter, clock));
         commands.put("restore", () -> new RestoreCommand(console, restorer));
@@ -112,7 +112,7 @@ public final class CommandRunner {
         CommandLine line = new CommandLine(root);
         // Register only the named command. Not loading the others saves startup time, and keeps them from creating
         // loggers before --log-level is known.
-        Optional<String> named = named(args);
+        Optional<String> named = commandName(args);
         commands.forEach((name, command) -> {
             if (named.isEmpty() || named.get().equals(name)) {
                 line.addSubcommand(name, command.get());
@@ -120,18 +120,18 @@ public final class CommandRunner {
         });
         line.registerConverter(Duration.class, DurationText::parse);
         line.registerConverter(Path.class, PathText::parse);
-        line.setOut(console.help());
-        line.setErr(console.mistakes());
+        line.setOut(console.helpWriter());
+        line.setErr(console.usageErrorWriter());
         line.setUsageHelpAutoWidth(true);
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setExecutionStrategy(this::execute);
-        line.setParameterExceptionHandler((e, ignored) -> misunderstood(e));
-        line.setExecutionExceptionHandler((e, failed, parsed) -> failed(e, failed.getCommandSpec()));
+        line.setParameterExceptionHandler((e, ignored) -> handleUsageError(e));
+        line.setExecutionExceptionHandler((e, failed, parsed) -> handleFailure(e, failed.getCommandSpec()));
         return line;
     }
 
     /** Returns the command name that follows any global options, or empty if there is no such command. */
-    private Optional<String> named(String... args) {
+    private Optional<String> commandName(String... args) {
         return Arrays.stream(args)
                 .filter(argument ->
                         !argument.startsWith("-") && LogLevel.of(argument).isEmpty())
@@ -142,44 +142,44 @@ public final class CommandRunner {
     private int execute(ParseResult parsed) {
         boolean node = parsed.hasSubcommand()
                 && "start".equals(parsed.subcommand().commandSpec().name());
-        LogSettings.apply(root.logLevel().or(this::levelOfEnvironment).orElse(node ? LogLevel.INFO : LogLevel.WARN));
+        LogSettings.apply(root.logLevel().or(this::logLevelFromEnv).orElse(node ? LogLevel.INFO : LogLevel.WARN));
         return new CommandLine.RunLast().execute(parsed);
     }
 
-    private Optional<LogLevel> levelOfEnvironment() {
+    private Optional<LogLevel> logLevelFromEnv() {
         String name = System.getenv(LogSettings.LEVEL_VARIABLE);
         if (name == null) {
             return Optional.empty();
         }
         Optional<LogLevel> level = LogLevel.of(name);
         if (level.isEmpty()) {
-            console.note("millrace: Ignoring invalid log level " + LogSettings.LEVEL_VARIABLE + "=" + name
+            console.printErr("millrace: Ignoring invalid log level " + LogSettings.LEVEL_VARIABLE + "=" + name
                     + ". Valid levels: error, warn, info, debug, trace.");
         }
         return level;
     }
 
-    private int misunderstood(ParameterException e) {
-        complain(misunderstanding(e));
+    private int handleUsageError(ParameterException e) {
+        printError(usageMessage(e));
         UnmatchedArgumentException.printSuggestions(e, e.getCommandLine().getErr());
-        console.note("Try '" + e.getCommandLine().getCommandSpec().qualifiedName() + " --help'.");
+        console.printErr("Try '" + e.getCommandLine().getCommandSpec().qualifiedName() + " --help'.");
         return ExitCode.USAGE;
     }
 
     /** Rewords Picocli's messages, which cite unhelpful argument indexes and in one case repeat a word. */
-    private static String misunderstanding(ParameterException e) {
+    private static String usageMessage(ParameterException e) {
         if (e instanceof UnmatchedArgumentException unmatched) {
             String first = unmatched.getUnmatched().get(0);
             CommandSpec command = e.getCommandLine().getCommandSpec();
             return unmatched.isUnknownOption()
-                    ? "Unknown option " + first + "." + otherPort(first, command)
+                    ? "Unknown option " + first + "." + wrongPortHint(first, command)
                     : "Unexpected argument '" + first + "'." + expected(command);
         }
         return String.valueOf(e.getMessage()).replace("option option", "option");
     }
 
     /** Most commands connect to the Kafka port, but some use the HTTP port. */
-    private static String otherPort(String option, CommandSpec command) {
+    private static String wrongPortHint(String option, CommandSpec command) {
         if (option.matches("-b|--bootstrap-server(=.*)?") && command.findOption("--http") != null) {
             return " This command connects to a broker's HTTP port. Use --http host:port.";
         }
@@ -199,7 +199,7 @@ public final class CommandRunner {
         return words.isEmpty() ? " This command accepts only options." : " Expected arguments: " + words + ".";
     }
 
-    private int failed(Exception e, CommandSpec command) {
+    private int handleFailure(Exception e, CommandSpec command) {
         console.flush();
         // A lost quorum explains a timeout, so the general advice about connection settings does not apply.
         CommandFailure failure = command.mixins().values().stream()
@@ -209,15 +209,15 @@ public final class CommandRunner {
                 .flatMap(client -> QuorumProbe.explain(e, (ClientOptions) client))
                 .map(CommandFailure::failed)
                 .orElseGet(() -> ClientConfigErrors.explain(e, command));
-        complain(failure.lines().get(0));
-        failure.lines().stream().skip(1).forEach(console::note);
+        printError(failure.lines().get(0));
+        failure.lines().stream().skip(1).forEach(console::printErr);
         if (root.debug()) {
-            console.trace(e);
+            console.printStackTrace(e);
         }
         return failure.exitCode();
     }
 
-    private void complain(String sentence) {
-        console.note("millrace: " + sentence);
+    private void printError(String sentence) {
+        console.printErr("millrace: " + sentence);
     }
 }

@@ -18,7 +18,7 @@ final class VersionCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        console.say(versions());
+        console.printlnAndFlush(versions());
         return ExitCode.OK;
     }
 

@@ -31,12 +31,12 @@ public final class AlertNames {
     private AlertNames() {}
 
     /** Returns the standard name of an alert, given either of its names. */
-    public static String standard(String name) {
+    public static String standardName(String name) {
         return STANDARD.getOrDefault(name, name);
     }
 
     /** Returns the earlier name of an alert, given either of its names. */
-    public static String earlier(String name) {
+    public static String legacyName(String name) {
         return renamed().getOrDefault(name, name);
     }
 

@@ -10,14 +10,14 @@ public final class CooperativeYield {
     /** Roughly 0.1 ms of copying or checksumming. */
     public static final int STEP_BYTES = 128 << 10;
 
-    private long sinceBytes;
+    private long bytesSinceYield;
 
     /** Records that this many more bytes were processed, and yields if a step is complete. */
     @SuppressWarnings("ThreadPriorityCheck") // Affects only scheduling latency, not correctness.
-    public void after(int bytes) {
-        sinceBytes += bytes;
-        if (sinceBytes >= STEP_BYTES) {
-            sinceBytes = 0;
+    public void onProcessed(int bytes) {
+        bytesSinceYield += bytes;
+        if (bytesSinceYield >= STEP_BYTES) {
+            bytesSinceYield = 0;
             Thread.yield();
         }
     }

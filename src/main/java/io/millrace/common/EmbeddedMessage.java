@@ -10,18 +10,18 @@ public final class EmbeddedMessage {
     private EmbeddedMessage() {}
 
     /** Returns the message without a trailing period, for use in parentheses or mid-sentence. */
-    public static String inside(@Nullable String said) {
-        String words = words(said);
+    public static String asClause(@Nullable String said) {
+        String words = normalize(said);
         return words.endsWith(".") && !words.endsWith("..") ? words.substring(0, words.length() - 1) : words;
     }
 
     /** Returns the message with closing punctuation, for use at the end of a sentence. */
-    public static String ended(@Nullable String said) {
-        String words = words(said);
+    public static String asSentence(@Nullable String said) {
+        String words = normalize(said);
         return words.endsWith(".") || words.endsWith("?") || words.endsWith("!") ? words : words + ".";
     }
 
-    private static String words(@Nullable String said) {
+    private static String normalize(@Nullable String said) {
         return said == null || said.isBlank() ? "no reason given" : said.strip();
     }
 }

@@ -13,7 +13,7 @@ public final class FileErrorMessages {
     private FileErrorMessages() {}
 
     /** Describes a failure as a clause without a trailing period, for embedding in a message. */
-    public static String of(IOException failure) {
+    public static String describe(IOException failure) {
         String message = failure.getMessage();
         if (message == null || message.isBlank()) {
             return failure.getClass().getSimpleName();
@@ -27,7 +27,7 @@ public final class FileErrorMessages {
         if (failure instanceof FileAlreadyExistsException || failure instanceof NotDirectoryException) {
             return message + " is not a directory";
         }
-        return EmbeddedMessage.inside(message);
+        return EmbeddedMessage.asClause(message);
     }
 
     /** Returns whether opening a file failed because the process or the OS ran out of file descriptors. */

@@ -7,13 +7,13 @@ import java.util.regex.Pattern;
 
 /** Parses and formats IP address literals. Never performs a DNS lookup. Stateless. */
 public final class IpAddress {
-    private static final Pattern FORM = Pattern.compile("[0-9]{1,3}([.][0-9]{1,3}){3}|[0-9a-fA-F]*:[0-9a-fA-F:.]*");
+    private static final Pattern PATTERN = Pattern.compile("[0-9]{1,3}([.][0-9]{1,3}){3}|[0-9a-fA-F]*:[0-9a-fA-F:.]*");
 
     private IpAddress() {}
 
     /** Parses an address, or returns empty if the text is not an IP literal. */
     public static Optional<InetAddress> of(String text) {
-        if (!FORM.matcher(text).matches()) {
+        if (!PATTERN.matcher(text).matches()) {
             return Optional.empty();
         }
         try {

@@ -18,13 +18,13 @@ public final class ListenException extends RuntimeException {
      */
     public ListenException(String address, String otherAddress, Throwable cause) {
         super(
-                "Cannot listen on " + address + " (" + SocketErrorMessages.of(cause) + "). " + advice(cause)
+                "Cannot listen on " + address + " (" + SocketErrorMessages.describe(cause) + "). " + advice(cause)
                         + otherAddress,
                 cause);
     }
 
     private static String advice(Throwable cause) {
-        String reason = SocketErrorMessages.of(cause);
+        String reason = SocketErrorMessages.describe(cause);
         if (reason.contains("assign")) {
             return "The address is not assigned to this host. Use a local address, or an empty host for all"
                     + " interfaces: ";

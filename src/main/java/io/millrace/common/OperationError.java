@@ -6,11 +6,11 @@ import java.util.List;
  * An expected error, as a value. It has a reason, which each protocol layer maps to its own error code, and a
  * user-facing message that says what happened, where, and what to do. Immutable.
  *
- * @param faults the invalid records of a batch, in order; empty if the error is not about individual records
+ * @param recordErrors the invalid records of a batch, in order; empty if the error is not about individual records
  */
-public record OperationError(Reason reason, String message, List<RecordFault> faults) {
+public record OperationError(Reason reason, String message, List<RecordError> recordErrors) {
     public OperationError {
-        faults = List.copyOf(faults);
+        recordErrors = List.copyOf(recordErrors);
     }
 
     public OperationError(Reason reason, String message) {
@@ -22,7 +22,7 @@ public record OperationError(Reason reason, String message, List<RecordFault> fa
      *
      * @param index the zero-based index of the record in its batch
      */
-    public record RecordFault(int index, String message) {}
+    public record RecordError(int index, String message) {}
 
     /** All expected error conditions. {@code api.ErrorCodes} maps each to exactly one Kafka error. */
     public enum Reason {

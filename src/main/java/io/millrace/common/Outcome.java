@@ -11,7 +11,7 @@ public sealed interface Outcome<T> {
     record Done<T>(T value) implements Outcome<T> {}
 
     /** The operation was rejected or failed. */
-    record Refused<T>(OperationError refusal) implements Outcome<T> {}
+    record Refused<T>(OperationError error) implements Outcome<T> {}
 
     static <T> Outcome<T> done(T value) {
         return new Done<>(value);
@@ -26,11 +26,11 @@ public sealed interface Outcome<T> {
         if (this instanceof Done<T> done) {
             return new Done<>(convert.apply(done.value()));
         }
-        return new Refused<>(((Refused<T>) this).refusal());
+        return new Refused<>(((Refused<T>) this).error());
     }
 
     /** Applies the next operation to the value. An error is passed through unchanged. */
     default <R> Outcome<R> flatMap(Function<? super T, Outcome<R>> next) {
-        return this instanceof Done<T> done ? next.apply(done.value()) : new Refused<>(((Refused<T>) this).refusal());
+        return this instanceof Done<T> done ? next.apply(done.value()) : new Refused<>(((Refused<T>) this).error());
     }
 }

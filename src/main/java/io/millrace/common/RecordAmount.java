@@ -13,7 +13,7 @@ public record RecordAmount(long records, long bytes) {
     }
 
     /** Returns this amount minus another, floored at zero. */
-    public RecordAmount beyond(RecordAmount other) {
+    public RecordAmount minus(RecordAmount other) {
         return new RecordAmount(Math.max(0, records - other.records), Math.max(0, bytes - other.bytes));
     }
 }

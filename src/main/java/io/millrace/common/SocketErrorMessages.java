@@ -12,9 +12,9 @@ public final class SocketErrorMessages {
     private SocketErrorMessages() {}
 
     /** Describes a failure as a clause without a trailing period, such as {@code Address already in use}. */
-    public static String of(Throwable failure) {
+    public static String describe(Throwable failure) {
         String said = failure.getMessage();
-        return EmbeddedMessage.inside(
+        return EmbeddedMessage.asClause(
                 said == null ? null : SYSTEM_CALL.matcher(said).replaceFirst(""));
     }
 }

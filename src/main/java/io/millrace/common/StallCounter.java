@@ -5,13 +5,13 @@ package io.millrace.common;
  * pause of the whole process is not reported as a stall. Confined to one thread.
  */
 public final class StallCounter {
-    private long seen;
-    private int looks;
+    private long lastProgress;
+    private int stalledSamples;
 
     /** Records a sample and returns the number of consecutive samples, including this one, that showed no progress. */
-    public int look(long progress) {
-        looks = progress == seen ? looks + 1 : 0;
-        seen = progress;
-        return looks;
+    public int sample(long progress) {
+        stalledSamples = progress == lastProgress ? stalledSamples + 1 : 0;
+        lastProgress = progress;
+        return stalledSamples;
     }
 }

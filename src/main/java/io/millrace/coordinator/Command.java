@@ -11,7 +11,7 @@ public interface Command<R> {
      * a commit, or after the followers have confirmed the leader epoch. Any other response may be as stale as the
      * broker's state.
      */
-    default boolean needsLatest() {
+    default boolean needsLeadershipCheck() {
         return false;
     }
 }

@@ -68,7 +68,7 @@ public final class CoordinatorHeap {
     }
 
     /** Excludes the state added by a shard load from the reserve. */
-    void loaded() {
+    void onLoaded() {
         fullAtBytes.set(NOT_FULL);
     }
 

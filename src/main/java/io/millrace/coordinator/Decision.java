@@ -6,16 +6,16 @@ import java.util.List;
  * The result of one command or timer in a state machine. Immutable.
  *
  * @param events the events, already applied, to append in order as one batch
- * @param answers the responses to release once everything applied so far is committed; may include responses to earlier
+ * @param responses the responses to release once everything applied so far is committed; may include responses to earlier
  *     commands
  * @param timers the timer changes, in order
  * @param effects the side effects to run, in order, once everything applied so far is committed
  */
 public record Decision<E>(
-        List<E> events, List<CommandResponse<?>> answers, List<TimerChange> timers, List<Effect> effects) {
+        List<E> events, List<CommandResponse<?>> responses, List<TimerChange> timers, List<Effect> effects) {
     public Decision {
         events = List.copyOf(events);
-        answers = List.copyOf(answers);
+        responses = List.copyOf(responses);
         timers = List.copyOf(timers);
         effects = List.copyOf(effects);
     }

@@ -14,7 +14,7 @@ public final class DecisionBuilder<E> {
     private final long nowMs;
     private final Consumer<E> apply;
     private final List<E> events = new ArrayList<>(1);
-    private final List<CommandResponse<?>> answers = new ArrayList<>(1);
+    private final List<CommandResponse<?>> responses = new ArrayList<>(1);
     private final List<TimerChange> timers = new ArrayList<>(1);
     private final List<Effect> effects = new ArrayList<>(0);
 
@@ -41,23 +41,23 @@ public final class DecisionBuilder<E> {
     }
 
     /** Completes a command successfully. */
-    public <R> void answer(ReplyToken<R> to, R reply) {
-        answers.add(new CommandResponse<>(to, Outcome.done(reply)));
+    public <R> void respond(ReplyToken<R> to, R reply) {
+        responses.add(new CommandResponse<>(to, Outcome.done(reply)));
     }
 
     /** Completes a command with a result or an error. */
-    public <R> void conclude(ReplyToken<R> to, Outcome<R> outcome) {
-        answers.add(new CommandResponse<>(to, outcome));
+    public <R> void complete(ReplyToken<R> to, Outcome<R> outcome) {
+        responses.add(new CommandResponse<>(to, outcome));
     }
 
     /** Fails a command. */
-    public void refuse(ReplyToken<?> to, OperationError operationError) {
-        answers.add(refusalOf(to, operationError));
+    public void reject(ReplyToken<?> to, OperationError operationError) {
+        responses.add(errorResponse(to, operationError));
     }
 
     /** Fails a command with an error message. */
-    public void refuse(ReplyToken<?> to, OperationError.Reason reason, String message) {
-        refuse(to, new OperationError(reason, message));
+    public void reject(ReplyToken<?> to, OperationError.Reason reason, String message) {
+        reject(to, new OperationError(reason, message));
     }
 
     /** Schedules a timer to fire once after {@code delayMs}, replacing any earlier schedule. */
@@ -71,16 +71,16 @@ public final class DecisionBuilder<E> {
     }
 
     /** Queues a side effect to run once this decision is committed. */
-    public void effect(Effect effect) {
-        effects.add(effect);
+    public void addEffect(Effect addEffect) {
+        effects.add(addEffect);
     }
 
     /** Builds the decision. */
-    public Decision<E> decision() {
-        return new Decision<>(events, answers, timers, effects);
+    public Decision<E> build() {
+        return new Decision<>(events, responses, timers, effects);
     }
 
-    private static <R> CommandResponse<R> refusalOf(ReplyToken<R> to, OperationError operationError) {
+    private static <R> CommandResponse<R> errorResponse(ReplyToken<R> to, OperationError operationError) {
         return new CommandResponse<>(to, new Outcome.Refused<>(operationError));
     }
 }

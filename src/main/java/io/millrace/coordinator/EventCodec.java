@@ -25,7 +25,7 @@ public interface EventCodec<E> {
     Optional<E> decode(ByteBuffer key, @Nullable ByteBuffer value);
 
     /** Describes what users lose because records with this key are skipped. Normally empty. */
-    default Optional<String> missed(ByteBuffer key) {
+    default Optional<String> describeSkipped(ByteBuffer key) {
         return Optional.empty();
     }
 

@@ -24,8 +24,8 @@ public final class HeapShare {
     }
 
     /** Records that the owner has finished replaying its log. */
-    public void loaded() {
-        heap.loaded();
+    public void onLoaded() {
+        heap.onLoaded();
     }
 
     /** Releases the whole share permanently. */

@@ -57,7 +57,7 @@ public final class RecordReader {
         return take(Long.BYTES).getLong();
     }
 
-    public TopicId readId() {
+    public TopicId readTopicId() {
         return new TopicId(readLong(), readLong());
     }
 
@@ -68,7 +68,7 @@ public final class RecordReader {
     }
 
     public Optional<String> readOptionalString() {
-        int length = flexible ? readUnsigned() - 1 : readShort();
+        int length = flexible ? readUnsignedVarint() - 1 : readShort();
         if (length < 0) {
             return Optional.empty();
         }
@@ -83,12 +83,12 @@ public final class RecordReader {
         return value;
     }
 
-    public <T> List<T> readAll(Function<RecordReader, T> read) {
+    public <T> List<T> readArray(Function<RecordReader, T> read) {
         return readElements(checked(readCount()), read);
     }
 
-    /** Like {@link #readAll}, but returns an empty list for a null array. */
-    public <T> List<T> readOptionalAll(Function<RecordReader, T> read) {
+    /** Like {@link #readArray}, but returns an empty list for a null array. */
+    public <T> List<T> readNullableArray(Function<RecordReader, T> read) {
         int count = readCount();
         return count < 0 ? List.of() : readElements(checked(count), read);
     }
@@ -119,10 +119,10 @@ public final class RecordReader {
 
     /** Ends a structure. {@code read} is called with each tag and may read the field. */
     public void endEachTagged(IntConsumer read) {
-        int count = flexible ? checked(readUnsigned()) : 0;
+        int count = flexible ? checked(readUnsignedVarint()) : 0;
         for (int field = 0; field < count; field++) {
-            int tag = readUnsigned();
-            int sizeBytes = checked(readUnsigned());
+            int tag = readUnsignedVarint();
+            int sizeBytes = checked(readUnsignedVarint());
             int endPosition = bytes.position() + sizeBytes;
             read.accept(tag);
             bytes.position(endPosition);
@@ -130,10 +130,10 @@ public final class RecordReader {
     }
 
     private int readCount() {
-        return flexible ? readUnsigned() - 1 : readInt();
+        return flexible ? readUnsignedVarint() - 1 : readInt();
     }
 
-    private int readUnsigned() {
+    private int readUnsignedVarint() {
         int value = 0;
         for (int shift = 0; shift < Integer.SIZE; shift += 7) {
             int next = readByte();

@@ -36,37 +36,37 @@ public final class RecordWriter {
     }
 
     public RecordWriter writeByte(int value) {
-        room(1).put((byte) value);
+        ensureCapacity(1).put((byte) value);
         return this;
     }
 
     public RecordWriter writeShort(int value) {
-        room(Short.BYTES).putShort((short) value);
+        ensureCapacity(Short.BYTES).putShort((short) value);
         return this;
     }
 
     public RecordWriter writeInt(int value) {
-        room(Integer.BYTES).putInt(value);
+        ensureCapacity(Integer.BYTES).putInt(value);
         return this;
     }
 
     public RecordWriter writeLong(long value) {
-        room(Long.BYTES).putLong(value);
+        ensureCapacity(Long.BYTES).putLong(value);
         return this;
     }
 
-    public RecordWriter writeId(TopicId id) {
+    public RecordWriter writeTopicId(TopicId id) {
         return writeLong(id.mostSignificantBits()).writeLong(id.leastSignificantBits());
     }
 
     public RecordWriter writeString(String value) {
         byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
         if (flexible) {
-            writeUnsigned(utf8.length + 1);
+            writeUnsignedVarint(utf8.length + 1);
         } else {
             writeShort(utf8.length);
         }
-        room(utf8.length).put(utf8);
+        ensureCapacity(utf8.length).put(utf8);
         return this;
     }
 
@@ -74,24 +74,24 @@ public final class RecordWriter {
         if (value.isPresent()) {
             return writeString(value.get());
         }
-        return flexible ? writeUnsigned(0) : writeShort(-1);
+        return flexible ? writeUnsignedVarint(0) : writeShort(-1);
     }
 
     public RecordWriter writeBytes(byte[] value) {
         writeCount(value.length);
-        room(value.length).put(value);
+        ensureCapacity(value.length).put(value);
         return this;
     }
 
-    public <T> RecordWriter writeAll(Collection<T> elements, BiConsumer<RecordWriter, T> write) {
+    public <T> RecordWriter writeArray(Collection<T> elements, BiConsumer<RecordWriter, T> write) {
         writeCount(elements.size());
         elements.forEach(element -> write.accept(this, element));
         return this;
     }
 
     /** Writes a null array. Valid only for nullable fields. */
-    public RecordWriter writeNoList() {
-        return flexible ? writeUnsigned(0) : writeInt(-1);
+    public RecordWriter writeNullArray() {
+        return flexible ? writeUnsignedVarint(0) : writeInt(-1);
     }
 
     /** Adds a tagged field to the current structure. Fields must be added in tag order. */
@@ -107,10 +107,10 @@ public final class RecordWriter {
         if (!flexible) {
             return this;
         }
-        writeUnsigned(tagged.size());
+        writeUnsignedVarint(tagged.size());
         for (Tagged field : tagged) {
-            writeUnsigned(field.tag()).writeUnsigned(field.bytes().remaining());
-            room(field.bytes().remaining()).put(field.bytes());
+            writeUnsignedVarint(field.tag()).writeUnsignedVarint(field.bytes().remaining());
+            ensureCapacity(field.bytes().remaining()).put(field.bytes());
         }
         tagged.clear();
         return this;
@@ -127,10 +127,10 @@ public final class RecordWriter {
     }
 
     private RecordWriter writeCount(int count) {
-        return flexible ? writeUnsigned(count + 1) : writeInt(count);
+        return flexible ? writeUnsignedVarint(count + 1) : writeInt(count);
     }
 
-    private RecordWriter writeUnsigned(int value) {
+    private RecordWriter writeUnsignedVarint(int value) {
         int rest = value;
         while ((rest & ~0x7F) != 0) {
             writeByte((rest & 0x7F) | 0x80);
@@ -139,7 +139,7 @@ public final class RecordWriter {
         return writeByte(rest);
     }
 
-    private ByteBuffer room(int count) {
+    private ByteBuffer ensureCapacity(int count) {
         if (bytes.remaining() < count) {
             int written = bytes.position();
             int capacity = Math.max(bytes.capacity() * 2, written + count);

@@ -13,8 +13,8 @@ import java.util.Optional;
  * @param path the decoded path parameters by name
  * @param query the decoded query parameters by name; each occurs at most once
  * @param headers the headers that resources use, by lowercase name, plus values that the server adds: {@code scheme},
- *     {@code dialect}, {@link #EXCHANGE} and the caller's identity
- * @param rights the caller's permissions
+ *     {@code dialect}, {@link #REQUEST_ID_HEADER} and the caller's identity
+ * @param permissions the caller's permissions
  */
 public record ApiRequest(
         HttpMethod method,
@@ -23,9 +23,9 @@ public record ApiRequest(
         Map<String, String> query,
         Map<String, String> headers,
         Buffer body,
-        CallerPermissions rights) {
+        CallerPermissions permissions) {
     /** The header with the request's unique ID, set for routes that track response delivery. */
-    public static final String EXCHANGE = "exchange";
+    public static final String REQUEST_ID_HEADER = "exchange";
 
     public ApiRequest {
         path = Map.copyOf(path);
@@ -41,17 +41,17 @@ public record ApiRequest(
             Map<String, String> query,
             Map<String, String> headers,
             Buffer body) {
-        this(method, target, path, query, headers, body, CallerPermissions.OF_NODE);
+        this(method, target, path, query, headers, body, CallerPermissions.INTERNAL);
     }
 
     /** Returns a copy with the given caller. */
-    public ApiRequest by(CallerPermissions caller) {
+    public ApiRequest withCaller(CallerPermissions caller) {
         return new ApiRequest(method, target, path, query, headers, body, caller);
     }
 
     /** Returns a copy with different path parameters. */
-    public ApiRequest at(Map<String, String> otherPath) {
-        return new ApiRequest(method, target, otherPath, query, headers, body, rights);
+    public ApiRequest withPath(Map<String, String> otherPath) {
+        return new ApiRequest(method, target, otherPath, query, headers, body, permissions);
     }
 
     /** Returns a path parameter, whose presence the route guarantees. */
@@ -88,8 +88,8 @@ public record ApiRequest(
     }
 
     /** Returns a boolean query parameter. A parameter without a value is true. */
-    public boolean querySwitch(String name) {
-        return new QueryParameters(query::get).isOn(name);
+    public boolean queryFlag(String name) {
+        return new QueryParameters(query::get).flag(name);
     }
 
     /** Returns the body's media type in lowercase without parameters, or an empty string if the client sent none. */
@@ -101,15 +101,15 @@ public record ApiRequest(
         return headers.getOrDefault(name, "");
     }
 
-    /** Returns a copy with a unique request ID; see {@link #EXCHANGE}. */
-    public ApiRequest named(String exchange) {
+    /** Returns a copy with a unique request ID; see {@link #REQUEST_ID_HEADER}. */
+    public ApiRequest withRequestId(String exchange) {
         Map<String, String> more = new HashMap<>(headers);
-        more.put(EXCHANGE, exchange);
-        return new ApiRequest(method, target, path, query, more, body, rights);
+        more.put(REQUEST_ID_HEADER, exchange);
+        return new ApiRequest(method, target, path, query, more, body, permissions);
     }
 
     /** Returns the error format that the client expects. */
-    public ErrorFormat dialect() {
+    public ErrorFormat errorFormat() {
         return ErrorFormat.valueOf(headers.getOrDefault("dialect", ErrorFormat.PROBLEM.name()));
     }
 
@@ -122,6 +122,6 @@ public record ApiRequest(
     public ApiRequest withQuery(String name, String value) {
         Map<String, String> more = new HashMap<>(query);
         more.put(name, value);
-        return new ApiRequest(method, target, path, more, headers, body, rights);
+        return new ApiRequest(method, target, path, more, headers, body, permissions);
     }
 }

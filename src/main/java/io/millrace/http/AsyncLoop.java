@@ -14,12 +14,12 @@ public final class AsyncLoop {
     /** Repeats a step until it returns false or fails. */
     public static Future<Void> whileTrue(Supplier<Future<Boolean>> step) {
         Promise<Void> over = Promise.promise();
-        goOn(step, over);
+        iterate(step, over);
         return over.future();
     }
 
     /** Iterates instead of recursing while steps complete synchronously. */
-    private static void goOn(Supplier<Future<Boolean>> step, Promise<Void> over) {
+    private static void iterate(Supplier<Future<Boolean>> step, Promise<Void> over) {
         Future<Boolean> taken;
         do {
             try {
@@ -32,7 +32,7 @@ public final class AsyncLoop {
         taken.onComplete(
                 more -> {
                     if (more) {
-                        goOn(step, over);
+                        iterate(step, over);
                     } else {
                         over.complete();
                     }

@@ -42,17 +42,17 @@ public final class BodySchema {
     }
 
     /** A boolean that may be quoted, because Confluent's REST proxy takes it as a string. */
-    public static JsonObject flagInQuotes() {
+    public static JsonObject quotableFlag() {
         return new JsonObject().put("type", new JsonArray().add("string").add("boolean"));
     }
 
     /** Any JSON value. */
-    public static JsonObject anything() {
+    public static JsonObject anyValue() {
         return new JsonObject();
     }
 
     /** A map of names to strings, in which null removes an entry. */
-    public static JsonObject settings() {
+    public static JsonObject stringMap() {
         return new JsonObject()
                 .put("type", "object")
                 .put(
@@ -77,19 +77,19 @@ public final class BodySchema {
     }
 
     /** Returns a copy with an additional required field. */
-    public BodySchema needs(String name, JsonObject schema) {
+    public BodySchema withRequired(String name, JsonObject schema) {
         List<String> more = new ArrayList<>(required);
         more.add(name);
         return new BodySchema(with(name, schema).properties, more, mediaTypes);
     }
 
     /** Returns a copy with different media types. */
-    public BodySchema as(String... types) {
+    public BodySchema withMediaTypes(String... types) {
         return new BodySchema(properties, required, List.of(types));
     }
 
     /** Returns whether the body contains records, whose format is given by the media type. */
-    boolean isOfRecords() {
+    boolean containsRecords() {
         return mediaTypes.stream().allMatch(type -> type.startsWith(MediaTypes.KAFKA));
     }
 

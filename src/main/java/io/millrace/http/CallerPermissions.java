@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class CallerPermissions {
     /** The permissions of internal requests, issued by brokers themselves. */
-    public static final CallerPermissions OF_NODE = new CallerPermissions(Access.EVERYTHING, new Caller("", ""));
+    public static final CallerPermissions INTERNAL = new CallerPermissions(Access.ALLOW_ALL, new Caller("", ""));
 
     private final Access access;
     private final Caller caller;
@@ -30,7 +30,7 @@ public final class CallerPermissions {
     }
 
     public static CallerPermissions of(Caller caller, AclAuthorizer control) {
-        return new CallerPermissions(control.ofMoment(caller), caller);
+        return new CallerPermissions(control.liveAccess(caller), caller);
     }
 
     /** Returns the caller, whose name is empty for internal requests. */
@@ -43,29 +43,29 @@ public final class CallerPermissions {
         return access;
     }
 
-    public boolean have(RoutePermission routePermission) {
-        return routePermission.isIn(access);
+    public boolean has(RoutePermission routePermission) {
+        return routePermission.isGrantedBy(access);
     }
 
     /** Returns whether a resource is visible to the caller. */
-    public boolean see(ResourceKind kind, String name) {
+    public boolean canSee(ResourceKind kind, String name) {
         return access.allows(Operation.DESCRIBE, kind, name);
     }
 
-    public boolean seeTopic(String name) {
-        return see(ResourceKind.TOPIC, name);
+    public boolean canSeeTopic(String name) {
+        return canSee(ResourceKind.TOPIC, name);
     }
 
     /** Rejects the request unless the caller has this permission. */
     public void require(RoutePermission routePermission) {
-        refuseWithout(routePermission);
-        if (this != OF_NODE) { // That instance is shared by all internal requests.
+        rejectIfMissing(routePermission);
+        if (this != INTERNAL) { // That instance is shared by all internal requests.
             granted.add(routePermission);
         }
     }
 
     public boolean mayRead(String topic) {
-        return have(RoutePermission.onTopic(Operation.READ, topic));
+        return has(RoutePermission.onTopic(Operation.READ, topic));
     }
 
     /** Rejects a caller who may read none of these topics, which a principal named in an earlier request. */
@@ -81,13 +81,13 @@ public final class CallerPermissions {
      */
     public void requireAllToRead(Collection<String> topics, String namedBy) {
         for (String topic : topics) {
-            if (!mayRead(topic) && !seeTopic(topic) && !caller.principal().equals(namedBy)) {
+            if (!mayRead(topic) && !canSeeTopic(topic) && !caller.principal().equals(namedBy)) {
                 throw new RequestRejectedException(
                         ProblemCode.NOT_ALLOWED,
                         caller.principal()
                                 + " is not authorized to READ a topic to which another user subscribed this consumer.");
             }
-            refuseWithout(RoutePermission.onTopic(Operation.READ, topic));
+            rejectIfMissing(RoutePermission.onTopic(Operation.READ, topic));
         }
     }
 
@@ -99,21 +99,21 @@ public final class CallerPermissions {
     /** Rejects the request unless the caller may create this topic or any topic. */
     public void requireCreation(String topic) {
         if (!access.allowsOnCluster(Operation.CREATE)) {
-            refuseWithout(RoutePermission.onTopic(
+            rejectIfMissing(RoutePermission.onTopic(
                     Operation.CREATE, topic)); // The permission is no longer needed once the topic exists.
         }
     }
 
-    private void refuseWithout(RoutePermission routePermission) {
-        routePermission.complaint(access, caller.principal()).ifPresent(problem -> {
+    private void rejectIfMissing(RoutePermission routePermission) {
+        routePermission.denial(access, caller.principal()).ifPresent(problem -> {
             throw new RequestRejectedException(problem);
         });
     }
 
     /** Returns the error for a previously granted permission that has been revoked, if any. */
-    public Optional<Problem> lost() {
+    public Optional<Problem> revocationError() {
         return granted.stream()
-                .flatMap(routePermission -> routePermission.complaint(access, caller.principal()).stream())
+                .flatMap(routePermission -> routePermission.denial(access, caller.principal()).stream())
                 .findFirst();
     }
 }

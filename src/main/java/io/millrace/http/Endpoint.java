@@ -23,7 +23,7 @@ public sealed interface Endpoint permits Route, StreamRoute {
      * Returns the permissions that every request needs, with {@code {topic}} as a placeholder for the topic name. Fails
      * if a requirement refers to a parameter that the path lacks.
      */
-    default List<RoutePermission> rights() {
+    default List<RoutePermission> staticPermissions() {
         Map<String, String> parameters = new HashMap<>();
         Matcher matcher = PARAMETER.matcher(path());
         while (matcher.find()) {

@@ -54,7 +54,7 @@ public enum ErrorFormat {
             return ofProxies ? STRIMZI : PROBLEM;
         }
         boolean ofJava = ofProxies && accept.startsWith(JAVA_DEFAULT);
-        if (ofJava || MediaTypes.isNamed(accept, MediaTypes.KAFKA_V2)) {
+        if (ofJava || MediaTypes.isListed(accept, MediaTypes.KAFKA_V2)) {
             return CONFLUENT;
         }
         boolean recordsAlone = Arrays.stream(accept.split(",", -1))

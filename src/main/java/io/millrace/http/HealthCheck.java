@@ -4,9 +4,9 @@ package io.millrace.http;
  * The result of one readiness check, with a human-readable explanation. Immutable.
  *
  * @param name the component that was checked, such as {@code log dirs}
- * @param told the part of the detail that unauthenticated clients may see
+ * @param publicDetail the part of the detail that unauthenticated clients may see
  */
-public record HealthCheck(String name, boolean good, String detail, String told) {
+public record HealthCheck(String name, boolean healthy, String detail, String publicDetail) {
     /** Present while the heap is filling up. */
     public static final String HEAP = "heap";
     /** Present while a kind of client state is at or near its heap limit. */
@@ -14,15 +14,15 @@ public record HealthCheck(String name, boolean good, String detail, String told)
     /** Present while the JVM is stuck in garbage collection: the only check that also fails liveness. */
     public static final String GARBAGE_COLLECTION = "garbage collection";
 
-    public HealthCheck(String name, boolean good, String detail) {
-        this(name, good, detail, detail);
+    public HealthCheck(String name, boolean healthy, String detail) {
+        this(name, healthy, detail, detail);
     }
 
-    public static HealthCheck good(String name, String detail) {
+    public static HealthCheck healthy(String name, String detail) {
         return new HealthCheck(name, true, detail);
     }
 
-    public static HealthCheck bad(String name, String detail) {
+    public static HealthCheck unhealthy(String name, String detail) {
         return new HealthCheck(name, false, detail);
     }
 }

@@ -24,7 +24,7 @@ public final class HttpMemory {
     private static final int HEADROOM_DIVISOR = 8;
 
     private final long maxBytes;
-    private final HeapAccount state;
+    private final HeapAccount clientStateHeap;
     private final AtomicLong usedBytes = new AtomicLong();
     private final AtomicLong outputBytes = new AtomicLong();
 
@@ -34,30 +34,30 @@ public final class HttpMemory {
 
     public HttpMemory(long maxBytes, HeapBudget heap) {
         this.maxBytes = maxBytes;
-        this.state = heap.account(HeapUse.HTTP);
+        this.clientStateHeap = heap.account(HeapUse.HTTP);
     }
 
     /** The heap of consumers and streams, which they hold for as long as they exist. */
-    public HeapAccount state() {
-        return state;
+    public HeapAccount clientStateHeap() {
+        return clientStateHeap;
     }
 
     /** Reserves bytes for a request of at most {@link #SMALL_BYTES}, which may exceed the limit by an eighth. */
-    public boolean takeSmall(long bytes) {
-        return take(bytes, maxBytes + maxBytes / HEADROOM_DIVISOR);
+    public boolean tryReserveSmall(long bytes) {
+        return tryReserve(bytes, maxBytes + maxBytes / HEADROOM_DIVISOR);
     }
 
     /**
-     * Reserves bytes for a response until {@link #giveBackOutput}. A response of any size is allowed while little other
+     * Reserves bytes for a response until {@link #releaseOutput}. A response of any size is allowed while little other
      * output is unread.
      */
-    public boolean takeForResponse(long bytes) {
-        return takeOutput(bytes, maxBytes / RESPONSES_DIVISOR);
+    public boolean tryReserveForResponse(long bytes) {
+        return tryReserveOutput(bytes, maxBytes / RESPONSES_DIVISOR);
     }
 
-    /** Reserves bytes for the records of a stream, like {@link #takeForResponse}. */
-    public boolean takeForStream(long bytes) {
-        return takeOutput(bytes, maxBytes / STREAMS_DIVISOR);
+    /** Reserves bytes for the records of a stream, like {@link #tryReserveForResponse}. */
+    public boolean tryReserveForStream(long bytes) {
+        return tryReserveOutput(bytes, maxBytes / STREAMS_DIVISOR);
     }
 
     /** Whether streams must keep to small reads. */
@@ -65,13 +65,13 @@ public final class HttpMemory {
         return outputBytes.get() > maxBytes / STREAMS_DIVISOR / 4 * 3;
     }
 
-    private boolean takeOutput(long bytes, long limitBytes) {
+    private boolean tryReserveOutput(long bytes, long limitBytes) {
         long earlierBytes = outputBytes.getAndAdd(bytes);
         if (!fitsOutput(earlierBytes, bytes, limitBytes)) {
             outputBytes.addAndGet(-bytes);
             return false;
         }
-        hold(bytes);
+        forceReserve(bytes);
         return true;
     }
 
@@ -79,24 +79,24 @@ public final class HttpMemory {
         return earlierBytes <= limitBytes / 4 || earlierBytes + bytes <= limitBytes;
     }
 
-    /** The error for a response that {@link #takeForResponse} has no memory for. */
-    public static Problem unreadResponses() {
+    /** The error for a response that {@link #tryReserveForResponse} has no memory for. */
+    public static Problem unreadResponsesError() {
         return new Problem(
                 ProblemCode.OUT_OF_MEMORY,
                 "Responses that clients have not read yet use a third of http.max.buffered.bytes. Retry shortly.");
     }
 
-    public void giveBackOutput(long bytes) {
+    public void releaseOutput(long bytes) {
         outputBytes.addAndGet(-bytes);
-        giveBack(bytes);
+        release(bytes);
     }
 
     /** Reserves bytes if they are available. The caller must release them. */
-    public boolean take(long bytes) {
-        return take(bytes, maxBytes);
+    public boolean tryReserve(long bytes) {
+        return tryReserve(bytes, maxBytes);
     }
 
-    private boolean take(long bytes, long limitBytes) {
+    private boolean tryReserve(long bytes, long limitBytes) {
         if (usedBytes.addAndGet(bytes) <= limitBytes) {
             return true;
         }
@@ -109,13 +109,13 @@ public final class HttpMemory {
      *
      * @throws RequestRejectedException if not enough memory is available
      */
-    public <T> Future<T> during(long bytes, Supplier<Future<T>> work) {
+    public <T> Future<T> withReservation(long bytes, Supplier<Future<T>> work) {
         if (bytes > 2 * SMALL_BYTES && !fitsOutput(outputBytes.get(), bytes, maxBytes / RESPONSES_DIVISOR)) {
             throw new RequestRejectedException(
-                    unreadResponses()); // Fail early instead of doing the work for a response that cannot be sent.
+                    unreadResponsesError()); // Fail early instead of doing the work for a response that cannot be sent.
         }
-        requireTaken(bytes);
-        return Future.succeededFuture().compose(taken -> work.get()).onComplete(done -> giveBack(bytes));
+        reserveOrReject(bytes);
+        return Future.succeededFuture().compose(taken -> work.get()).onComplete(done -> release(bytes));
     }
 
     /**
@@ -123,8 +123,8 @@ public final class HttpMemory {
      *
      * @throws RequestRejectedException if not enough memory is available
      */
-    public void requireTaken(long bytes) {
-        if (!take(bytes)) {
+    public void reserveOrReject(long bytes) {
+        if (!tryReserve(bytes)) {
             throw new RequestRejectedException(
                     ProblemCode.OUT_OF_MEMORY,
                     "In-flight requests have reached the http.max.buffered.bytes limit. Retry shortly.");
@@ -135,11 +135,11 @@ public final class HttpMemory {
      * Accounts for bytes that are already allocated, even above the limit. Later reservations then fail until they are
      * released.
      */
-    public void hold(long bytes) {
+    public void forceReserve(long bytes) {
         usedBytes.addAndGet(bytes);
     }
 
-    public void giveBack(long bytes) {
+    public void release(long bytes) {
         usedBytes.addAndGet(-bytes);
     }
 

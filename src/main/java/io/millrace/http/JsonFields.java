@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Reads one JSON object of a request field by field. After reading all known fields, the caller calls {@link #end},
+ * Reads one JSON object of a request field by field. After reading all known fields, the caller calls {@link #rejectUnknownFields},
  * which rejects any others. Confined to the parsing of its request.
  */
 public final class JsonFields {
@@ -57,7 +57,7 @@ public final class JsonFields {
     }
 
     /** Returns whether a field is present and not null. */
-    public boolean isGiven(String name) {
+    public boolean isNonNull(String name) {
         return object.getValue(name) != null;
     }
 
@@ -66,7 +66,7 @@ public final class JsonFields {
         if (value == null || value instanceof String) {
             return Optional.ofNullable((String) value);
         }
-        throw wrong(name, "a string");
+        throw invalidField(name, "a string");
     }
 
     public String requiredText(String name) {
@@ -87,13 +87,13 @@ public final class JsonFields {
             try {
                 number = Long.parseLong(text.strip());
             } catch (NumberFormatException notANumber) {
-                throw wrong(name, expected);
+                throw invalidField(name, expected);
             }
         } else {
-            throw wrong(name, expected);
+            throw invalidField(name, expected);
         }
         if (number < least || number > most) {
-            throw wrong(name, expected);
+            throw invalidField(name, expected);
         }
         return Optional.of(number);
     }
@@ -114,7 +114,7 @@ public final class JsonFields {
         if ("true".equals(value) || "false".equals(value)) {
             return Optional.of(Boolean.valueOf((String) value));
         }
-        throw wrong(name, "true or false");
+        throw invalidField(name, "true or false");
     }
 
     /** Returns an array of strings, or an empty list if the field is missing. */
@@ -122,7 +122,7 @@ public final class JsonFields {
         List<String> texts = new ArrayList<>();
         for (Object element : array(name)) {
             if (!(element instanceof String text)) {
-                throw wrong(name, "an array of strings");
+                throw invalidField(name, "an array of strings");
             }
             texts.add(text);
         }
@@ -134,7 +134,7 @@ public final class JsonFields {
         List<Integer> numbers = new ArrayList<>();
         for (Object element : array(name)) {
             if (!(element instanceof Integer number)) {
-                throw wrong(name, "an array of integers");
+                throw invalidField(name, "an array of integers");
             }
             numbers.add(number);
         }
@@ -146,7 +146,7 @@ public final class JsonFields {
         List<Long> numbers = new ArrayList<>();
         for (Object element : array(name)) {
             if (!(element instanceof Integer || element instanceof Long)) {
-                throw wrong(name, "an array of integers");
+                throw invalidField(name, "an array of integers");
             }
             numbers.add(((Number) element).longValue());
         }
@@ -158,7 +158,7 @@ public final class JsonFields {
         List<JsonFields> objects = new ArrayList<>();
         for (Object element : array(name)) {
             if (!(element instanceof JsonObject child)) {
-                throw wrong(name, "an array of objects");
+                throw invalidField(name, "an array of objects");
             }
             objects.add(new JsonFields(child, name + "[" + objects.size() + "]"));
         }
@@ -168,19 +168,19 @@ public final class JsonFields {
     /**
      * Returns an object's fields as strings, with an empty value for null. The map is empty if the field is missing.
      */
-    public Map<String, Optional<String>> settings(String name) {
+    public Map<String, Optional<String>> stringMap(String name) {
         Object value = take(name);
         if (value == null) {
             return Map.of();
         }
         if (!(value instanceof JsonObject settings)) {
-            throw wrong(name, "an object with string values");
+            throw invalidField(name, "an object with string values");
         }
         Map<String, Optional<String>> texts = new LinkedHashMap<>();
         for (String key : settings.fieldNames()) {
             Object setting = settings.getValue(key);
             if (setting instanceof JsonObject || setting instanceof JsonArray) {
-                throw wrong(name + "." + key, "a string, a number, true, false or null");
+                throw invalidField(name + "." + key, "a string, a number, true, false or null");
             }
             texts.put(key, Optional.ofNullable(setting).map(String::valueOf));
         }
@@ -188,7 +188,7 @@ public final class JsonFields {
     }
 
     /** Rejects any fields that were not read. */
-    public void end() {
+    public void rejectUnknownFields() {
         for (String name : object.fieldNames()) {
             if (!read.contains(name)) {
                 throw new RequestRejectedException(
@@ -207,7 +207,7 @@ public final class JsonFields {
         if (value instanceof JsonArray array) {
             return array;
         }
-        throw wrong(name, "an array");
+        throw invalidField(name, "an array");
     }
 
     @SuppressWarnings("NullAway") // A JSON null and a missing field are both null here, and both mean "not given".
@@ -228,7 +228,7 @@ public final class JsonFields {
                         + (others.isEmpty() ? "." : ", which contains " + others + "."));
     }
 
-    private RequestRejectedException wrong(String name, String expected) {
+    private RequestRejectedException invalidField(String name, String expected) {
         return new RequestRejectedException(
                 ProblemCode.UNPROCESSABLE, "The field '" + name + "' in " + where + " must be " + expected + ".");
     }

@@ -23,7 +23,7 @@ public final class JsonSyntaxError {
         if (!(cause instanceof JsonProcessingException malformed)) {
             return String.valueOf(failure.getMessage());
         }
-        String what = JsonErrorMessages.plain(malformed.getOriginalMessage());
+        String what = JsonErrorMessages.simplify(malformed.getOriginalMessage());
         JsonLocation place = malformed.getLocation();
         return place == null
                 ? what

@@ -27,7 +27,7 @@ public final class MediaTypes {
     }
 
     /** Returns whether an {@code Accept} header lists exactly this media type. */
-    public static boolean isNamed(String accept, String mediaType) {
+    public static boolean isListed(String accept, String mediaType) {
         return Arrays.stream(accept.split(",", -1)).map(MediaTypes::essence).anyMatch(mediaType::equals);
     }
 

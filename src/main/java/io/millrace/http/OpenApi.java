@@ -15,14 +15,14 @@ public final class OpenApi {
     private OpenApi() {}
 
     /** Builds the route table with an added {@code /openapi.json}, which describes all routes including itself. */
-    public static RouteTable describing(RouteTable.Builder routes, String version) {
+    public static RouteTable buildWithSpec(RouteTable.Builder routes, String version) {
         JsonObject[] document = {new JsonObject()};
         ApiHandler handler = request -> Future.succeededFuture(ApiReply.json(behindGateway(document[0], request)));
-        routes.get("/openapi.json", RequiredPermissions.NOTHING, handler)
-                .get("/openapi", RequiredPermissions.NOTHING, handler)
-                .as("openapi")
-                .get("/openapi/v3", RequiredPermissions.NOTHING, handler)
-                .as("openapiv3");
+        routes.get("/openapi.json", RequiredPermissions.NONE, handler)
+                .get("/openapi", RequiredPermissions.NONE, handler)
+                .operationId("openapi")
+                .get("/openapi/v3", RequiredPermissions.NONE, handler)
+                .operationId("openapiv3");
         RouteTable table = routes.build();
         document[0] = document(table, version);
         return table;
@@ -42,7 +42,7 @@ public final class OpenApi {
 
     static JsonObject document(RouteTable table, String version) {
         JsonObject paths = new JsonObject();
-        table.routes().stream().filter(route -> !route.isAgain()).forEach(route -> {
+        table.routes().stream().filter(route -> !route.isContextAlias()).forEach(route -> {
             JsonObject operation = add(paths, route.method(), route.path(), route.query());
             if (!route.operation().isEmpty()) {
                 operation.put("operationId", route.operation());

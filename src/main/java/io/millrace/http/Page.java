@@ -19,7 +19,7 @@ public record Page(int number, int size, String search) {
     }
 
     /** Returns whether a name contains the search text. */
-    public boolean finds(String name) {
+    public boolean matches(String name) {
         return search.isEmpty() || name.toLowerCase(Locale.ROOT).contains(search);
     }
 

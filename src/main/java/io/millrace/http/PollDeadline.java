@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 
 /** The deadline of one poll. Confined to the poll. */
 public final class PollDeadline {
-    private static final long TURN_MS = 500;
+    private static final long MAX_FETCH_WAIT_MS = 500;
     private static final long PAUSE_MS = 50;
 
     private final Vertx vertx;
@@ -21,22 +21,22 @@ public final class PollDeadline {
     }
 
     /** Ends the poll early because its client is no longer waiting. */
-    public void end() {
+    public void expire() {
         deadlineNanos = Math.min(deadlineNanos, clock.nowNanos());
     }
 
-    public long leftMs() {
+    public long remainingMs() {
         return (deadlineNanos - clock.nowNanos()) / 1_000_000;
     }
 
     /** Returns the maximum wait of one fetch, which is bounded so that revoked partitions are noticed. */
-    public long turnMs() {
-        return Math.max(0, Math.min(leftMs(), TURN_MS));
+    public long fetchWaitMs() {
+        return Math.max(0, Math.min(remainingMs(), MAX_FETCH_WAIT_MS));
     }
 
     /** Waits briefly. Fails if the broker shuts down in the meantime, which cancels all timers. */
     public Future<Void> pause() {
-        return vertx.timer(Math.max(1, Math.min(leftMs(), PAUSE_MS)), TimeUnit.MILLISECONDS)
+        return vertx.timer(Math.max(1, Math.min(remainingMs(), PAUSE_MS)), TimeUnit.MILLISECONDS)
                 .<Void>mapEmpty()
                 .recover(ended -> Future.failedFuture(new RequestRejectedException(
                         ProblemCode.NOT_READY, "The broker is shutting down. Read from another broker.")));

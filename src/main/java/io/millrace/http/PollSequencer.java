@@ -14,28 +14,28 @@ public final class PollSequencer {
     private final String consumer;
     private Poll latest;
     /** The previous poll. The client may poll again before the broker notices that its connection has closed. */
-    private Poll former;
+    private Poll previous;
 
     /** One poll and its rollback action. */
     private static final class Poll {
-        final String exchange;
+        final String requestId;
         final Runnable end;
-        final Promise<Void> over = Promise.promise();
-        Runnable undo = PollSequencer::nothing;
+        final Promise<Void> completed = Promise.promise();
+        Runnable undo = PollSequencer::noOp;
         boolean undelivered;
 
-        Poll(String exchange, Runnable end) {
-            this.exchange = exchange;
+        Poll(String requestId, Runnable end) {
+            this.requestId = requestId;
             this.end = end;
         }
 
-        boolean isOver() {
-            return over.future().isComplete();
+        boolean isCompleted() {
+            return completed.future().isComplete();
         }
 
         void undo() {
             Runnable action = undo;
-            undo = PollSequencer::nothing;
+            undo = PollSequencer::noOp;
             action.run();
         }
     }
@@ -47,22 +47,22 @@ public final class PollSequencer {
      */
     public PollSequencer(String consumer) {
         this.consumer = consumer;
-        this.latest = new Poll("", PollSequencer::nothing);
-        this.former = latest;
-        latest.over.complete();
+        this.latest = new Poll("", PollSequencer::noOp);
+        this.previous = latest;
+        latest.completed.complete();
     }
 
-    private static void nothing() {}
+    private static void noOp() {}
 
     /** Returns whether a poll is in progress. */
     public boolean isPolling() {
-        return !latest.isOver();
+        return !latest.isCompleted();
     }
 
     /**
      * Runs a poll unless another is in progress. If that poll's client has disconnected, waits for it to finish.
      *
-     * @param exchange the request ID (see {@link ApiRequest#EXCHANGE}), or empty if delivery failures are not reported
+     * @param exchange the request ID (see {@link ApiRequest#REQUEST_ID_HEADER}), or empty if delivery failures are not reported
      * @param undo creates the rollback action for a result; it is retained until the second poll after this one
      */
     public <T> Future<T> poll(
@@ -71,24 +71,24 @@ public final class PollSequencer {
             throw new RequestRejectedException(
                     ProblemCode.ILLEGAL_STATE, "Another request is already polling consumer '" + consumer + "'.");
         }
-        Poll own = new Poll(exchange, clock::end);
-        former = latest;
+        Poll own = new Poll(exchange, clock::expire);
+        previous = latest;
         latest = own;
-        return former.over.future().compose(free -> read.get()).onComplete(done -> {
+        return previous.completed.future().compose(free -> read.get()).onComplete(done -> {
             if (done.succeeded()) {
                 own.undo = undo.apply(done.result());
             }
             if (own.undelivered) {
                 own.undo();
             }
-            own.over.complete();
+            own.completed.complete();
         });
     }
 
     /** Cancels and rolls back a poll whose response did not reach the client. */
-    public void undelivered(String exchange) {
-        for (Poll poll : List.of(latest, former)) {
-            if (!exchange.isEmpty() && poll.exchange.equals(exchange)) {
+    public void onUndelivered(String exchange) {
+        for (Poll poll : List.of(latest, previous)) {
+            if (!exchange.isEmpty() && poll.requestId.equals(exchange)) {
                 poll.undelivered = true;
                 poll.end.run();
                 poll.undo();

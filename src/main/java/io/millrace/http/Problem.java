@@ -9,14 +9,14 @@ import java.util.List;
  * Immutable.
  *
  * @param detail a human-readable message that says what happened, where, and what to do
- * @param inStrimzi the Strimzi bridge's wording, which its tests and clients may match on: one message, or all
+ * @param strimziMessages the Strimzi bridge's wording, which its tests and clients may match on: one message, or all
  *     validation errors; empty if the code determines it
  */
-public record Problem(ProblemCode code, String detail, List<String> inStrimzi) {
+public record Problem(ProblemCode code, String detail, List<String> strimziMessages) {
     public static final String MEDIA_TYPE = "application/problem+json";
 
     public Problem {
-        inStrimzi = List.copyOf(inStrimzi);
+        strimziMessages = List.copyOf(strimziMessages);
     }
 
     public Problem(ProblemCode code, String detail) {

@@ -13,7 +13,7 @@ public final class Problems {
     }
 
     /** Throws the error, if present. The resource's caller turns it into a response. */
-    public static void requireNone(Optional<OperationError> refusal) {
+    public static void throwIfPresent(Optional<OperationError> refusal) {
         if (refusal.isPresent()) {
             throw new RequestRejectedException(of(refusal.get()));
         }
@@ -24,7 +24,7 @@ public final class Problems {
         if (outcome instanceof Outcome.Done<T> done) {
             return done.value();
         }
-        throw new RequestRejectedException(of(((Outcome.Refused<T>) outcome).refusal()));
+        throw new RequestRejectedException(of(((Outcome.Refused<T>) outcome).error()));
     }
 
     private static ProblemCode code(OperationError.Reason reason) {

@@ -81,7 +81,7 @@ final class ProxyErrors {
     /** Adds {@code detail}, which is more specific than the bridge's message. */
     static JsonObject strimzi(Problem problem) {
         int status = status(problem, ErrorFormat.STRIMZI);
-        List<String> said = problem.inStrimzi();
+        List<String> said = problem.strimziMessages();
         JsonObject json = new JsonObject().put("error_code", status);
         if (status == 400 && !said.isEmpty()) {
             json.put("message", INVALID).put("validation_errors", new JsonArray(said));

@@ -41,7 +41,7 @@ public final class QueryParameters {
     }
 
     /** Returns a boolean parameter. A parameter without a value is true. */
-    public boolean isOn(String name) {
+    public boolean flag(String name) {
         String text = lookup.apply(name);
         if (text == null || text.equals("false")) {
             return false;

@@ -14,13 +14,13 @@ import java.util.stream.Stream;
 @FunctionalInterface
 public interface RequiredPermissions {
     /** For routes that require no permission. */
-    RequiredPermissions NOTHING = (path, query) -> List.of();
+    RequiredPermissions NONE = (path, query) -> List.of();
 
     /**
      * For routes whose resource does the authorization: filtered lists, and requests that name their target in the
      * body.
      */
-    RequiredPermissions ASKED_BY_RESOURCE = (path, query) -> List.of();
+    RequiredPermissions CHECKED_BY_RESOURCE = (path, query) -> List.of();
 
     /**
      * Returns the permissions that one request requires.
@@ -41,8 +41,8 @@ public interface RequiredPermissions {
     }
 
     /** Requires permission to view records of the {@code {topic}} in the path, in full or masked. */
-    static RequiredPermissions toLookAtTopic() {
-        return (path, query) -> List.of(RoutePermission.toLookAt(ApiRequest.parameter(path, "topic")));
+    static RequiredPermissions toViewTopic() {
+        return (path, query) -> List.of(RoutePermission.toView(ApiRequest.parameter(path, "topic")));
     }
 
     /** Requires an operation on the {@code {group}} in the path. */

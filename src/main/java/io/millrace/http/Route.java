@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param body the schema of the request body, or empty if there is none
  * @param operation the operation ID in the Strimzi bridge, and therefore in clients generated from its OpenAPI
  *     document; empty if the bridge has no such operation
- * @param asks whether the route is read-only despite its method, or rejects changes itself on a read-only broker
- * @param own the route's fixed error format, or empty if each request selects it
- * @param undelivered notified, with the same {@link ApiRequest#EXCHANGE}, of each request whose response did not reach
+ * @param readOnly whether the route is read-only despite its method, or rejects changes itself on a read-only broker
+ * @param fixedErrorFormat the route's fixed error format, or empty if each request selects it
+ * @param undelivered notified, with the same {@link ApiRequest#REQUEST_ID_HEADER}, of each request whose response did not reach
  *     the client; for routes whose result would otherwise be lost
  */
 public record Route(
@@ -26,8 +26,8 @@ public record Route(
         Set<String> query,
         Optional<BodySchema> body,
         String operation,
-        boolean asks,
-        Optional<ErrorFormat> own,
+        boolean readOnly,
+        Optional<ErrorFormat> fixedErrorFormat,
         Optional<ApiHandler> undelivered,
         ApiHandler handler)
         implements Endpoint {
@@ -36,53 +36,64 @@ public record Route(
     }
 
     Route withBody(BodySchema schema) {
-        return new Route(method, path, needs, query, Optional.of(schema), operation, asks, own, undelivered, handler);
+        return new Route(
+                method,
+                path,
+                needs,
+                query,
+                Optional.of(schema),
+                operation,
+                readOnly,
+                fixedErrorFormat,
+                undelivered,
+                handler);
     }
 
     Route withOperation(String name) {
-        return new Route(method, path, needs, query, body, name, asks, own, undelivered, handler);
+        return new Route(method, path, needs, query, body, name, readOnly, fixedErrorFormat, undelivered, handler);
     }
 
-    Route withDialect(ErrorFormat errorFormat) {
+    Route withErrorFormat(ErrorFormat errorFormat) {
         return new Route(
-                method, path, needs, query, body, operation, asks, Optional.of(errorFormat), undelivered, handler);
+                method, path, needs, query, body, operation, readOnly, Optional.of(errorFormat), undelivered, handler);
     }
 
-    Route asking() {
-        return new Route(method, path, needs, query, body, operation, true, own, undelivered, handler);
+    Route asReadOnly() {
+        return new Route(method, path, needs, query, body, operation, true, fixedErrorFormat, undelivered, handler);
     }
 
     Route withUndelivered(ApiHandler told) {
-        return new Route(method, path, needs, query, body, operation, asks, own, Optional.of(told), handler);
+        return new Route(
+                method, path, needs, query, body, operation, readOnly, fixedErrorFormat, Optional.of(told), handler);
     }
 
     /** Returns the error format for a client with the given {@code Accept} header. */
-    public ErrorFormat dialect(@Nullable String accept) {
-        return own.orElseGet(() -> ErrorFormat.of(accept, !operation.isEmpty()));
+    public ErrorFormat errorFormatFor(@Nullable String accept) {
+        return fixedErrorFormat.orElseGet(() -> ErrorFormat.of(accept, !operation.isEmpty()));
     }
 
     /** Returns whether this is a schema registry route, whose clients may send unknown parameters. */
-    public boolean isOfRegistry() {
-        return own.equals(Optional.of(ErrorFormat.REGISTRY));
+    public boolean isRegistryRoute() {
+        return fixedErrorFormat.equals(Optional.of(ErrorFormat.REGISTRY));
     }
 
     /** The schema registry and the Iceberg catalog follow external specifications, whose newer clients send optional parameters. */
     public boolean ignoresUnknownParameters() {
-        return isOfRegistry() || own.equals(Optional.of(ErrorFormat.ICEBERG));
+        return isRegistryRoute() || fixedErrorFormat.equals(Optional.of(ErrorFormat.ICEBERG));
     }
 
     /** Returns whether this is the duplicate of a registry route for clients whose base URL selects a context. */
-    boolean isAgain() {
-        return isOfRegistry() && path.startsWith("/contexts/{context}/");
+    boolean isContextAlias() {
+        return isRegistryRoute() && path.startsWith("/contexts/{context}/");
     }
 
     /** Returns whether requests modify state and therefore need CSRF protection. */
-    public boolean changes() {
+    public boolean isMutating() {
         return !method.equals(HttpMethod.GET) && !method.equals(HttpMethod.HEAD);
     }
 
     /** Returns whether requests advance a consumer even though they use GET, which any page can make a browser send. */
-    public boolean moves() {
+    public boolean advancesConsumer() {
         return operation.equals("poll");
     }
 }

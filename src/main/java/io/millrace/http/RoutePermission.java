@@ -29,7 +29,7 @@ public record RoutePermission(Operation operation, ResourceKind kind, String nam
      * The permission to view records, in full or masked. Code that requests it must apply the mask; see {@code
      * http.masking}.
      */
-    public static RoutePermission toLookAt(String topic) {
+    public static RoutePermission toView(String topic) {
         return new RoutePermission(Operation.READ, ResourceKind.TOPIC, topic, true);
     }
 
@@ -37,7 +37,7 @@ public record RoutePermission(Operation operation, ResourceKind kind, String nam
         return new RoutePermission(operation, ResourceKind.GROUP, name);
     }
 
-    boolean isIn(Access access) {
+    boolean isGrantedBy(Access access) {
         return access.allows(operation, kind, masked ? ResourcePattern.masked(name) : name);
     }
 
@@ -45,8 +45,8 @@ public record RoutePermission(Operation operation, ResourceKind kind, String nam
      * Returns the error for a caller who lacks this permission. It is "not found" if the caller may not even see the
      * resource.
      */
-    public Optional<Problem> complaint(Access access, String principal) {
-        if (isIn(access)) {
+    public Optional<Problem> denial(Access access, String principal) {
+        if (isGrantedBy(access)) {
             return Optional.empty();
         }
         if (operation == Operation.DESCRIBE && kind == ResourceKind.TOPIC) {
@@ -59,11 +59,11 @@ public record RoutePermission(Operation operation, ResourceKind kind, String nam
                 ProblemCode.NOT_ALLOWED,
                 principal + " is not authorized to " + operation + " " + new ResourcePattern(kind, name, false)
                         + ". An administrator can grant the permission with: millrace acl grant "
-                        + command(principal)));
+                        + grantCommand(principal)));
     }
 
     /** Returns the arguments of the {@code millrace acl grant} command that grants this permission. */
-    private String command(String principal) {
+    private String grantCommand(String principal) {
         String subject = principal.replaceFirst("^User:", "") + " " + typed(operation) + " " + typed(kind);
         return kind == ResourceKind.CLUSTER ? subject : subject + " " + name;
     }

@@ -83,15 +83,15 @@ public final class RouteTable {
                     Optional.empty(),
                     Optional.empty(),
                     handler);
-            requireFit(route);
+            validate(route);
             routes.add(route);
             return this;
         }
 
         /** Fails at startup for a route that would fail on its first request. */
-        private static void requireFit(Endpoint endpoint) {
+        private static void validate(Endpoint endpoint) {
             try {
-                endpoint.rights();
+                endpoint.staticPermissions();
             } catch (IllegalArgumentException unfit) {
                 throw new IllegalArgumentException(
                         endpoint.method() + " " + endpoint.path()
@@ -101,38 +101,38 @@ public final class RouteTable {
         }
 
         /** Sets the body schema of the last added route. */
-        public Builder takes(BodySchema body) {
+        public Builder body(BodySchema body) {
             routes.add(routes.remove(routes.size() - 1).withBody(body));
             return this;
         }
 
         /** Sets the Strimzi bridge operation ID of the last added route. */
-        public Builder as(String operation) {
+        public Builder operationId(String operation) {
             routes.add(routes.remove(routes.size() - 1).withOperation(operation));
             return this;
         }
 
         /** Sets the handler that is notified when a response of the last added route does not reach the client. */
-        public Builder undelivered(ApiHandler told) {
+        public Builder onUndelivered(ApiHandler told) {
             routes.add(routes.remove(routes.size() - 1).withUndelivered(told));
             return this;
         }
 
         /** Marks the last added route as read-only even though it is a POST. */
-        public Builder asking() {
-            routes.add(routes.remove(routes.size() - 1).asking());
+        public Builder readOnly() {
+            routes.add(routes.remove(routes.size() - 1).asReadOnly());
             return this;
         }
 
         /** Marks the last added route as a schema registry route. */
         public Builder inRegistry() {
-            routes.add(routes.remove(routes.size() - 1).withDialect(ErrorFormat.REGISTRY));
+            routes.add(routes.remove(routes.size() - 1).withErrorFormat(ErrorFormat.REGISTRY));
             return this;
         }
 
         /** Marks the last added route as an Iceberg catalog route. */
         public Builder inCatalog() {
-            routes.add(routes.remove(routes.size() - 1).withDialect(ErrorFormat.ICEBERG));
+            routes.add(routes.remove(routes.size() - 1).withErrorFormat(ErrorFormat.ICEBERG));
             return this;
         }
 
@@ -155,14 +155,14 @@ public final class RouteTable {
                 Handler<RoutingContext> handler,
                 String... query) {
             StreamRoute stream = new StreamRoute(method, path, requiredPermissions, mediaType, Set.of(query), handler);
-            requireFit(stream);
+            validate(stream);
             streams.add(stream);
             return this;
         }
 
         /** Adds a browser page or static file, which requires no permission and accepts any query. */
         public Builder page(HttpMethod method, String path, Handler<RoutingContext> handler) {
-            streams.add(new StreamRoute(method, path, RequiredPermissions.NOTHING, "", StreamRoute.ANY_QUERY, handler));
+            streams.add(new StreamRoute(method, path, RequiredPermissions.NONE, "", StreamRoute.ANY_QUERY, handler));
             return this;
         }
 

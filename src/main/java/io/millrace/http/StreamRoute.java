@@ -32,7 +32,7 @@ public record StreamRoute(
     public static final String END = "end of the stream";
 
     /** The routing context key of the caller's {@link CallerPermissions}. */
-    public static final String RIGHTS = "rights";
+    public static final String PERMISSIONS = "rights";
 
     /** Allows any query parameter, for browser pages. */
     static final Set<String> ANY_QUERY = Set.of("*");
@@ -42,8 +42,8 @@ public record StreamRoute(
     }
 
     /** Returns the caller's permissions. */
-    public static CallerPermissions rights(RoutingContext context) {
-        return Objects.requireNonNull(context.get(RIGHTS), "the request was not routed through ApiDispatch");
+    public static CallerPermissions permissions(RoutingContext context) {
+        return Objects.requireNonNull(context.get(PERMISSIONS), "the request was not routed through ApiDispatch");
     }
 
     /** Returns whether this is a browser page or static file, which the OpenAPI document omits. */

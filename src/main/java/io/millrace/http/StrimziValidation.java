@@ -25,7 +25,7 @@ public final class StrimziValidation {
         request.path().forEach((name, text) -> checkText(name, text, complaints));
         request.query().forEach((name, text) -> checkText(name, text, complaints));
         route.body()
-                .filter(schema -> !schema.isOfRecords() && request.body().length() > 0)
+                .filter(schema -> !schema.containsRecords() && request.body().length() > 0)
                 .ifPresent(schema -> check(schema.toJson(), decoded(request), complaints));
         if (!complaints.isEmpty()) {
             throw new RequestRejectedException(new Problem(

@@ -11,7 +11,7 @@ public final class WebSocketCloser {
     /** The close code for a client that is no longer authorized (RFC 6455). */
     public static final short FORBIDDEN = 1008;
     /** The close code for an internal error. */
-    public static final short BROKEN = 1011;
+    public static final short INTERNAL_ERROR = 1011;
 
     /** The space that a close frame has after its status code. */
     private static final int MAX_REASON_BYTES = 123;
@@ -43,13 +43,13 @@ public final class WebSocketCloser {
     public void close(short code, String reason) {
         if (!isClosed()) {
             closing = true;
-            socket.close(code, cut(reason));
+            socket.close(code, truncate(reason));
             ended.run();
         }
     }
 
     /** Truncates the text at a character boundary. */
-    static String cut(String reason) {
+    static String truncate(String reason) {
         CharBuffer rest = CharBuffer.wrap(reason);
         UTF_8.newEncoder().encode(rest, ByteBuffer.allocate(MAX_REASON_BYTES), true);
         return reason.substring(0, rest.position());

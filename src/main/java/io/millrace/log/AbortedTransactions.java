@@ -32,7 +32,7 @@ final class AbortedTransactions {
         while (segment != null && records instanceof FileSlice slice) {
             LogSegment next = state.segments().higher(segment.baseOffset());
             if (segment.records() == slice.file()) {
-                OptionalLong indexed = segment.indexes().offsetAtOrBehind(slice.endPosition(), segment.records());
+                OptionalLong indexed = segment.indexes().offsetAtOrAfter(slice.endPosition(), segment.records());
                 return indexed.orElse(next == null ? Long.MAX_VALUE : next.baseOffset());
             }
             segment = next;
@@ -45,7 +45,8 @@ final class AbortedTransactions {
         List<AbortedTransaction> found = new ArrayList<>();
         LogSegment segment = state.segments().floor(fromOffset);
         while (segment != null) {
-            TransactionIndex.Search search = segment.indexes().transactions().search(fromOffset, toOffset);
+            TransactionIndex.SearchResult search =
+                    segment.indexes().transactions().search(fromOffset, toOffset);
             found.addAll(search.transactions());
             segment = search.complete() ? null : state.segments().higher(segment.baseOffset());
         }

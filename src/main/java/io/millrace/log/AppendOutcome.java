@@ -26,8 +26,8 @@ public sealed interface AppendOutcome {
      *
      * @param beforeOffset the original batch ends at or before this offset
      */
-    record Forgotten(long beforeOffset, long logStartOffset) implements AppendOutcome {}
+    record OldDuplicate(long beforeOffset, long logStartOffset) implements AppendOutcome {}
 
     /** Nothing was appended. */
-    record Refused(OperationError refusal, long logStartOffset) implements AppendOutcome {}
+    record Rejected(OperationError error, long logStartOffset) implements AppendOutcome {}
 }

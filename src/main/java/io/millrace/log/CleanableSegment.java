@@ -51,7 +51,7 @@ public final class CleanableSegment {
     public void forEach(Visitor visitor) throws IOException, CorruptRecordException {
         SegmentFile records = segment.records();
         if (!records.retain()) {
-            throw new SegmentGone(records.path());
+            throw new SegmentDeletedException(records.path());
         }
         try {
             walk(records, visitor);
@@ -79,7 +79,7 @@ public final class CleanableSegment {
                 return;
             }
         }
-        segment.failIfDamaged(cursor);
+        segment.failIfCorrupt(cursor);
     }
 
     LogSegment segment() {
@@ -87,10 +87,10 @@ public final class CleanableSegment {
     }
 
     /** The segment was deleted during compaction. This is not an error. */
-    public static final class SegmentGone extends IOException {
+    public static final class SegmentDeletedException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        SegmentGone(java.nio.file.Path path) {
+        SegmentDeletedException(java.nio.file.Path path) {
             super(path + " was deleted during compaction");
         }
     }

@@ -34,8 +34,8 @@ public final class CleanedSegment {
         int sizeBytes = batch.remaining();
         view.wrap(batch, batch.position());
         records.write(batch.duplicate());
-        segment.note(view, position);
-        records.accept(sizeBytes);
+        segment.indexBatch(view, position);
+        records.commitWrite(sizeBytes);
     }
 
     /** Adds an aborted transaction that still has records in the source segments. */
@@ -47,9 +47,9 @@ public final class CleanedSegment {
     public void finish() throws IOException {
         segment.seal();
         Path records = segment.records().path();
-        segment.records().force(true);
-        segment.indexes().force(segment.records().opener());
-        segment.indexes().transactions().force(segment.records().opener());
+        segment.records().fsync(true);
+        segment.indexes().fsync(segment.records().opener());
+        segment.indexes().transactions().fsync(segment.records().opener());
         FileTime modified = Files.getLastModifiedTime(
                 sources.get(sources.size() - 1).segment().records().path());
         Files.setLastModifiedTime(records, modified);

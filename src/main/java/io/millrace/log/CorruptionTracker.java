@@ -22,15 +22,15 @@ public final class CorruptionTracker {
     private static final Logger LOG = LoggerFactory.getLogger(CorruptionTracker.class);
 
     private final LogState state;
-    private final AtomicReference<@Nullable Found> first = new AtomicReference<>();
+    private final AtomicReference<@Nullable Finding> first = new AtomicReference<>();
 
     /** Whether a read has failed since the owner last checked the files. */
-    private volatile boolean filesInDoubt;
+    private volatile boolean fileCheckRequested;
 
-    record Found(LogSegment segment, LogCorruption damage) {
+    record Finding(LogSegment segment, LogCorruption corruption) {
         boolean isBefore(LogPosition end) {
             return segment.baseOffset() < end.segmentBaseOffset()
-                    || (segment.baseOffset() == end.segmentBaseOffset() && damage.position() < end.position());
+                    || (segment.baseOffset() == end.segmentBaseOffset() && corruption.position() < end.position());
         }
     }
 
@@ -40,18 +40,19 @@ public final class CorruptionTracker {
 
     /** Returns the first known corruption in the log, until it is truncated or deleted. Any thread. */
     public Optional<LogCorruption> first() {
-        return found().map(Found::damage);
+        return firstFinding().map(Finding::corruption);
     }
 
     /** As {@link #first}, together with its segment. */
-    Optional<Found> found() {
-        Found found = first.get();
+    Optional<Finding> firstFinding() {
+        Finding found = first.get();
         return found != null && isPresent(found) ? Optional.of(found) : Optional.empty();
     }
 
-    private boolean isPresent(Found found) {
-        return state.segments().contains(found.segment())
-                && found.damage().position() < found.segment().records().sizeBytes();
+    private boolean isPresent(Finding firstFinding) {
+        return state.segments().contains(firstFinding.segment())
+                && firstFinding.corruption().position()
+                        < firstFinding.segment().records().sizeBytes();
     }
 
     /**
@@ -61,9 +62,9 @@ public final class CorruptionTracker {
      * @return the first corruption in the segment, or empty if it is intact
      */
     Optional<LogCorruption> confirm(LogSegment segment) throws IOException {
-        Optional<Found> known = found();
+        Optional<Finding> known = firstFinding();
         if (known.isPresent() && known.get().segment() == segment) {
-            return known.map(Found::damage);
+            return known.map(Finding::corruption);
         }
         long truncations = state.truncations();
         LogPosition end = state.logEnd();
@@ -76,18 +77,18 @@ public final class CorruptionTracker {
                 || !state.segments().contains(segment)) {
             return Optional.empty();
         }
-        note(new Found(segment, logCorruption), truncations);
+        recordFinding(new Finding(segment, logCorruption), truncations);
         return Optional.of(logCorruption);
     }
 
     /** Records a failed read, so that the owner checks whether the files still exist. */
-    void doubtFiles() {
-        filesInDoubt = true;
+    void requestFileCheck() {
+        fileCheckRequested = true;
     }
 
     /** Returns whether a read has failed since the files were last checked. */
-    public boolean filesAreInDoubt() {
-        return filesInDoubt;
+    public boolean needsFileCheck() {
+        return fileCheckRequested;
     }
 
     /**
@@ -95,23 +96,23 @@ public final class CorruptionTracker {
      * corrupt. Queries one file length per segment and reads no data. Segments that were verified long ago are verified
      * again by their next reader. Called by the owner, which alone renames and truncates the files.
      */
-    public void lookForFiles() throws IOException {
+    public void checkFiles() throws IOException {
         state.failIfClosed();
-        filesInDoubt = false;
+        fileCheckRequested = false;
         LogSegment active = state.segments().active();
         for (LogSegment segment : state.segments().list()) {
-            Optional<String> fault = fault(segment.records());
+            Optional<String> fault = fileError(segment.records());
             if (fault.isPresent()) {
                 LogCorruption logCorruption =
                         new LogCorruption(segment.records().path(), 0, segment.baseOffset(), fault.get());
                 if (first().filter(known -> known.offset() <= logCorruption.offset())
                         .isEmpty()) {
-                    note(new Found(segment, logCorruption), state.truncations());
+                    recordFinding(new Finding(segment, logCorruption), state.truncations());
                 }
                 return; // Later segments are truncated with it.
             }
             if (segment != active) {
-                segment.age(state.nowMs());
+                segment.expireVerification(state.nowMs());
             }
         }
     }
@@ -125,7 +126,7 @@ public final class CorruptionTracker {
         return new LogScrub(state, this, all);
     }
 
-    private static Optional<String> fault(SegmentFile records) throws IOException {
+    private static Optional<String> fileError(SegmentFile records) throws IOException {
         try {
             long present = Files.size(records.path());
             return present < records.sizeBytes()
@@ -137,20 +138,21 @@ public final class CorruptionTracker {
     }
 
     /** Discards corruption found beyond the new log end after a truncation. Owner only. */
-    void forgetFrom(LogPosition end) {
+    void discardFrom(LogPosition end) {
         first.updateAndGet(found -> found != null && !found.isBefore(end) ? null : found);
     }
 
-    private void note(Found found, long truncations) {
-        LOG.error("{}: {}", state.topicPartition(), found.damage().sentence());
+    private void recordFinding(Finding firstFinding, long truncations) {
+        LOG.error("{}: {}", state.topicPartition(), firstFinding.corruption().describe());
         first.updateAndGet(known -> known != null
                         && isPresent(known)
-                        && known.damage().offset() <= found.damage().offset()
+                        && known.corruption().offset()
+                                <= firstFinding.corruption().offset()
                 ? known
-                : found);
+                : firstFinding);
         if (truncations != state.truncations()) {
             first.compareAndSet(
-                    found, null); // Raced with a truncation. If the corruption remains, it will be found again.
+                    firstFinding, null); // Raced with a truncation. If the corruption remains, it will be found again.
         }
     }
 }

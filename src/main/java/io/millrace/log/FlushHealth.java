@@ -8,23 +8,23 @@ package io.millrace.log;
  */
 final class FlushHealth {
     /** An fsync failed. The kernel may have dropped the dirty pages and may report success for the next fsync. */
-    private volatile boolean suspect;
+    private volatile boolean fsyncFailed;
     /** Whether the entry of the log's directory in its parent has been fsynced. */
-    private volatile boolean logNameDurable;
+    private volatile boolean dirEntryDurable;
 
-    boolean isSuspect() {
-        return suspect;
+    boolean hasFsyncFailed() {
+        return fsyncFailed;
     }
 
-    void suspect(boolean suspect) {
-        this.suspect = suspect;
+    void fsyncFailed(boolean fsyncFailed) {
+        this.fsyncFailed = fsyncFailed;
     }
 
-    boolean isLogNameDurable() {
-        return logNameDurable;
+    boolean isDirEntryDurable() {
+        return dirEntryDurable;
     }
 
-    void logNameIsDurable() {
-        logNameDurable = true;
+    void markDirEntryDurable() {
+        dirEntryDurable = true;
     }
 }

@@ -12,7 +12,7 @@ public record FlushPolicy(long flushMessages, long flushMs) {
     }
 
     /** Whether a flush is due; never when nothing is unflushed. */
-    public boolean due(long unflushedMessages, long msSinceLastFlush) {
+    public boolean isDue(long unflushedMessages, long msSinceLastFlush) {
         return unflushedMessages > 0 && (unflushedMessages >= flushMessages || msSinceLastFlush >= flushMs);
     }
 }

@@ -7,9 +7,9 @@ import java.io.IOException;
  * to the owner through {@link PartitionLog#onFlushed}.
  */
 public interface FlushTicket {
-    /** Returns the end offset (exclusive) that is durable once {@link #force} returns. */
+    /** Returns the end offset (exclusive) that is durable once {@link #fsync} returns. */
     LogPosition end();
 
     /** Fsyncs everything before {@link #end}. Blocks on disk I/O. */
-    void force() throws IOException;
+    void fsync() throws IOException;
 }

@@ -2,10 +2,10 @@ package io.millrace.log;
 
 import io.millrace.common.EpochEnd;
 import io.millrace.common.file.FileReplacement;
-import io.millrace.log.record.RecordBatch;
 import io.millrace.log.file.CheckpointFile;
 import io.millrace.log.file.FileOpener;
 import io.millrace.log.file.FsyncFailureGuard;
+import io.millrace.log.record.RecordBatch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,8 +32,8 @@ public final class LeaderEpochCache {
 
     private final Path file;
     private volatile Entry[] entries;
-    private volatile boolean forced = true;
-    private final FsyncFailureGuard content = new FsyncFailureGuard();
+    private volatile boolean synced = true;
+    private final FsyncFailureGuard fsyncGuard = new FsyncFailureGuard();
 
     private LeaderEpochCache(Path file, Entry[] entries) {
         this.file = file;
@@ -49,13 +49,13 @@ public final class LeaderEpochCache {
             if (index > 0
                     && (entries[index].leaderEpoch <= entries[index - 1].leaderEpoch
                             || entries[index].startOffset < entries[index - 1].startOffset)) {
-                throw new CheckpointFile.Damaged(file + ": '" + lines.get(index) + "' is out of order");
+                throw new CheckpointFile.MalformedException(file + ": '" + lines.get(index) + "' is out of order");
             }
         }
         return new LeaderEpochCache(file, entries);
     }
 
-    private static Entry parse(Path file, String line) throws CheckpointFile.Damaged {
+    private static Entry parse(Path file, String line) throws CheckpointFile.MalformedException {
         int space = line.indexOf(' ');
         try {
             Entry entry = new Entry(
@@ -67,7 +67,7 @@ public final class LeaderEpochCache {
         } catch (NumberFormatException notNumbers) {
             // Reported below, like invalid numbers.
         }
-        throw new CheckpointFile.Damaged(file + ": '" + line + "' is not a leader epoch and an offset");
+        throw new CheckpointFile.MalformedException(file + ": '" + line + "' is not a leader epoch and an offset");
     }
 
     /** Creates an empty cache regardless of the file's content. The file is replaced on the next change. */
@@ -107,19 +107,19 @@ public final class LeaderEpochCache {
         // the entry is relied on.
         CheckpointFile.writeLines(file, lines, FileReplacement.Durability.LATER);
         entries = next;
-        forced = false; // Set after the write, or a concurrent fsync of the old file would count for this one.
+        synced = false; // Set after the write, or a concurrent fsync of the old file would count for this one.
     }
 
     /** Fsyncs the file if it has changed since the last fsync. Any thread. */
-    void force(FileOpener opener) throws IOException {
-        if (!forced) {
-            forced = true;
+    void fsync(FileOpener opener) throws IOException {
+        if (!synced) {
+            synced = true;
             try {
-                content.force(opener, file);
-                FileReplacement.force(
+                fsyncGuard.fsync(opener, file);
+                FileReplacement.fsync(
                         Objects.requireNonNull(file.toAbsolutePath().getParent()));
             } catch (IOException notOnDisk) {
-                forced = false;
+                synced = false;
                 throw notOnDisk;
             }
         }
@@ -127,7 +127,7 @@ public final class LeaderEpochCache {
 
     /** Rewrites the file after a failed fsync. */
     void restore() {
-        content.restore(() -> replace(entries));
+        fsyncGuard.restore(() -> replace(entries));
     }
 
     /** Any thread. */
@@ -151,7 +151,7 @@ public final class LeaderEpochCache {
      * Returns the expected epoch if a batch's epoch contradicts this cache, otherwise empty. A batch without an epoch,
      * as written by older Kafka versions, never contradicts it. Any thread.
      */
-    OptionalInt dueInsteadOf(RecordBatch batch) {
+    OptionalInt expectedEpochIfMismatch(RecordBatch batch) {
         OptionalInt due = epochOf(batch.baseOffset());
         boolean agrees = due.isEmpty()
                 || batch.leaderEpoch() == RecordBatch.NO_LEADER_EPOCH

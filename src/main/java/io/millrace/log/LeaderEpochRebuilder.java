@@ -20,8 +20,8 @@ final class LeaderEpochRebuilder {
     private LeaderEpochRebuilder() {}
 
     /** The leader epoch and base offset of a batch. */
-    private record Found(int epoch, long offset) {
-        static final Found NONE = new Found(Integer.MAX_VALUE, Long.MAX_VALUE);
+    private record EpochOffset(int epoch, long offset) {
+        static final EpochOffset NONE = new EpochOffset(Integer.MAX_VALUE, Long.MAX_VALUE);
     }
 
     /**
@@ -43,19 +43,19 @@ final class LeaderEpochRebuilder {
     }
 
     private static void fill(LeaderEpochCache epochs, LogSegment segment, long end) throws IOException {
-        Found known = at(segment, segment.baseOffset());
-        while (!known.equals(Found.NONE)) {
+        EpochOffset known = at(segment, segment.baseOffset());
+        while (!known.equals(EpochOffset.NONE)) {
             epochs.assign(known.epoch(), known.offset());
             known = next(segment, known, end);
         }
     }
 
     /** Finds the first batch of a later epoch. */
-    private static Found next(LogSegment segment, Found known, long end) throws IOException {
+    private static EpochOffset next(LogSegment segment, EpochOffset known, long end) throws IOException {
         long low = known.offset();
         long high = end - 1;
         if (high <= low || at(segment, high).epoch() == known.epoch()) {
-            return Found.NONE;
+            return EpochOffset.NONE;
         }
         while (high - low > 1) {
             long middle = low + (high - low) / 2;
@@ -69,18 +69,18 @@ final class LeaderEpochRebuilder {
     }
 
     /** Finds the batch that contains an offset, or the next batch if compaction has left a gap. */
-    private static Found at(LogSegment segment, long offset) throws IOException {
+    private static EpochOffset at(LogSegment segment, long offset) throws IOException {
         int sizeBytes = segment.records().sizeBytes();
         long place = segment.find(offset, sizeBytes);
         if (place == RecentBatches.UNKNOWN) {
-            return Found.NONE;
+            return EpochOffset.NONE;
         }
         BatchCursor cursor = segment.cursor(RecentBatches.position(place), sizeBytes);
         if (!cursor.next()) {
-            segment.failIfDamaged(cursor);
-            return Found.NONE;
+            segment.failIfCorrupt(cursor);
+            return EpochOffset.NONE;
         }
         RecordBatch batch = cursor.batch();
-        return new Found(batch.leaderEpoch(), batch.baseOffset());
+        return new EpochOffset(batch.leaderEpoch(), batch.baseOffset());
     }
 }

@@ -4,15 +4,15 @@ import io.millrace.common.AbortedTransaction;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.TopicConfig;
+import io.millrace.log.producer.AppendOrigin;
+import io.millrace.log.producer.CompletedTransaction;
+import io.millrace.log.producer.ProducerStateManager;
+import io.millrace.log.producer.ProducerVerdict;
 import io.millrace.log.record.Compression;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordBatchValidator;
 import io.millrace.log.record.RecordReader;
-import io.millrace.log.producer.AppendOrigin;
-import io.millrace.log.producer.CompletedTransaction;
-import io.millrace.log.producer.ProducerStateManager;
-import io.millrace.log.producer.ProducerVerdict;
 import io.millrace.log.segment.LogSegment;
 import io.millrace.log.segment.RollPolicy;
 import java.io.IOException;
@@ -85,31 +85,31 @@ final class LogAppender {
             case REPLICATION -> validator.validateReplicated(batches);
         };
         if (checked instanceof Outcome.Refused<ByteBuffer> refused) {
-            return refuse(refused.refusal());
+            return reject(refused.error());
         }
         ByteBuffer bytes = ((Outcome.Done<ByteBuffer>) checked).value();
         try {
-            AppendOutcome early = admit(bytes, leaderEpoch, origin);
+            AppendOutcome early = validateAndAssign(bytes, leaderEpoch, origin);
             if (early != null) {
                 return early;
             }
         } catch (CorruptRecordException corrupt) {
-            return refuse(
+            return reject(
                     OperationError.Reason.CORRUPT_MESSAGE,
                     "A batch for " + state.topicPartition() + " is corrupt: " + corrupt.getMessage());
         }
         long firstOffset = batch.wrap(bytes, bytes.position()).baseOffset();
-        if (RollPolicy.due(
+        if (RollPolicy.shouldRoll(
                 state.segments().active(), state.config(), bytes.remaining(), nextOffset - 1, maxTimestampMs, nowMs)) {
             roller.roll(firstOffset, nextOffset - 1);
         }
         if (!RollPolicy.fits(state.segments().active(), nextOffset - 1)) {
-            return refuse(
+            return reject(
                     OperationError.Reason.INVALID_RECORD,
                     "The batches span more than 2^31 offsets. Send them separately.");
         }
         if (skipsOffsets) {
-            state.gaps().expect();
+            state.gaps().allowGaps();
         }
         write(bytes);
         return new AppendOutcome.Appended(
@@ -123,24 +123,26 @@ final class LogAppender {
      * Checks each batch against the producer state and assigns offsets and the epoch. Returns null if all may be
      * appended.
      */
-    private @Nullable AppendOutcome admit(ByteBuffer bytes, int leaderEpoch, AppendOrigin origin)
+    private @Nullable AppendOutcome validateAndAssign(ByteBuffer bytes, int leaderEpoch, AppendOrigin origin)
             throws CorruptRecordException, IOException {
         nextOffset = state.logEnd().offset();
         maxTimestampMs = RecordBatch.NO_TIMESTAMP;
         skipsOffsets = false;
         if (!bytes.hasRemaining()) {
-            return refuse(
+            return reject(
                     OperationError.Reason.INVALID_RECORD, "Nothing to append: the data contains no complete batch.");
         }
         if (bytes.remaining() > state.config().segmentBytes()) {
-            return refuse(
+            return reject(
                     OperationError.Reason.RECORD_LIST_TOO_LARGE,
                     "An append of " + bytes.remaining() + " bytes to " + state.topicPartition()
                             + " exceeds segment.bytes=" + state.config().segmentBytes() + ".");
         }
         for (int at = bytes.position(); at < bytes.limit(); at += batch.sizeBytes()) {
             batch.wrap(bytes, at);
-            AppendOutcome early = origin == AppendOrigin.REPLICATION ? follow(leaderEpoch) : lead(leaderEpoch, origin);
+            AppendOutcome early = origin == AppendOrigin.REPLICATION
+                    ? admitAsFollower(leaderEpoch)
+                    : admitAsLeader(leaderEpoch, origin);
             if (early != null) {
                 return early;
             }
@@ -154,9 +156,9 @@ final class LogAppender {
      * A deposed leader may have truncated and refilled its log while a response was being sent. The response then holds
      * newer records that do not continue this log.
      */
-    private @Nullable AppendOutcome follow(int leaderEpoch) {
+    private @Nullable AppendOutcome admitAsFollower(int leaderEpoch) {
         if (batch.leaderEpoch() > leaderEpoch) {
-            return refuse(
+            return reject(
                     OperationError.Reason.CORRUPT_MESSAGE,
                     "A replicated batch at offset " + batch.baseOffset() + " has leader epoch " + batch.leaderEpoch()
                             + ", so it cannot come from the leader in epoch " + leaderEpoch + " of "
@@ -166,13 +168,13 @@ final class LogAppender {
             skipsOffsets |= batch.baseOffset() > nextOffset;
             return null;
         }
-        return refuse(
+        return reject(
                 OperationError.Reason.OFFSET_OUT_OF_RANGE,
                 "A replicated batch at offset " + batch.baseOffset() + " is below the log end offset " + nextOffset
                         + " of " + state.topicPartition() + ".");
     }
 
-    private @Nullable AppendOutcome lead(int leaderEpoch, AppendOrigin origin)
+    private @Nullable AppendOutcome admitAsLeader(int leaderEpoch, AppendOrigin origin)
             throws CorruptRecordException, IOException {
         ProducerVerdict verdict = state.producers().check(batch, origin);
         if (verdict instanceof ProducerVerdict.Duplicate duplicate) {
@@ -182,15 +184,15 @@ final class LogAppender {
                     rules.logAppendTime() ? duplicate.timestampMs() : RecordBatch.NO_TIMESTAMP,
                     state.logStartOffset());
         }
-        if (verdict instanceof ProducerVerdict.Forgotten forgotten) {
-            return new AppendOutcome.Forgotten(forgotten.beforeOffset(), state.logStartOffset());
+        if (verdict instanceof ProducerVerdict.OldDuplicate forgotten) {
+            return new AppendOutcome.OldDuplicate(forgotten.beforeOffset(), state.logStartOffset());
         }
         if (verdict instanceof ProducerVerdict.RepeatedMarker) {
             long last = nextOffset - 1; // The marker's offset is unknown, but it is committed once the whole log is.
             return new AppendOutcome.Duplicate(last, last, RecordBatch.NO_TIMESTAMP, state.logStartOffset());
         }
-        if (verdict instanceof ProducerVerdict.Refused refused) {
-            return refuse(refused.refusal());
+        if (verdict instanceof ProducerVerdict.Rejected refused) {
+            return reject(refused.error());
         }
         batch.baseOffset(nextOffset);
         batch.leaderEpoch(leaderEpoch);
@@ -206,16 +208,16 @@ final class LogAppender {
             active.records().write(bytes);
             aheadOfLog = true;
             for (int at = from; at < from + sizeBytes; at += batch.sizeBytes()) {
-                note(active, batch.wrap(bytes, at), position + at - from);
+                applyBatch(active, batch.wrap(bytes, at), position + at - from);
             }
         } catch (CorruptRecordException corrupt) {
-            active.records().reject(corrupt);
+            active.records().rollBackWrite(corrupt);
             throw new IOException("A control batch for " + state.topicPartition() + " is corrupt", corrupt);
         } catch (IOException | RuntimeException failed) {
-            active.records().reject(failed);
+            active.records().rollBackWrite(failed);
             throw failed;
         }
-        active.records().accept(sizeBytes);
+        active.records().commitWrite(sizeBytes);
         state.hotTail()
                 .onAppend(
                         state.logEnd().offset(),
@@ -227,7 +229,8 @@ final class LogAppender {
         state.refreshFirstUnstable(reader);
     }
 
-    private void note(LogSegment active, RecordBatch written, int position) throws IOException, CorruptRecordException {
+    private void applyBatch(LogSegment active, RecordBatch written, int position)
+            throws IOException, CorruptRecordException {
         state.epochs().assign(written.leaderEpoch(), written.baseOffset());
         Optional<CompletedTransaction> completed = state.producers().append(written);
         if (completed.isPresent() && completed.get().aborted()) {
@@ -240,14 +243,14 @@ final class LogAppender {
                             aborted.lastOffset(),
                             state.producers().lastStableOffset(aborted)));
         }
-        active.note(written, position);
+        active.indexBatch(written, position);
     }
 
-    private AppendOutcome refuse(OperationError.Reason reason, String message) {
-        return refuse(new OperationError(reason, message));
+    private AppendOutcome reject(OperationError.Reason reason, String message) {
+        return reject(new OperationError(reason, message));
     }
 
-    private AppendOutcome refuse(OperationError operationError) {
-        return new AppendOutcome.Refused(operationError, state.logStartOffset());
+    private AppendOutcome reject(OperationError operationError) {
+        return new AppendOutcome.Rejected(operationError, state.logStartOffset());
     }
 }

@@ -46,22 +46,23 @@ public record LogComponents(
         }
         try {
             FlushTicket ticket = flusher.prepare();
-            ticket.force();
+            ticket.fsync();
             flusher.onFlushed(ticket);
             LogSegment active = state.segments().active();
-            active.records().trimForGood(); // Must precede the clean-shutdown marker, which implies valid file lengths.
+            active.records()
+                    .trimAndFsync(); // Must precede the clean-shutdown marker, which implies valid file lengths.
             active.seal();
             state.takeProducerSnapshot();
         } finally {
-            abandon();
+            closeWithoutFlush();
         }
     }
 
     /** Closes the files without flushing. Slices held by readers stay valid. */
-    void abandon() throws IOException {
+    void closeWithoutFlush() throws IOException {
         state.close();
-        flusher.space().release();
-        state.producers().forgetProducers();
+        flusher.preallocation().release();
+        state.producers().clearProducers();
         for (LogSegment segment : state.segments().list()) {
             segment.close();
         }

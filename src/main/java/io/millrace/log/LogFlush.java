@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One flush of a log: the records between two positions, with their directory entries, indexes and snapshots.
- * Immutable; {@link #force} runs on one thread while the owner keeps appending after {@link #end}.
+ * Immutable; {@link #fsync} runs on one thread while the owner keeps appending after {@link #end}.
  */
 final class LogFlush implements FlushTicket {
     private static final Logger LOG = LoggerFactory.getLogger(LogFlush.class);
@@ -56,7 +56,7 @@ final class LogFlush implements FlushTicket {
     }
 
     /** Returns whether this flush belongs to the log with the given state. */
-    boolean isOf(LogState candidate) {
+    boolean belongsTo(LogState candidate) {
         return state == candidate;
     }
 
@@ -65,20 +65,20 @@ final class LogFlush implements FlushTicket {
     }
 
     @Override
-    public void force() throws IOException {
+    public void fsync() throws IOException {
         if (dirty.isEmpty()) {
-            state.epochs().force(state.environment().opener()); // An epoch may have started after the last record.
+            state.epochs().fsync(state.environment().opener()); // An epoch may have started after the last record.
             return;
         }
-        boolean again = health.isSuspect();
+        boolean again = health.hasFsyncFailed();
         try {
             for (LogSegment segment : dirty) {
-                force(segment, again);
+                fsync(segment, again);
             }
-            state.epochs().force(state.environment().opener());
-            forceNames();
+            state.epochs().fsync(state.environment().opener());
+            fsyncDirectories();
         } catch (IOException failed) {
-            health.suspect(true);
+            health.fsyncFailed(true);
             if (!again) {
                 LOG.warn(
                         "{}: fsync failed in {} for offsets {} to {}; they remain unacknowledged and will be"
@@ -92,7 +92,7 @@ final class LogFlush implements FlushTicket {
             throw failed;
         }
         if (again) {
-            health.suspect(false);
+            health.fsyncFailed(false);
             LOG.info(
                     "{}: flushed offsets {} to {} after an earlier failure",
                     state.topicPartition(),
@@ -101,19 +101,19 @@ final class LogFlush implements FlushTicket {
         }
     }
 
-    private void force(LogSegment segment, boolean again) throws IOException {
+    private void fsync(LogSegment segment, boolean again) throws IOException {
         SegmentFile records = segment.records();
         if (!records.retain()) {
             return; // The segment was deleted concurrently.
         }
         try {
             if (again) {
-                writeAgain(segment);
+                rewriteUnflushed(segment);
             }
-            records.force(false);
-            segment.indexes().transactions().force(records.opener());
+            records.fsync(false);
+            segment.indexes().transactions().fsync(records.opener());
             if (segment.baseOffset() != end.segmentBaseOffset()) {
-                forceSealed(segment);
+                fsyncSealed(segment);
             }
         } finally {
             records.release();
@@ -121,37 +121,37 @@ final class LogFlush implements FlushTicket {
     }
 
     /** Fsyncs the files that recovery after a power failure would otherwise have to rebuild. */
-    private void forceSealed(LogSegment segment) throws IOException {
-        segment.indexes().force(segment.records().opener());
+    private void fsyncSealed(LogSegment segment) throws IOException {
+        segment.indexes().fsync(segment.records().opener());
         LogSegment next = state.segments().higher(segment.baseOffset());
         if (next != null) {
             try {
-                FileReplacement.force(LogFiles.of(state.directory(), next.baseOffset(), LogFiles.SNAPSHOT));
+                FileReplacement.fsync(LogFiles.of(state.directory(), next.baseOffset(), LogFiles.SNAPSHOT));
             } catch (NoSuchFileException removed) {
                 LOG.debug("{}: snapshot {} was already deleted", state.topicPartition(), next.baseOffset(), removed);
             }
         }
     }
 
-    private void forceNames() throws IOException {
+    private void fsyncDirectories() throws IOException {
         Path directory = state.directory();
         boolean fresh = false;
         for (LogSegment segment : dirty) {
-            fresh |= !segment.isNameDurable();
+            fresh |= !segment.isDirEntryDurable();
         }
         if (fresh) {
-            FileReplacement.force(directory);
-            dirty.forEach(LogSegment::nameIsDurable);
+            FileReplacement.fsync(directory);
+            dirty.forEach(LogSegment::markDirEntryDurable);
         }
-        if (!health.isLogNameDurable()) {
-            FileReplacement.force(
+        if (!health.isDirEntryDurable()) {
+            FileReplacement.fsync(
                     Objects.requireNonNull(directory.toAbsolutePath().getParent()));
-            health.logNameIsDurable();
+            health.markDirEntryDurable();
         }
     }
 
     /** Rewrites the unflushed bytes to dirty their pages again, after checking that they are still intact. */
-    private void writeAgain(LogSegment segment) throws IOException {
+    private void rewriteUnflushed(LogSegment segment) throws IOException {
         SegmentFile records = segment.records();
         int first = segment.baseOffset() == from.segmentBaseOffset() ? from.position() : 0;
         int last = segment.baseOffset() == end.segmentBaseOffset() ? end.position() : records.sizeBytes();
@@ -163,7 +163,7 @@ final class LogFlush implements FlushTicket {
                         + " was lost before it was fsynced; restart the broker to truncate it");
             }
         }
-        segment.failIfDamaged(cursor);
+        segment.failIfCorrupt(cursor);
         for (int at = first; at < last; at += window.capacity()) {
             window.clear().limit(Math.min(window.capacity(), last - at));
             records.readFully(window, at);

@@ -18,37 +18,37 @@ final class LogFlusher {
      * The byte and time intervals between writes of index entries and producer snapshots. Each bounds how much recovery
      * reads before the recovery point. Together they limit the number of small file writes under heavy load.
      */
-    private static final long COMPANION_INTERVAL_BYTES = 2 << 20;
+    private static final long INDEX_WRITE_INTERVAL_BYTES = 2 << 20;
 
-    private static final long COMPANION_INTERVAL_NANOS = 1_000_000_000;
+    private static final long INDEX_WRITE_INTERVAL_NANOS = 1_000_000_000;
 
     private final LogState state;
     private final FlushHealth health = new FlushHealth();
-    private final PreallocationPolicy space;
-    private LogPosition companionsAt;
-    private long companionsAtNanos;
+    private final PreallocationPolicy preallocation;
+    private LogPosition indexesWrittenAt;
+    private long indexesWrittenAtNanos;
     /** Offset of the last snapshot taken by this flusher, which the next one replaces. */
     private long snapshotOffset = -1;
 
-    private boolean companionsFailed;
+    private boolean indexWriteFailed;
 
     LogFlusher(LogState state) {
         this.state = state;
-        this.space = new PreallocationPolicy(state);
-        this.companionsAt = state.logEnd();
-        this.companionsAtNanos = state.environment().clock().nowNanos() - COMPANION_INTERVAL_NANOS;
+        this.preallocation = new PreallocationPolicy(state);
+        this.indexesWrittenAt = state.logEnd();
+        this.indexesWrittenAtNanos = state.environment().clock().nowNanos() - INDEX_WRITE_INTERVAL_NANOS;
     }
 
     FlushTicket prepare() {
         LogPosition end = state.logEnd();
         LogPosition from = state.flushedEnd();
         List<LogSegment> dirty = from.offset() == end.offset() ? List.of() : dirtySince(from);
-        restoreCompanions(dirty);
+        restoreAuxiliaryFiles(dirty);
         return new LogFlush(state, health, dirty, from, end);
     }
 
     /** Rewrites only the small files. The flush itself rewrites the records, which may be large. */
-    private void restoreCompanions(List<LogSegment> dirty) {
+    private void restoreAuxiliaryFiles(List<LogSegment> dirty) {
         state.epochs().restore();
         for (LogSegment segment : dirty) {
             segment.indexes().transactions().restore();
@@ -68,46 +68,46 @@ final class LogFlusher {
                 .toList();
     }
 
-    PreallocationPolicy space() {
-        return space;
+    PreallocationPolicy preallocation() {
+        return preallocation;
     }
 
     void onFlushed(FlushTicket ticket) {
         LogFlush flush = (LogFlush) ticket;
-        if (!flush.isOf(state) || flush.truncations() != state.truncations()) {
+        if (!flush.belongsTo(state) || flush.truncations() != state.truncations()) {
             return; // The log was moved or truncated since, so its current bytes are not the ones that were fsynced.
         }
         long flushedBytes = flush.sizeBytes();
         state.environment().backlog().add(flushedBytes);
-        space.onFlushed(flushedBytes);
+        preallocation.onFlushed(flushedBytes);
         state.advanceFlushedEnd(flush.end());
         LogPosition end = state.logEnd();
         long nowNanos = state.environment().clock().nowNanos();
-        if (end.segmentBaseOffset() != companionsAt.segmentBaseOffset()
-                || (end.position() - companionsAt.position() >= intervalBytes()
-                        && nowNanos - companionsAtNanos >= COMPANION_INTERVAL_NANOS)) {
-            companionsAtNanos = nowNanos;
-            writeCompanions(end);
+        if (end.segmentBaseOffset() != indexesWrittenAt.segmentBaseOffset()
+                || (end.position() - indexesWrittenAt.position() >= intervalBytes()
+                        && nowNanos - indexesWrittenAtNanos >= INDEX_WRITE_INTERVAL_NANOS)) {
+            indexesWrittenAtNanos = nowNanos;
+            writeIndexesAndSnapshot(end);
         }
     }
 
     /** Large snapshots are written less often, so that they stay a fraction of what the log writes. */
     private long intervalBytes() {
         return Math.max(
-                COMPANION_INTERVAL_BYTES, 4 * state.producers().snapshots().lastSizeBytes());
+                INDEX_WRITE_INTERVAL_BYTES, 4 * state.producers().snapshots().lastSizeBytes());
     }
 
-    private void writeCompanions(LogPosition end) {
-        companionsAt = end;
+    private void writeIndexesAndSnapshot(LogPosition end) {
+        indexesWrittenAt = end;
         if (state.isClosed()) {
             return;
         }
         try {
             state.segments().active().persistIndexes();
             snapshot(end);
-            companionsFailed = false;
+            indexWriteFailed = false;
         } catch (IOException failed) {
-            if (!companionsFailed) {
+            if (!indexWriteFailed) {
                 LOG.warn(
                         "{}: cannot write index entries or the producer snapshot in {}; recovery after a crash will"
                                 + " take longer. Cause: {}",
@@ -115,7 +115,7 @@ final class LogFlusher {
                         state.directory(),
                         failed.toString());
             }
-            companionsFailed = true;
+            indexWriteFailed = true;
         }
     }
 

@@ -56,7 +56,7 @@ public final class LogLoader {
 
     public PartitionLog load(TopicPartition topicPartition, Path directory, TopicConfig config, Checkpoints checkpoints)
             throws IOException {
-        OptionalLong lost = Files.exists(directory) ? new LeftoverFiles(directory).settle() : OptionalLong.empty();
+        OptionalLong lost = Files.exists(directory) ? new LeftoverFiles(directory).cleanUp() : OptionalLong.empty();
         TopicId topicId = PartitionMetadataFile.read(directory).orElse(TopicId.ZERO);
         LeaderEpochCache epochs = loadEpochs(topicPartition, directory, checkpoints.clean());
         boolean epochsKnown = epochs.latestEpoch().isPresent();
@@ -65,10 +65,11 @@ public final class LogLoader {
         }
         List<LogSegment> segments = openSegments(directory, config);
         boolean mayHaveGaps = mayHaveGaps(directory, config, checkpoints, segments);
-        OptionalLong hole = mayHaveGaps ? lost : hole(checkpoints, segments);
-        BroughtUp broughtUp = bringUp(topicPartition, directory, config, checkpoints, epochs, segments, !mayHaveGaps);
+        OptionalLong hole = mayHaveGaps ? lost : firstMissingOffset(checkpoints, segments);
+        LoadResult broughtUp =
+                recoverSegments(topicPartition, directory, config, checkpoints, epochs, segments, !mayHaveGaps);
         long end = broughtUp.end();
-        boolean cut = broughtUp.damaged() || end < checkpoints.recoveryPoint();
+        boolean cut = broughtUp.corrupt() || end < checkpoints.recoveryPoint();
         long start = Math.max(checkpoints.logStartOffset(), segments.get(0).baseOffset());
         if (end < start) {
             LOG.warn(
@@ -91,10 +92,10 @@ public final class LogLoader {
                 .snapshots()
                 .deleteStrays(segments.stream().map(LogSegment::baseOffset).toList());
         try {
-            LogRebuild.producers(
+            LogRebuild.rebuildProducerState(
                     producers, segments, start, end, environment.clock().nowMs(), window);
         } catch (IOException | RuntimeException failed) {
-            producers.forgetProducers();
+            producers.clearProducers();
             throw failed;
         }
         LogSegment active = segments.get(segments.size() - 1);
@@ -141,9 +142,9 @@ public final class LogLoader {
             Path directory, TopicConfig config, Checkpoints checkpoints, List<LogSegment> segments) throws IOException {
         OffsetGapMarker gaps = new OffsetGapMarker(directory);
         if ((config.cleanupCompact() || checkpoints.compacted()) && segments.size() > 1) {
-            gaps.expect();
+            gaps.allowGaps();
         }
-        return gaps.known() || config.cleanupCompact() || checkpoints.compacted();
+        return gaps.gapsAllowed() || config.cleanupCompact() || checkpoints.compacted();
     }
 
     /**
@@ -151,7 +152,7 @@ public final class LogLoader {
      * that begins after the start offset checkpointed by a clean shutdown has lost data. After a crash, retention may
      * have advanced the start since the checkpoint.
      */
-    private OptionalLong hole(Checkpoints checkpoints, List<LogSegment> segments) throws IOException {
+    private OptionalLong firstMissingOffset(Checkpoints checkpoints, List<LogSegment> segments) throws IOException {
         if (segments.isEmpty()) {
             return OptionalLong.empty();
         }
@@ -163,10 +164,10 @@ public final class LogLoader {
     }
 
     /** The end offset of a loaded log, and whether it had to be truncated there. */
-    private record BroughtUp(long end, boolean damaged) {}
+    private record LoadResult(long end, boolean corrupt) {}
 
     /** Leaves only the log's valid segments in {@code segments}, with the last one active. */
-    private BroughtUp bringUp(
+    private LoadResult recoverSegments(
             TopicPartition topicPartition,
             Path directory,
             TopicConfig config,
@@ -179,10 +180,10 @@ public final class LogLoader {
             long start = checkpoints.logStartOffset();
             segments.add(LogRoller.create(
                     environment, directory, start, config, environment.clock().nowMs()));
-            return new BroughtUp(start, false);
+            return new LoadResult(start, false);
         }
         if (checkpoints.clean()) {
-            return new BroughtUp(LogRebuild.resume(segments.get(segments.size() - 1), window), false);
+            return new LoadResult(LogRebuild.resume(segments.get(segments.size() - 1), window), false);
         }
         LogRecovery recovery = new LogRecovery(
                 topicPartition, directory, environment, epochs, checkpoints.recoveryPoint(), dense, window);
@@ -198,8 +199,8 @@ public final class LogLoader {
                     checkpoints.recoveryPoint());
         }
         // Without flush.before.ack, other replicas may have acknowledged records that never reached this disk.
-        boolean lost = recovered.damaged() || (recovered.torn() && !config.flushBeforeAck());
-        return new BroughtUp(recovered.nextOffset(), lost);
+        boolean lost = recovered.corrupt() || (recovered.torn() && !config.flushBeforeAck());
+        return new LoadResult(recovered.nextOffset(), lost);
     }
 
     private void restart(Path directory, TopicConfig config, List<LogSegment> segments, long start) throws IOException {
@@ -219,7 +220,7 @@ public final class LogLoader {
         Path file = directory.resolve(LeaderEpochCache.FILE_NAME);
         try {
             return LeaderEpochCache.load(file);
-        } catch (CheckpointFile.Damaged damaged) {
+        } catch (CheckpointFile.MalformedException damaged) {
             LOG.atLevel(clean ? Level.WARN : Level.INFO)
                     .log(
                             "{}: rebuilding the leader epoch checkpoint from the log, with no data loss: {}",
@@ -244,7 +245,7 @@ public final class LogLoader {
         }
         segments.sort(Comparator.comparingLong(LogSegment::baseOffset));
         for (int sealed = 0; sealed < segments.size() - 1; sealed++) {
-            segments.get(sealed).indexes().dropZeros();
+            segments.get(sealed).indexes().trimPreallocated();
         }
         return segments;
     }

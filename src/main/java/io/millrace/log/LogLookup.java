@@ -27,7 +27,7 @@ public final class LogLookup {
      * The most markers and aborted batches to skip when searching for an unread record. Beyond that, one is assumed to
      * exist.
      */
-    private static final int MAX_PASSED_BATCHES = 10_000;
+    private static final int MAX_SKIPPED_BATCHES = 10_000;
 
     private final LogState state;
     private final AbortedTransactions aborted;
@@ -99,9 +99,10 @@ public final class LogLookup {
                 BatchCursor cursor = segment.cursor(segment.indexes().positionOf(offset, records), limit);
                 while (cursor.next() && cursor.batch().baseOffset() < boundOffset) {
                     RecordBatch batch = cursor.batch();
-                    if (batch.lastOffset() >= offset && (isForReaders(batch) || ++passed > MAX_PASSED_BATCHES)) {
+                    if (batch.lastOffset() >= offset
+                            && (isVisibleToConsumers(batch) || ++passed > MAX_SKIPPED_BATCHES)) {
                         return Optional.of(new UnreadRecords(
-                                timestampWithin(batch, offset), segment.largestTimestampMs(), bytesBehind(segment)));
+                                timestampWithin(batch, offset), segment.largestTimestampMs(), bytesAfter(segment)));
                     }
                 }
             } finally {
@@ -113,7 +114,7 @@ public final class LogLookup {
     }
 
     /** Consumers never see markers, and read_committed consumers never see aborted records. */
-    private boolean isForReaders(RecordBatch batch) throws IOException {
+    private boolean isVisibleToConsumers(RecordBatch batch) throws IOException {
         if (batch.isControl() || !batch.isTransactional()) {
             return !batch.isControl();
         }
@@ -123,7 +124,7 @@ public final class LogLookup {
                         && one.lastOffset() > batch.lastOffset());
     }
 
-    private long bytesBehind(LogSegment segment) {
+    private long bytesAfter(LogSegment segment) {
         long bytes = 0;
         for (LogSegment each : state.segments().list()) {
             bytes += each.baseOffset() > segment.baseOffset() ? each.records().sizeBytes() : 0;
@@ -140,7 +141,7 @@ public final class LogLookup {
         long sizeBytes = state.segments().sizeBytes();
         long start = state.logStartOffset();
         long end = state.logEnd().offset();
-        int count = Retention.expired(segments, sizeBytes, config, start, end, highWatermark, 0, state.nowMs());
+        int count = Retention.deletableCount(segments, sizeBytes, config, start, end, highWatermark, 0, state.nowMs());
         long behind = count == segments.size() ? end : segments.get(count).baseOffset();
         long records = Math.max(0, behind - start);
         if (config.cleanupDelete() && config.retentionMs() >= 0) {
@@ -195,7 +196,7 @@ public final class LogLookup {
                 }
             }
         }
-        segment.failIfDamaged(cursor);
+        segment.failIfCorrupt(cursor);
         return Optional.empty();
     }
 

@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class LogReader {
     /** A segment can disappear only once per deletion or compaction, so more attempts than this indicate a fault. */
-    private static final int MAX_ROUNDS = 5;
+    private static final int MAX_ATTEMPTS = 5;
 
-    private static final Outcome<RecordSlice> NOTHING = Outcome.done(RecordSlice.EMPTY);
+    private static final Outcome<RecordSlice> EMPTY = Outcome.done(RecordSlice.EMPTY);
 
     private final LogState state;
     private final LogSegments segments;
@@ -41,23 +41,23 @@ final class LogReader {
             return outOfRange(offset);
         }
         if (offset >= upperBound.offset()) {
-            return NOTHING;
+            return EMPTY;
         }
         try {
             Outcome<RecordSlice> found = slice(offset, maxBytes, upperBound, minOneBatch);
             return found == null ? outOfRange(offset) : found;
         } catch (CorruptBatchException broken) {
-            Optional<CorruptionTracker.Found> damage = state.damage().found();
+            Optional<CorruptionTracker.Finding> damage = state.corruption().firstFinding();
             if (damage.isEmpty()) {
                 throw broken;
             }
-            return damaged(offset, damage.get().damage());
+            return corruptionError(offset, damage.get().corruption());
         } catch (IOException unreadable) {
-            Optional<CorruptionTracker.Found> damage = state.damage().found();
+            Optional<CorruptionTracker.Finding> damage = state.corruption().firstFinding();
             if (damage.isPresent() && damage.get().segment() == segments.floor(offset)) {
-                return damaged(offset, damage.get().damage());
+                return corruptionError(offset, damage.get().corruption());
             }
-            state.damage().doubtFiles();
+            state.corruption().requestFileCheck();
             throw unreadable;
         }
     }
@@ -87,42 +87,42 @@ final class LogReader {
                     int sizeBytes = Math.min(maxBytes, limit - position);
                     if (sizeBytes < firstBytes) {
                         if (!minOneBatch) {
-                            return NOTHING;
+                            return EMPTY;
                         }
                         sizeBytes = firstBytes;
                     }
-                    return segment.checked().contains(position, position + sizeBytes)
-                            ? take(segment, position, sizeBytes)
-                            : takeSound(segment, offset, position, sizeBytes, limit);
+                    return segment.verified().contains(position, position + sizeBytes)
+                            ? openSlice(segment, position, sizeBytes)
+                            : openVerifiedSlice(segment, offset, position, sizeBytes, limit);
                 },
-                NOTHING);
+                EMPTY);
     }
 
-    private static Outcome<RecordSlice> take(LogSegment segment, int position, int sizeBytes) {
+    private static Outcome<RecordSlice> openSlice(LogSegment segment, int position, int sizeBytes) {
         segment.records().retain();
         return Outcome.done(new FileSlice(segment.records(), position, sizeBytes));
     }
 
     /** Verifies bytes that this process did not write before serving them for the first time. */
-    private Outcome<RecordSlice> takeSound(LogSegment segment, long offset, int position, int sizeBytes, int limit)
-            throws IOException {
+    private Outcome<RecordSlice> openVerifiedSlice(
+            LogSegment segment, long offset, int position, int sizeBytes, int limit) throws IOException {
         SegmentVerifier audit = new SegmentVerifier(state, segment, limit);
         int context = segment.indexes().positionOf(Math.max(offset - 1, segment.baseOffset()), segment.records());
         LogCorruption found = audit.check(Math.min(context, position), position, position + sizeBytes);
         if (found == null) {
-            return take(segment, position, sizeBytes);
+            return openSlice(segment, position, sizeBytes);
         }
-        Optional<LogCorruption> damage = state.damage().confirm(segment);
-        if (audit.soundEnd() > position) {
-            return take(segment, position, Math.min(sizeBytes, audit.soundEnd() - position));
+        Optional<LogCorruption> damage = state.corruption().confirm(segment);
+        if (audit.validEnd() > position) {
+            return openSlice(segment, position, Math.min(sizeBytes, audit.validEnd() - position));
         }
-        return damage.isPresent() ? damaged(offset, damage.get()) : NOTHING;
+        return damage.isPresent() ? corruptionError(offset, damage.get()) : EMPTY;
     }
 
-    private Outcome<RecordSlice> damaged(long offset, LogCorruption logCorruption) {
+    private Outcome<RecordSlice> corruptionError(long offset, LogCorruption logCorruption) {
         return Outcome.refused(
                 OperationError.Reason.CORRUPT_MESSAGE,
-                "Cannot read offset " + offset + " of " + state.topicPartition() + ": " + logCorruption.sentence()
+                "Cannot read offset " + offset + " of " + state.topicPartition() + ": " + logCorruption.describe()
                         + ". Restore the file, or resume after the corrupt records. Deleting the records up to that"
                         + " point allows the file to be removed.");
     }
@@ -145,7 +145,7 @@ final class LogReader {
     }
 
     private <T> @Nullable T search(long offset, LogPosition bound, Visitor<T> visitor, T nothing) throws IOException {
-        for (int round = 0; round < MAX_ROUNDS; round++) {
+        for (int round = 0; round < MAX_ATTEMPTS; round++) {
             LogSegment segment = segments.floor(offset);
             if (segment == null) {
                 return null;
@@ -180,7 +180,7 @@ final class LogReader {
                 }
                 return null;
             } catch (CorruptBatchException broken) {
-                state.damage().confirm(segment);
+                state.corruption().confirm(segment);
                 throw broken;
             } finally {
                 segment.records().release();

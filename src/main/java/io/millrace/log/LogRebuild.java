@@ -1,10 +1,10 @@
 package io.millrace.log;
 
 import io.millrace.common.AbortedTransaction;
-import io.millrace.log.record.CorruptRecordException;
-import io.millrace.log.record.RecordBatch;
 import io.millrace.log.producer.CompletedTransaction;
 import io.millrace.log.producer.ProducerStateManager;
+import io.millrace.log.record.CorruptRecordException;
+import io.millrace.log.record.RecordBatch;
 import io.millrace.log.segment.BatchCursor;
 import io.millrace.log.segment.LogSegment;
 import io.millrace.log.segment.SegmentFile;
@@ -46,10 +46,10 @@ final class LogRebuild {
         BatchCursor cursor = new BatchCursor(records, from, records.sizeBytes(), window);
         long nextOffset = segment.baseOffset();
         while (cursor.next()) {
-            segment.note(cursor.batch(), cursor.position());
+            segment.indexBatch(cursor.batch(), cursor.position());
             nextOffset = cursor.batch().nextOffset();
         }
-        segment.failIfDamaged(cursor);
+        segment.failIfCorrupt(cursor);
         return nextOffset;
     }
 
@@ -58,7 +58,7 @@ final class LogRebuild {
         BatchCursor cursor =
                 new BatchCursor(segment.records(), 0, segment.records().sizeBytes(), header);
         if (!cursor.next()) {
-            segment.failIfDamaged(cursor);
+            segment.failIfCorrupt(cursor);
             return RecordBatch.NO_TIMESTAMP;
         }
         return cursor.batch().maxTimestampMs();
@@ -69,43 +69,44 @@ final class LogRebuild {
      *
      * @param segments in offset order
      */
-    static void producers(
-            ProducerStateManager producers,
+    static void rebuildProducerState(
+            ProducerStateManager rebuildProducerState,
             List<LogSegment> segments,
             long logStartOffset,
             long endOffset,
             long nowMs,
             ByteBuffer window)
             throws IOException {
-        producers.truncateAndReload(logStartOffset, endOffset, nowMs);
+        rebuildProducerState.truncateAndReload(logStartOffset, endOffset, nowMs);
         for (int i = 0; i < segments.size(); i++) {
             long segmentEnd = i + 1 < segments.size() ? segments.get(i + 1).baseOffset() : endOffset;
-            if (segmentEnd > producers.endOffset()) {
-                takeIn(producers, segments.get(i), endOffset, window);
+            if (segmentEnd > rebuildProducerState.endOffset()) {
+                replaySegment(rebuildProducerState, segments.get(i), endOffset, window);
             }
         }
-        producers.endOffset(endOffset);
+        rebuildProducerState.endOffset(endOffset);
     }
 
-    private static void takeIn(ProducerStateManager producers, LogSegment segment, long endOffset, ByteBuffer window)
+    private static void replaySegment(
+            ProducerStateManager rebuildProducerState, LogSegment segment, long endOffset, ByteBuffer window)
             throws IOException {
         SegmentFile records = segment.records();
-        long from = producers.endOffset();
+        long from = rebuildProducerState.endOffset();
         int position = from <= segment.baseOffset() ? 0 : segment.indexes().positionOf(from, records);
         BatchCursor cursor = new BatchCursor(records, position, records.sizeBytes(), window);
         while (cursor.next() && cursor.batch().baseOffset() < endOffset) {
             if (cursor.batch().lastOffset() >= from) {
-                append(producers, segment, cursor);
+                append(rebuildProducerState, segment, cursor);
             }
         }
-        segment.failIfDamaged(cursor);
+        segment.failIfCorrupt(cursor);
     }
 
     /**
      * Applies the cursor's batch to the producer state, and adds any transaction that it aborts to the index if
      * missing.
      */
-    private static void append(ProducerStateManager producers, LogSegment segment, BatchCursor cursor)
+    private static void append(ProducerStateManager rebuildProducerState, LogSegment segment, BatchCursor cursor)
             throws IOException {
         if (cursor.batch().isControl() && !cursor.loadWhole()) {
             throw new IOException("The control batch at byte " + cursor.position() + " of "
@@ -113,7 +114,7 @@ final class LogRebuild {
         }
         Optional<CompletedTransaction> completed;
         try {
-            completed = producers.append(cursor.batch());
+            completed = rebuildProducerState.append(cursor.batch());
         } catch (CorruptRecordException corrupt) {
             throw new IOException(
                     "The batch at byte " + cursor.position() + " of "
@@ -121,19 +122,20 @@ final class LogRebuild {
                     corrupt);
         }
         if (completed.isPresent() && completed.get().aborted()) {
-            noteAborted(producers, segment.indexes().transactions(), completed.get());
+            indexAborted(rebuildProducerState, segment.indexes().transactions(), completed.get());
         }
     }
 
-    private static void noteAborted(
-            ProducerStateManager producers, TransactionIndex index, CompletedTransaction aborted) throws IOException {
+    private static void indexAborted(
+            ProducerStateManager rebuildProducerState, TransactionIndex index, CompletedTransaction aborted)
+            throws IOException {
         List<AbortedTransaction> known = index.all();
         if (known.isEmpty() || known.get(known.size() - 1).lastOffset() < aborted.lastOffset()) {
             index.append(new AbortedTransaction(
                     aborted.producerId(),
                     aborted.firstOffset(),
                     aborted.lastOffset(),
-                    producers.lastStableOffset(aborted)));
+                    rebuildProducerState.lastStableOffset(aborted)));
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.millrace.log;
 
 import io.millrace.common.TopicPartition;
-import io.millrace.log.record.RecordBatch;
 import io.millrace.log.file.LogFiles;
+import io.millrace.log.record.RecordBatch;
 import io.millrace.log.segment.BatchCursor;
 import io.millrace.log.segment.LogSegment;
 import io.millrace.log.segment.SegmentFile;
@@ -41,7 +41,7 @@ final class LogRecovery {
 
     private final long recoveryPoint;
     /** Whether offsets must be contiguous, as in a log that was never compacted. */
-    private final boolean dense;
+    private final boolean contiguous;
 
     private final ByteBuffer window;
 
@@ -51,7 +51,7 @@ final class LogRecovery {
             LogEnvironment environment,
             LeaderEpochCache epochs,
             long recoveryPoint,
-            boolean dense,
+            boolean contiguous,
             ByteBuffer window) {
         this.topicPartition = topicPartition;
         this.directory = directory;
@@ -59,17 +59,17 @@ final class LogRecovery {
         this.epochs = epochs;
         this.epochsKnown = epochs.latestEpoch().isPresent();
         this.recoveryPoint = recoveryPoint;
-        this.dense = dense;
+        this.contiguous = contiguous;
         this.window = window;
     }
 
     /**
      * The recovered log, which is durable. The last segment is active.
      *
-     * @param damaged whether data that had once been durable was truncated
+     * @param corrupt whether data that had once been durable was truncated
      * @param torn whether data that had never been fsynced was truncated
      */
-    record Recovered(List<LogSegment> segments, long nextOffset, boolean damaged, boolean torn) {}
+    record Recovered(List<LogSegment> segments, long nextOffset, boolean corrupt, boolean torn) {}
 
     Recovered recover(List<LogSegment> segments) throws IOException {
         int first = segments.size() - 1;
@@ -84,48 +84,48 @@ final class LogRecovery {
                     last
                             ? OptionalLong.empty()
                             : OptionalLong.of(segments.get(i + 1).baseOffset()));
-            if (scan.damage() == null
+            if (scan.corruption() == null
                     && !last
                     && scan.nextOffset() > segments.get(i + 1).baseOffset()) {
                 throw new IOException(
                         "Segment " + segment.records().path() + " overlaps the next segment, up to offset "
                                 + scan.nextOffset() + "; restore the replica or delete the partition");
             }
-            if (scan.damage() != null || last) {
+            if (scan.corruption() != null || last) {
                 if (!last) {
-                    setAside(segments.subList(i + 1, segments.size()), scan.nextOffset());
+                    scheduleDeletion(segments.subList(i + 1, segments.size()), scan.nextOffset());
                 }
-                force(segment, scan);
+                fsync(segment, scan);
                 return new Recovered(
                         segments.subList(0, i + 1),
                         scan.nextOffset(),
-                        scan.damage() != null && !scan.torn(),
+                        scan.corruption() != null && !scan.torn(),
                         scan.torn());
             }
             segment.seal();
-            force(segment, scan);
-            segment.indexes().force(environment.opener());
+            fsync(segment, scan);
+            segment.indexes().fsync(environment.opener());
         }
     }
 
     /** Data after the recovery point may be only in the page cache. Data before it needs no second fsync. */
-    private void force(LogSegment segment, Scan scan) throws IOException {
-        if (scan.cut() || scan.nextOffset() > recoveryPoint) {
-            segment.records().force(false);
+    private void fsync(LogSegment segment, Scan scan) throws IOException {
+        if (scan.truncated() || scan.nextOffset() > recoveryPoint) {
+            segment.records().fsync(false);
         }
     }
 
     /**
      * The result of recovering one segment.
      *
-     * @param cut whether the file was truncated, which can also happen without corruption
+     * @param truncated whether the file was truncated, which can also happen without corruption
      * @param torn whether the corruption is a torn write of unsynced batches, as left by a power failure
      */
     private record Scan(
             long nextOffset,
-            boolean cut,
+            boolean truncated,
             boolean torn,
-            @Nullable String damage) {}
+            @Nullable String corruption) {}
 
     /**
      * Scans a segment to its end.
@@ -146,15 +146,15 @@ final class LogRecovery {
         while (damage == null && cursor.next()) {
             damage = check(cursor, nextOffset);
             if (damage == null) {
-                segment.note(cursor.batch(), cursor.position());
-                noteEpoch(cursor.batch());
+                segment.indexBatch(cursor.batch(), cursor.position());
+                recordEpoch(cursor.batch());
                 nextOffset = cursor.batch().nextOffset();
             }
         }
-        boolean prepared = damage == null && cursor.damage() != null && isPrepared(cursor, nextOffset, due);
-        damage = damage == null && !prepared ? cursor.damage() : damage;
+        boolean prepared = damage == null && cursor.corruption() != null && isPreallocatedTail(cursor, nextOffset, due);
+        damage = damage == null && !prepared ? cursor.corruption() : damage;
         // If another segment follows, a torn write is indistinguishable from corruption and counts as such.
-        boolean torn = damage != null && due.isEmpty() && UnsyncedTail.isAt(records, cursor.position(), nextOffset);
+        boolean torn = damage != null && due.isEmpty() && UnsyncedTail.startsAt(records, cursor.position(), nextOffset);
         if (prepared) {
             records.truncateTo(cursor.position());
         } else if (damage != null) {
@@ -168,11 +168,11 @@ final class LogRecovery {
                     torn ? " that had not been fsynced" : "",
                     damage);
             if (!torn && due.isEmpty()) {
-                RecordSalvager.keep(topicPartition, records, cursor.position(), nextOffset);
+                RecordSalvager.salvage(topicPartition, records, cursor.position(), nextOffset);
             }
             records.truncateTo(cursor.position());
         }
-        settleTransactions(segment, nextOffset);
+        truncateTransactionIndex(segment, nextOffset);
         return new Scan(nextOffset, prepared || damage != null, torn, damage);
     }
 
@@ -189,7 +189,8 @@ final class LogRecovery {
      * <p>A segment other than the last must end exactly where the next one starts, because it was trimmed before any
      * later record was written.
      */
-    private static boolean isPrepared(BatchCursor cursor, long nextOffset, OptionalLong due) throws IOException {
+    private static boolean isPreallocatedTail(BatchCursor cursor, long nextOffset, OptionalLong due)
+            throws IOException {
         return (due.isEmpty() || due.getAsLong() == nextOffset) && cursor.onlyZerosLeft();
     }
 
@@ -203,7 +204,7 @@ final class LogRecovery {
             indexes.activate();
             indexes.truncateTo(recoveryPoint);
             int position = indexes.positionOf(recoveryPoint, segment.records());
-            if (position > 0 && position < segment.records().sizeBytes() && isSound(segment, position)) {
+            if (position > 0 && position < segment.records().sizeBytes() && isValid(segment, position)) {
                 return position;
             }
         }
@@ -211,7 +212,7 @@ final class LogRecovery {
         return 0;
     }
 
-    private boolean isSound(LogSegment segment, int position) throws IOException {
+    private boolean isValid(LogSegment segment, int position) throws IOException {
         BatchCursor cursor =
                 new BatchCursor(segment.records(), position, segment.records().sizeBytes(), window);
         return cursor.next()
@@ -226,7 +227,7 @@ final class LogRecovery {
             return "the last offset of the batch is below its base offset";
         }
         boolean wasDurable = batch.lastOffset() < recoveryPoint;
-        if (batch.baseOffset() < nextOffset || (dense && !wasDurable && batch.baseOffset() > nextOffset)) {
+        if (batch.baseOffset() < nextOffset || (contiguous && !wasDurable && batch.baseOffset() > nextOffset)) {
             return "found offset " + batch.baseOffset() + ", expected " + nextOffset;
         }
         if (wasDurable) {
@@ -239,13 +240,13 @@ final class LogRecovery {
             return null;
         }
         // The checksum excludes the epoch, but the epoch checkpoint was written before the batch.
-        OptionalInt epoch = epochs.dueInsteadOf(batch);
+        OptionalInt epoch = epochs.expectedEpochIfMismatch(batch);
         return epoch.isPresent()
                 ? "found leader epoch " + batch.leaderEpoch() + ", expected " + epoch.getAsInt()
                 : null;
     }
 
-    private void noteEpoch(RecordBatch batch) throws IOException {
+    private void recordEpoch(RecordBatch batch) throws IOException {
         if (batch.leaderEpoch() >= 0
                 && batch.leaderEpoch() > epochs.latestEpoch().orElse(-1)) {
             epochs.assign(batch.leaderEpoch(), batch.baseOffset());
@@ -253,9 +254,9 @@ final class LogRecovery {
     }
 
     /** Truncates the transaction index to the remaining data. A corrupt index is rebuilt. */
-    private void settleTransactions(LogSegment segment, long nextOffset) throws IOException {
+    private void truncateTransactionIndex(LogSegment segment, long nextOffset) throws IOException {
         TransactionIndex transactions = segment.indexes().transactions();
-        Optional<String> damage = transactions.damage();
+        Optional<String> damage = transactions.corruption();
         if (damage.isPresent()) {
             LOG.warn(
                     "{}: rebuilding {}, which {}",
@@ -263,14 +264,14 @@ final class LogRecovery {
                     transactions.file().getFileName(),
                     damage.get());
             transactions.deleteIfExists();
-            LogFiles.removeSnapshotsBehind(directory, segment.baseOffset());
+            LogFiles.removeSnapshotsAfter(directory, segment.baseOffset());
         } else {
             transactions.truncateTo(nextOffset);
         }
     }
 
     /** Deletes the segments after the truncation point, in the same way as other deleted segments. */
-    private void setAside(List<LogSegment> segments, long endOffset) throws IOException {
+    private void scheduleDeletion(List<LogSegment> segments, long endOffset) throws IOException {
         for (int i = segments.size() - 1; i >= 0; i--) { // Newest first, so that a crash midway leaves no gap.
             LogSegment segment = segments.get(i);
             LOG.warn(
@@ -279,7 +280,7 @@ final class LogRecovery {
                     segment.baseOffset(),
                     segment.records().sizeBytes(),
                     endOffset);
-            segment.setAside(directory);
+            segment.renameForDeletion(directory);
             for (Path path : segment.paths()) {
                 environment.deletions().add(path, 0);
             }

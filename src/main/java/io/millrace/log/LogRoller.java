@@ -31,7 +31,7 @@ final class LogRoller {
         state.takeProducerSnapshot();
         LogSegment next = create(state.environment(), state.directory(), baseOffset, state.config(), state.nowMs());
         try {
-            cutToLength(old);
+            trimToSize(old);
             old.seal();
         } catch (IOException failed) {
             next.close();
@@ -45,9 +45,9 @@ final class LogRoller {
      * The length of a sealed file must be durable before any later record counts as flushed, so that startup never has
      * to search for its end. If the segment is already fully flushed, no later flush would fsync it.
      */
-    private void cutToLength(LogSegment segment) throws IOException {
+    private void trimToSize(LogSegment segment) throws IOException {
         if (state.flushedEnd().offset() == state.logEnd().offset()) {
-            segment.records().trimForGood();
+            segment.records().trimAndFsync();
         } else {
             segment.records().trim();
         }
@@ -55,13 +55,13 @@ final class LogRoller {
 
     /** Rolls the active segment if its records have exceeded the maximum compaction lag, which makes it cleanable. */
     void rollForCompaction() throws IOException {
-        if (RollPolicy.keepsFromCompaction(state.segments().active(), state.config(), state.nowMs())) {
-            rollAll();
+        if (RollPolicy.shouldRollForCompaction(state.segments().active(), state.config(), state.nowMs())) {
+            rollNow();
         }
     }
 
     /** Rolls the active segment without a pending append. */
-    void rollAll() throws IOException {
+    void rollNow() throws IOException {
         LogPosition end = state.logEnd();
         boolean flushed = state.flushedEnd().offset() == end.offset();
         roll(end.offset(), end.offset());

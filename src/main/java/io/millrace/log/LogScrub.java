@@ -13,19 +13,19 @@ import java.util.Deque;
  */
 public final class LogScrub {
     private final LogState state;
-    private final CorruptionTracker damage;
+    private final CorruptionTracker corruption;
     private final boolean all;
-    private final Deque<LogSegment> left;
+    private final Deque<LogSegment> remaining;
     private int position;
 
     /** The position of a batch before {@link #position}, from which the next expected offset is derived. */
-    private int context;
+    private int contextPosition;
 
-    LogScrub(LogState state, CorruptionTracker damage, boolean all) {
+    LogScrub(LogState state, CorruptionTracker corruption, boolean all) {
         this.state = state;
-        this.damage = damage;
+        this.corruption = corruption;
         this.all = all;
-        this.left = new ArrayDeque<>(state.segments().list());
+        this.remaining = new ArrayDeque<>(state.segments().list());
     }
 
     /**
@@ -35,17 +35,17 @@ public final class LogScrub {
      * @return the bytes read, or 0 once the scan is complete
      */
     public long step(long maxBytes) throws IOException {
-        while (!left.isEmpty() && !state.isClosed()) {
-            LogSegment segment = left.getFirst();
+        while (!remaining.isEmpty() && !state.isClosed()) {
+            LogSegment segment = remaining.getFirst();
             int end = endOf(segment);
             if (position >= end || !segment.records().retain()) {
                 next();
                 continue;
             }
             try {
-                return look(segment, end, maxBytes);
+                return verify(segment, end, maxBytes);
             } catch (IOException unreadable) {
-                damage.doubtFiles();
+                corruption.requestFileCheck();
                 throw unreadable;
             } finally {
                 segment.records().release();
@@ -57,34 +57,34 @@ public final class LogScrub {
     /** Data that this process appended to the active segment is skipped until the segment is sealed. */
     private int endOf(LogSegment segment) {
         boolean active = state.segments().active() == segment;
-        VerifiedRange checked = segment.checked();
+        VerifiedRange checked = segment.verified();
         if (active || !all) {
             return checked.containsAll()
                     ? 0
-                    : Math.min(checked.foundBytes(), segment.records().sizeBytes());
+                    : Math.min(checked.preexistingBytes(), segment.records().sizeBytes());
         }
         return segment.records().sizeBytes();
     }
 
-    private long look(LogSegment segment, int end, long maxBytes) throws IOException {
+    private long verify(LogSegment segment, int end, long maxBytes) throws IOException {
         int from = position;
         int to = (int) Math.min(end, from + maxBytes);
         SegmentVerifier audit =
                 new SegmentVerifier(state, segment, segment.records().sizeBytes());
-        LogCorruption found = audit.check(context, from, to);
+        LogCorruption found = audit.check(contextPosition, from, to);
         if (found != null) {
-            damage.confirm(segment);
+            corruption.confirm(segment);
             next();
             return Math.max(1L, (long) found.position() - from);
         }
-        position = Math.max(to, audit.soundEnd());
-        context = audit.lastPosition();
+        position = Math.max(to, audit.validEnd());
+        contextPosition = audit.lastPosition();
         return (long) position - from;
     }
 
     private void next() {
-        left.removeFirst();
+        remaining.removeFirst();
         position = 0;
-        context = 0;
+        contextPosition = 0;
     }
 }

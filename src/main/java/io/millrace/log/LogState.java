@@ -44,14 +44,14 @@ public final class LogState {
     private volatile Optional<LogPosition> firstUnstable = Optional.empty();
     private volatile boolean closed;
 
-    private final CorruptionTracker damage = new CorruptionTracker(this);
+    private final CorruptionTracker corruption = new CorruptionTracker(this);
     private final HotTail hotTail = new HotTail();
 
     /** The recovery point that is checkpointed or being checkpointed. Set by the checkpoint writer. */
     private volatile long recoveryPoint;
 
     /** The checkpointed log start offset, which applies after a crash. Set by the checkpoint writer. */
-    private volatile long recordedLogStart;
+    private volatile long checkpointedLogStart;
 
     /** The number of truncations. A flush that was prepared before a truncation does not cover later data. */
     private volatile long truncations;
@@ -69,7 +69,7 @@ public final class LogState {
         this.gaps = new OffsetGapMarker(directory);
         this.config = config;
         this.logStartOffset = loaded.logStartOffset();
-        this.recordedLogStart = logStartOffset;
+        this.checkpointedLogStart = logStartOffset;
         this.logEnd = loaded.logEnd();
         this.flushedEnd = loaded.logEnd();
     }
@@ -140,12 +140,12 @@ public final class LogState {
         logStartOffset = offset;
     }
 
-    long recordedLogStart() {
-        return recordedLogStart;
+    long checkpointedLogStart() {
+        return checkpointedLogStart;
     }
 
-    void recordedLogStart(long offset) {
-        recordedLogStart = offset;
+    void checkpointedLogStart(long offset) {
+        checkpointedLogStart = offset;
     }
 
     public LogPosition logEnd() {
@@ -207,7 +207,7 @@ public final class LogState {
      * recovery does not rebuild it below a snapshot.
      */
     void takeProducerSnapshot() throws IOException {
-        forceTransactions();
+        fsyncTransactionIndex();
         producers.takeSnapshot();
     }
 
@@ -219,18 +219,18 @@ public final class LogState {
     }
 
     /** Fsyncs the transaction index of the active segment. */
-    public void forceTransactions() throws IOException {
+    public void fsyncTransactionIndex() throws IOException {
         TransactionIndex transactions = segments.active().indexes().transactions();
         transactions.restore();
-        transactions.force(environment.opener());
+        transactions.fsync(environment.opener());
     }
 
     HotTail hotTail() {
         return hotTail;
     }
 
-    CorruptionTracker damage() {
-        return damage;
+    CorruptionTracker corruption() {
+        return corruption;
     }
 
     public long truncations() {
@@ -254,7 +254,7 @@ public final class LogState {
      *     or treat it as deleted
      */
     @SuppressWarnings("NonAtomicVolatileUpdate") // Only the owner writes it.
-    boolean moveBack(LogPosition end, long startOffset) {
+    boolean rewindLogEnd(LogPosition end, long startOffset) {
         boolean startMovesBack = startOffset < logStartOffset;
         truncations = truncations + 1;
         logEnd = end;
@@ -262,7 +262,7 @@ public final class LogState {
             flushedEnd = end;
         }
         logStartOffset = startOffset;
-        damage.forgetFrom(end);
+        corruption.discardFrom(end);
         return startMovesBack || recoveryPoint > end.offset();
     }
 

@@ -5,10 +5,10 @@ import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.millrace.common.Outcome;
-import io.millrace.log.record.RecordBatch;
-import io.millrace.log.record.RecordSlice;
 import io.millrace.log.file.FileOpener;
 import io.millrace.log.file.LogFiles;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.record.RecordSlice;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -16,7 +16,7 @@ import java.nio.file.Path;
 
 /** Copies the tail of a log to a file in its directory, named so that it is never loaded as a segment. Stateless. */
 final class LogTailBackup {
-    private static final int PIECE_BYTES = 1 << 20;
+    private static final int CHUNK_BYTES = 1 << 20;
 
     private LogTailBackup() {}
 
@@ -31,10 +31,10 @@ final class LogTailBackup {
         RecordBatch batch = new RecordBatch();
         try (FileChannel out = opener.open(file, CREATE, TRUNCATE_EXISTING, WRITE)) {
             for (long next = fromOffset; next < end.offset(); ) {
-                Outcome<RecordSlice> read = log.read(next, PIECE_BYTES, end, true);
+                Outcome<RecordSlice> read = log.read(next, CHUNK_BYTES, end, true);
                 if (!(read instanceof Outcome.Done<RecordSlice> done)) {
                     throw new IOException(log.topicPartition() + " cannot be copied from offset " + next + ": "
-                            + ((Outcome.Refused<RecordSlice>) read).refusal().message());
+                            + ((Outcome.Refused<RecordSlice>) read).error().message());
                 }
                 try (RecordSlice slice = done.value()) {
                     ByteBuffer bytes = RecordSlice.copyOf(slice);

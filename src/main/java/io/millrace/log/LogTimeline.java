@@ -12,7 +12,7 @@ import java.io.IOException;
  */
 public final class LogTimeline {
     /** Batch headers are scanned up to this log size, which a disk reads quickly. */
-    private static final long SHORT_BYTES = 8 << 20;
+    private static final long MAX_SCAN_BYTES = 8 << 20;
 
     private final LogState state;
 
@@ -57,7 +57,7 @@ public final class LogTimeline {
      * @param bucketMs the width of each bucket
      */
     public void count(long fromMs, long bucketMs, long[] counts) throws IOException {
-        boolean isShort = state.segments().sizeBytes() <= SHORT_BYTES;
+        boolean isShort = state.segments().sizeBytes() <= MAX_SCAN_BYTES;
         long toMs = fromMs + bucketMs * counts.length;
         for (LogSegment segment : state.segments().list()) {
             if (segment.records().retain()) {

@@ -41,8 +41,8 @@ final class LogTrimmer {
     int applyRetention(long highWatermark, long copiedEnd, RetentionHold hold) throws IOException {
         state.failIfClosed();
         LogPosition end = state.logEnd();
-        rollForCopy(end, highWatermark);
-        int expired = Retention.expired(
+        rollForUpload(end, highWatermark);
+        int expired = Retention.deletableCount(
                 state.segments().list(),
                 state.segments().sizeBytes(),
                 state.config(),
@@ -51,10 +51,10 @@ final class LogTrimmer {
                 highWatermark,
                 copiedEnd,
                 state.nowMs());
-        int count = hold.release(spans(expired, end), state.nowMs());
+        int count = hold.deletableCount(spans(expired, end), state.nowMs());
         if (count > 0) {
             if (count == state.segments().count()) {
-                DiskSpaceReserve.orWithSpare(
+                DiskSpaceReserve.runWithReserve(
                         FileReplacement.directoryOf(state.directory()), () -> roller.roll(end.offset(), end.offset()));
             }
             deleteFirst(count);
@@ -62,12 +62,12 @@ final class LogTrimmer {
         return count;
     }
 
-    private List<RetentionHold.Span> spans(int count, LogPosition end) {
+    private List<RetentionHold.OffsetRange> spans(int count, LogPosition end) {
         List<LogSegment> segments = state.segments().list();
-        List<RetentionHold.Span> spans = new ArrayList<>(count);
+        List<RetentionHold.OffsetRange> spans = new ArrayList<>(count);
         for (int index = 0; index < count; index++) {
             long next = index + 1 < segments.size() ? segments.get(index + 1).baseOffset() : end.offset();
-            spans.add(new RetentionHold.Span(segments.get(index).baseOffset(), next));
+            spans.add(new RetentionHold.OffsetRange(segments.get(index).baseOffset(), next));
         }
         return spans;
     }
@@ -76,13 +76,13 @@ final class LogTrimmer {
      * Rolls an idle active segment that is past its age limit, because only sealed segments are uploaded to tiered
      * storage.
      */
-    private void rollForCopy(LogPosition end, long highWatermark) throws IOException {
+    private void rollForUpload(LogPosition end, long highWatermark) throws IOException {
         LogSegment active = state.segments().active();
         if (state.config().tier().enabled()
                 && active.records().sizeBytes() > 0
                 && highWatermark >= end.offset()
-                && Retention.isOld(active, state.config(), state.nowMs())) {
-            roller.rollAll();
+                && Retention.isPastLocalRetention(active, state.config(), state.nowMs())) {
+            roller.rollNow();
         }
     }
 
@@ -105,13 +105,13 @@ final class LogTrimmer {
                 Amounts.count(count, "segment"),
                 newStart);
         for (LogSegment segment : segments.subList(0, count)) {
-            retire(segment);
+            scheduleDeletion(segment);
         }
     }
 
     /** Renames the files and queues them for deletion. Readers that hold a reference can continue. */
-    private void retire(LogSegment segment) throws IOException {
-        segment.setAside(state.directory());
+    private void scheduleDeletion(LogSegment segment) throws IOException {
+        segment.renameForDeletion(state.directory());
         for (var path : segment.paths()) {
             state.environment().deletions().add(path, state.config().fileDeleteDelayMs());
         }

@@ -36,33 +36,36 @@ final class LogTruncation {
         LOG.info("{}: truncating from offset {} to {}", state.topicPartition(), end.offset(), offsetExclusive);
         LogSegment kept = state.segments().floor(offsetExclusive);
         if (kept == null) {
-            restartAt(offsetExclusive);
+            truncateFullyAndStartAt(offsetExclusive);
             return;
         }
         int position = positionIn(kept, offsetExclusive);
-        cutAt(kept, position, endAt(kept, position, offsetExclusive));
+        truncateAt(kept, position, endAt(kept, position, offsetExclusive));
     }
 
-    /** As {@link PartitionLog#cutDamage}. */
-    void cutDamage() throws IOException {
-        CorruptionTracker.Found found = state.damage().found().orElseThrow();
+    /** As {@link PartitionLog#truncateAtCorruption}. */
+    void truncateAtCorruption() throws IOException {
+        CorruptionTracker.Finding found = state.corruption().firstFinding().orElseThrow();
         LOG.info(
                 "{}: truncating from offset {} to {}, where the corruption begins",
                 state.topicPartition(),
                 state.logEnd().offset(),
-                found.damage().offset());
-        if (found.damage().position() == 0) {
-            beginAnew(found.segment(), found.damage().offset());
+                found.corruption().offset());
+        if (found.corruption().position() == 0) {
+            replaceLostSegment(found.segment(), found.corruption().offset());
         } else {
-            cutAt(found.segment(), found.damage().position(), found.damage().offset());
+            truncateAt(
+                    found.segment(),
+                    found.corruption().position(),
+                    found.corruption().offset());
         }
     }
 
     /** Replaces an entirely lost segment, whose file may no longer exist, with an empty one. */
-    private void beginAnew(LogSegment lost, long newEnd) throws IOException {
-        moveBack(new LogPosition(newEnd, lost.baseOffset(), 0), Math.min(state.logStartOffset(), newEnd));
-        state.damage().doubtFiles(); // Until the next check, because this may fail midway.
-        removeBehind(lost);
+    private void replaceLostSegment(LogSegment lost, long newEnd) throws IOException {
+        rewindLogEnd(new LogPosition(newEnd, lost.baseOffset(), 0), Math.min(state.logStartOffset(), newEnd));
+        state.corruption().requestFileCheck(); // Until the next check, because this may fail midway.
+        removeSegmentsAfter(lost);
         restoreDirectory();
         lost.deleteFiles();
         LogSegment fresh = create(lost.baseOffset());
@@ -70,7 +73,7 @@ final class LogTruncation {
         segments.set(segments.size() - 1, fresh);
         state.segments().replaceAll(segments);
         lost.close();
-        forget();
+        rollBackState();
     }
 
     private void restoreDirectory() throws IOException {
@@ -84,11 +87,11 @@ final class LogTruncation {
         return LogRoller.create(state.environment(), state.directory(), baseOffset, state.config(), state.nowMs());
     }
 
-    private void cutAt(LogSegment kept, int position, long newEnd) throws IOException {
-        moveBack(new LogPosition(newEnd, kept.baseOffset(), position), Math.min(state.logStartOffset(), newEnd));
-        removeBehind(kept);
-        cut(kept, position);
-        forget();
+    private void truncateAt(LogSegment kept, int position, long newEnd) throws IOException {
+        rewindLogEnd(new LogPosition(newEnd, kept.baseOffset(), position), Math.min(state.logStartOffset(), newEnd));
+        removeSegmentsAfter(kept);
+        truncateSegment(kept, position);
+        rollBackState();
     }
 
     private static int positionIn(LogSegment segment, long offset) throws IOException {
@@ -103,13 +106,13 @@ final class LogTruncation {
         return cursor.next() ? Math.min(offset, cursor.batch().baseOffset()) : offset;
     }
 
-    private void moveBack(LogPosition end, long startOffset) throws IOException {
-        if (state.moveBack(end, startOffset)) {
+    private void rewindLogEnd(LogPosition end, long startOffset) throws IOException {
+        if (state.rewindLogEnd(end, startOffset)) {
             state.environment().checkpoints().write();
         }
     }
 
-    private void removeBehind(LogSegment kept) throws IOException {
+    private void removeSegmentsAfter(LogSegment kept) throws IOException {
         List<LogSegment> left = new ArrayList<>();
         List<LogSegment> removed = new ArrayList<>();
         for (LogSegment segment : state.segments().list()) {
@@ -126,7 +129,7 @@ final class LogTruncation {
         }
     }
 
-    private void cut(LogSegment kept, int position) throws IOException {
+    private void truncateSegment(LogSegment kept, int position) throws IOException {
         kept.records().truncateTo(position);
         kept.indexes().activate();
         kept.indexes().truncateTo(state.logEnd().offset());
@@ -134,16 +137,16 @@ final class LogTruncation {
         LogRebuild.resume(kept, ByteBuffer.allocate(BatchCursor.SCAN_WINDOW_BYTES));
     }
 
-    /** As {@link PartitionLog#restartAt}. */
-    void restartAt(long offset) throws IOException {
+    /** As {@link PartitionLog#truncateFullyAndStartAt}. */
+    void truncateFullyAndStartAt(long offset) throws IOException {
         List<LogSegment> removed = new ArrayList<>(state.segments().list());
-        LogSegment same = named(offset);
+        LogSegment same = segmentAt(offset);
         if (same != null) {
             removed.remove(same);
             same.deleteFiles(); // Now, because the new segment's files have the same names.
         }
         LogSegment fresh = create(offset);
-        moveBack(new LogPosition(offset, offset, 0), offset);
+        rewindLogEnd(new LogPosition(offset, offset, 0), offset);
         state.segments().replaceAll(List.of(fresh));
         delete(removed);
         if (same != null) {
@@ -154,7 +157,7 @@ final class LogTruncation {
         state.refreshFirstUnstable(reader);
     }
 
-    private @Nullable LogSegment named(long baseOffset) {
+    private @Nullable LogSegment segmentAt(long baseOffset) {
         LogSegment segment = state.segments().floor(baseOffset);
         return segment != null && segment.baseOffset() == baseOffset ? segment : null;
     }
@@ -166,13 +169,13 @@ final class LogTruncation {
         active.indexes().transactions().truncateTo(state.logEnd().offset());
         active.indexes().truncateTo(state.logEnd().offset());
         LogRebuild.resume(active, ByteBuffer.allocate(BatchCursor.SCAN_WINDOW_BYTES));
-        forget();
+        rollBackState();
     }
 
-    private void forget() throws IOException {
+    private void rollBackState() throws IOException {
         long end = state.logEnd().offset();
         state.epochs().truncateFromEnd(end);
-        LogRebuild.producers(
+        LogRebuild.rebuildProducerState(
                 state.producers(),
                 state.segments().list(),
                 state.logStartOffset(),

@@ -8,12 +8,12 @@ import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.config.TopicConfig;
-import io.millrace.log.record.RecordSlice;
 import io.millrace.log.file.DiskSpaceReserve;
 import io.millrace.log.file.LogFiles;
 import io.millrace.log.file.PartitionMetadataFile;
 import io.millrace.log.producer.AppendOrigin;
 import io.millrace.log.producer.ProducerStateManager;
+import io.millrace.log.record.RecordSlice;
 import io.millrace.log.segment.Retention;
 import io.millrace.log.segment.RollPolicy;
 import java.io.IOException;
@@ -29,81 +29,81 @@ import java.util.OptionalLong;
  *
  * <p>Owned by the partition's context, on which all mutating methods must be called. Methods marked <em>any thread</em>
  * read state that the owner has published. Operations other than appending, reading and replication are reached through
- * {@link #lookup}, {@link #timeline}, {@link #damage} and {@link #swap}. Invariant: {@code log start offset <= flushed
+ * {@link #lookup}, {@link #timeline}, {@link #corruption} and {@link #swap}. Invariant: {@code log start offset <= flushed
  * end offset <= log end offset}.
  */
 public final class PartitionLog {
     /** Replaced as a whole when the log moves to another directory. */
-    private volatile LogComponents parts;
+    private volatile LogComponents components;
 
     private final OptionalLong firstMissing;
     private volatile long highWatermark;
-    private volatile long heldByAll;
+    private volatile long fullyReplicatedOffset;
 
     PartitionLog(LoadedLog loaded, TopicConfig config, LogEnvironment environment) {
         firstMissing = loaded.firstMissing();
-        parts = LogComponents.of(loaded, config, environment);
+        components = LogComponents.of(loaded, config, environment);
     }
 
     /** Any thread. */
     public TopicPartition topicPartition() {
-        return parts.state().topicPartition();
+        return components.state().topicPartition();
     }
 
     /** Any thread. */
     public TopicId topicId() {
-        return parts.state().topicId();
+        return components.state().topicId();
     }
 
     /** Any thread. */
     public Path directory() {
-        return parts.state().directory();
+        return components.state().directory();
     }
 
     /** Returns whether the disk is low on space or full. Any thread. */
-    public boolean diskRunsShort() {
-        return DiskSpaceReserve.runsShort(directory());
+    public boolean isLowOnDiskSpace() {
+        return DiskSpaceReserve.isLowOnSpace(directory());
     }
 
     /** Any thread. */
     public TopicConfig config() {
-        return parts.state().config();
+        return components.state().config();
     }
 
     public void updateConfig(TopicConfig config) {
-        parts.state().config(config);
-        parts.appender().onConfigChange();
+        components.state().config(config);
+        components.appender().onConfigChange();
     }
 
     /** First readable offset. Any thread. */
     public long logStartOffset() {
-        return parts.state().logStartOffset();
+        return components.state().logStartOffset();
     }
 
     /** Returns the log start offset that would apply after a crash of this broker. Any thread. */
     public long durableLogStart() {
-        LogState state = parts.state();
-        return Math.min(state.recordedLogStart(), state.logStartOffset());
+        LogState state = components.state();
+        return Math.min(state.checkpointedLogStart(), state.logStartOffset());
     }
 
     /** Called by the checkpoint writer once {@code offset} is checkpointed as the log start offset. */
-    public void logStartRecorded(long offset) {
-        parts.state().recordedLogStart(offset);
+    public void onLogStartCheckpointed(long offset) {
+        components.state().checkpointedLogStart(offset);
     }
 
     /** Blocks until {@link #durableLogStart} is up to date for all logs of the broker. Any thread. */
-    public void recordLogStarts() throws IOException {
-        parts.state().environment().checkpoints().writeLogStarts();
+    public void checkpointLogStarts() throws IOException {
+        components.state().environment().checkpoints().writeLogStarts();
     }
 
     /** Returns the log end offset and its position. Any thread. */
     public LogPosition logEnd() {
-        return parts.state().logEnd();
+        return components.state().logEnd();
     }
 
     /** Returns the end of the durable data (the recovery point). Any thread. */
     public LogPosition flushedEnd() {
-        return parts.state().flushedEnd();
+        return components.state().flushedEnd();
     }
 
     /**
@@ -115,7 +115,7 @@ public final class PartitionLog {
     }
 
     /** Records the value of {@link #highWatermark}. */
-    public void noteHighWatermark(long offset) {
+    public void setHighWatermark(long offset) {
         highWatermark = offset;
     }
 
@@ -124,13 +124,13 @@ public final class PartitionLog {
      * only below it. Otherwise a replica that returns later would miss a deletion or the end of a transaction, and
      * serve different data once it becomes leader. Any thread.
      */
-    public long heldByAll() {
-        return heldByAll;
+    public long fullyReplicatedOffset() {
+        return fullyReplicatedOffset;
     }
 
-    /** Records the value of {@link #heldByAll}, as determined by the leader. Any thread. */
-    public void noteHeldByAll(long offset) {
-        heldByAll = offset;
+    /** Records the value of {@link #fullyReplicatedOffset}, as determined by the leader. Any thread. */
+    public void setFullyReplicatedOffset(long offset) {
+        fullyReplicatedOffset = offset;
     }
 
     /**
@@ -138,7 +138,7 @@ public final class PartitionLog {
      * thread.
      */
     public Optional<LogPosition> firstUnstable() {
-        return parts.state().firstUnstable();
+        return components.state().firstUnstable();
     }
 
     /**
@@ -150,40 +150,40 @@ public final class PartitionLog {
     }
 
     public int segmentCount() {
-        return parts.state().segments().count();
+        return components.state().segments().count();
     }
 
     /** Bytes in all segments. Any thread. */
     public long sizeBytes() {
-        return parts.state().segments().sizeBytes();
+        return components.state().segments().sizeBytes();
     }
 
     /** Returns the size of the sealed segments that start at or after an offset. Any thread. */
-    public long fullBytesFrom(long offset) {
-        return parts.state().segments().fullBytesFrom(offset);
+    public long sealedBytesFrom(long offset) {
+        return components.state().segments().sealedBytesFrom(offset);
     }
 
     /** Returns the size of the segments that start at or after an offset, including the active one. Any thread. */
     public long bytesFrom(long offset) {
-        return parts.state().segments().bytesFrom(offset);
+        return components.state().segments().bytesFrom(offset);
     }
 
     /**
      * Returns the end offset of the sealed segments that are due for upload, by age or by the amount of newer data. Any
      * thread; may block on disk I/O.
      */
-    public long copyDueEnd(long nowMs) throws IOException {
-        return Retention.copyDueEnd(parts.state().segments().list(), config(), nowMs);
+    public long uploadableEndOffset(long nowMs) throws IOException {
+        return Retention.uploadableEndOffset(components.state().segments().list(), config(), nowMs);
     }
 
     /** Returns the number of sealed segments that start at or after an offset. Any thread. */
-    public int fullSegmentsFrom(long offset) {
-        return parts.state().segments().fullSegmentsFrom(offset);
+    public int sealedSegmentsFrom(long offset) {
+        return components.state().segments().sealedSegmentsFrom(offset);
     }
 
     /** Returns the wall-clock time at which the active segment is due to roll by age. Any thread. */
-    public long activeUntilMs() {
-        return RollPolicy.untilMs(parts.state().segments().active(), config());
+    public long rollDeadlineMs() {
+        return RollPolicy.rollDeadlineMs(components.state().segments().active(), config());
     }
 
     /**
@@ -193,7 +193,7 @@ public final class PartitionLog {
      * @throws IOException if the write failed; nothing became readable, and a later append may succeed
      */
     public AppendOutcome append(ByteBuffer batches, int leaderEpoch, AppendOrigin origin) throws IOException {
-        return parts.appender().append(batches, leaderEpoch, origin);
+        return components.appender().append(batches, leaderEpoch, origin);
     }
 
     /**
@@ -201,36 +201,36 @@ public final class PartitionLog {
      * #onFlushed}.
      */
     public FlushTicket prepareFlush() {
-        return parts.flusher().prepare();
+        return components.flusher().prepare();
     }
 
-    /** Advances {@link #flushedEnd} after {@link FlushTicket#force} has returned. */
+    /** Advances {@link #flushedEnd} after {@link FlushTicket#fsync} has returned. */
     public void onFlushed(FlushTicket ticket) {
-        parts.flusher().onFlushed(ticket);
+        components.flusher().onFlushed(ticket);
     }
 
     /**
      * Returns whether a flush is still relevant. It is not once the log has switched to a fully durable copy in another
      * directory.
      */
-    public boolean concerns(FlushTicket ticket) {
-        return ((LogFlush) ticket).isOf(parts.state());
+    public boolean isCurrent(FlushTicket ticket) {
+        return ((LogFlush) ticket).belongsTo(components.state());
     }
 
     /**
      * Returns a preallocation task that speeds up later flushes, if one is due. It must run on a thread that may block
      * on disk I/O.
      */
-    public Optional<Runnable> spaceAhead() {
-        return parts.flusher().space().due();
+    public Optional<Runnable> preallocationTask() {
+        return components.flusher().preallocation().dueTask();
     }
 
     /** Releases unused preallocation, and producer state if the broker needs the heap. Called periodically. */
-    public void giveSpaceBack() throws IOException {
-        if (!parts.state().isClosed()) {
-            parts.state().accountForSegments();
-            parts.state().producers().evictIfNeeded();
-            parts.flusher().space().giveBack();
+    public void releaseIdleResources() throws IOException {
+        if (!components.state().isClosed()) {
+            components.state().accountForSegments();
+            components.state().producers().evictIfNeeded();
+            components.flusher().preallocation().releaseIfIdle();
         }
     }
 
@@ -245,18 +245,18 @@ public final class PartitionLog {
      */
     public Outcome<RecordSlice> read(long offset, int maxBytes, LogPosition upperBound, boolean minOneBatch)
             throws IOException {
-        LogComponents current = parts;
+        LogComponents current = components;
         try {
             Outcome<RecordSlice> outcome = current.reader().read(offset, maxBytes, upperBound, minOneBatch);
-            if (outcome instanceof Outcome.Done<RecordSlice> || current.state() == parts.state()) {
+            if (outcome instanceof Outcome.Done<RecordSlice> || current.state() == components.state()) {
                 return outcome;
             }
         } catch (IOException failed) {
-            if (current.state() == parts.state()) {
+            if (current.state() == components.state()) {
                 throw failed;
             }
         }
-        return parts.reader().read(offset, maxBytes, upperBound, minOneBatch); // The log was moved concurrently.
+        return components.reader().read(offset, maxBytes, upperBound, minOneBatch); // The log was moved concurrently.
     }
 
     /**
@@ -264,17 +264,17 @@ public final class PartitionLog {
      * thread.
      */
     public boolean isHot(long offset) {
-        return parts.reader().isHot(offset);
+        return components.reader().isHot(offset);
     }
 
     /** Translates an offset to the position of its batch. Any thread. */
     public Optional<LogPosition> locate(long offset) throws IOException {
-        return parts.reader().locate(offset);
+        return components.reader().locate(offset);
     }
 
     /** Aborted transactions that overlap {@code fromOffset} (inclusive) to {@code toOffset} (exclusive). Any thread. */
     public List<AbortedTransaction> abortedTransactions(long fromOffset, long toOffset) throws IOException {
-        return parts.aborted().within(fromOffset, toOffset);
+        return components.aborted().within(fromOffset, toOffset);
     }
 
     /**
@@ -283,7 +283,7 @@ public final class PartitionLog {
      */
     public List<AbortedTransaction> abortedTransactions(long fromOffset, RecordSlice records, long boundOffset)
             throws IOException {
-        return parts.aborted().within(fromOffset, records, boundOffset);
+        return components.aborted().within(fromOffset, records, boundOffset);
     }
 
     /**
@@ -291,85 +291,89 @@ public final class PartitionLog {
      * another log directory replaces it. Any thread.
      */
     public LogLookup lookup() {
-        return parts.lookup();
+        return components.lookup();
     }
 
     /** Returns the histogram of records by time. Like {@link #lookup}, it must not be cached. Any thread. */
     public LogTimeline timeline() {
-        return new LogTimeline(parts.state());
+        return new LogTimeline(components.state());
     }
 
     /** Returns the corruption tracker. Like {@link #lookup}, it must not be cached. Any thread. */
-    public CorruptionTracker damage() {
-        return parts.state().damage();
+    public CorruptionTracker corruption() {
+        return components.state().corruption();
     }
 
     /** Returns the log cleaner's access to the segments. Like {@link #lookup}, it must not be cached. */
     public SegmentSwap swap() {
-        return parts.swap();
+        return components.swap();
     }
 
     /** End offset of the largest epoch that is not above {@code leaderEpoch} (KIP-101, KIP-279). Any thread. */
     public Optional<EpochEnd> endOffsetForEpoch(int leaderEpoch) {
-        return parts.state()
+        return components
+                .state()
                 .epochs()
-                .endOffsetFor(leaderEpoch, parts.state().logEnd().offset());
+                .endOffsetFor(leaderEpoch, components.state().logEnd().offset());
     }
 
     /** Returns the latest known leader epoch, or -1 if there is none. Any thread. */
     public int latestLeaderEpoch() {
-        return parts.state().epochs().latestEpoch().orElse(-1);
+        return components.state().epochs().latestEpoch().orElse(-1);
     }
 
     /** Leader epoch in which {@code offset} was written. Any thread. */
     public Optional<Integer> epochOf(long offset) {
-        OptionalInt epoch = parts.state().epochs().epochOf(offset);
+        OptionalInt epoch = components.state().epochs().epochOf(offset);
         return epoch.isPresent() ? Optional.of(epoch.getAsInt()) : Optional.empty();
     }
 
     /** Records that a leader epoch starts at the log end offset. */
     public void beginLeaderEpoch(int leaderEpoch) throws IOException {
-        parts.state().failIfClosed();
-        parts.state().epochs().assign(leaderEpoch, parts.state().logEnd().offset());
+        components.state().failIfClosed();
+        components
+                .state()
+                .epochs()
+                .assign(leaderEpoch, components.state().logEnd().offset());
     }
 
     /** Marks everything before {@code highWatermark} as committed, including transaction markers. */
     public void onHighWatermark(long highWatermark) {
-        if (parts.state().producers().onHighWatermark(highWatermark)) {
-            parts.state().refreshFirstUnstable(parts.reader());
+        if (components.state().producers().onHighWatermark(highWatermark)) {
+            components.state().refreshFirstUnstable(components.reader());
         }
     }
 
     /** Returns whether this producer and epoch have an open transaction in this log. */
     public boolean inTransaction(long producerId, short producerEpoch) {
-        return parts.state().producers().inTransaction(producerId, producerEpoch);
+        return components.state().producers().inTransaction(producerId, producerEpoch);
     }
 
     /** Returns whether this log has state for a producer. */
-    public boolean knowsProducer(long producerId) throws IOException {
-        return parts.state().producers().knows(producerId);
+    public boolean hasProducer(long producerId) throws IOException {
+        return components.state().producers().hasProducer(producerId);
     }
 
     /** See {@link ProducerStateManager#activeProducers}. */
     public List<ActiveProducer> activeProducers() {
-        return parts.state().producers().activeProducers();
+        return components.state().producers().activeProducers();
     }
 
     /** Returns an upper bound on the producer IDs that this log has state for, or -1 if there are none. */
     public long highestProducerId() {
-        return parts.state().producers().highestProducerId();
+        return components.state().producers().highestProducerId();
     }
 
     /** Expires producers that have been idle for {@code producer.id.expiration.ms}. */
     public void expireProducers() {
-        parts.state().producers().expire(parts.state().nowMs());
-        parts.state().refreshFirstUnstable(parts.reader());
+        components.state().producers().expire(components.state().nowMs());
+        components.state().refreshFirstUnstable(components.reader());
     }
 
     /** Rolls the active segment if {@code max.compaction.lag.ms} requires it to become cleanable. */
     public void rollForCompaction() throws IOException {
-        parts.state().failIfClosed();
-        parts.roller().rollForCompaction();
+        components.state().failIfClosed();
+        components.roller().rollForCompaction();
     }
 
     /**
@@ -378,7 +382,7 @@ public final class PartitionLog {
      * @return the new log start offset, which is unchanged if {@code offset} is not above it
      */
     public long advanceLogStart(long offset) throws IOException {
-        return parts.trimmer().advanceLogStart(offset);
+        return components.trimmer().advanceLogStart(offset);
     }
 
     /**
@@ -401,7 +405,7 @@ public final class PartitionLog {
 
     /** Applies retention, keeping the expired segments that {@code hold} still needs. */
     public int applyRetention(long highWatermark, long copiedEnd, RetentionHold hold) throws IOException {
-        return parts.trimmer().applyRetention(highWatermark, copiedEnd, hold);
+        return components.trimmer().applyRetention(highWatermark, copiedEnd, hold);
     }
 
     /**
@@ -409,31 +413,31 @@ public final class PartitionLog {
      *
      * @param name the prefix of the file name, which the offset follows
      */
-    public Path keepFrom(long offset, String name) throws IOException {
-        parts.state().failIfClosed();
+    public Path backUpFrom(long offset, String name) throws IOException {
+        components.state().failIfClosed();
         return LogTailBackup.write(
-                this, name, offset, parts.state().environment().opener());
+                this, name, offset, components.state().environment().opener());
     }
 
     /** Removes all batches at and after {@code offsetExclusive}. */
     public void truncateTo(long offsetExclusive) throws IOException {
-        parts.state().failIfClosed();
-        parts.truncation().truncateTo(offsetExclusive);
+        components.state().failIfClosed();
+        components.truncation().truncateTo(offsetExclusive);
     }
 
-    /** Truncates the log at the first {@link #damage}. Call only if other replicas have the records. */
-    public void cutDamage() throws IOException {
-        parts.state().failIfClosed();
-        parts.truncation().cutDamage();
+    /** Truncates the log at the first {@link #corruption}. Call only if other replicas have the records. */
+    public void truncateAtCorruption() throws IOException {
+        components.state().failIfClosed();
+        components.truncation().truncateAtCorruption();
     }
 
     /**
      * Removes all batches and restarts the log at {@code offset}. Used by a follower whose log ends before the leader's
      * log start offset.
      */
-    public void restartAt(long offset) throws IOException {
-        parts.state().failIfClosed();
-        parts.truncation().restartAt(offset);
+    public void truncateFullyAndStartAt(long offset) throws IOException {
+        components.state().failIfClosed();
+        components.truncation().truncateFullyAndStartAt(offset);
     }
 
     /**
@@ -442,23 +446,24 @@ public final class PartitionLog {
      * @throws IOException if the disk is not writable
      */
     public void probeDisk() throws IOException {
-        LogFiles.probe(parts.state().environment().opener(), parts.state().directory());
+        LogFiles.probe(
+                components.state().environment().opener(), components.state().directory());
     }
 
     /** Assigns the topic ID to a log that was created by a broker without topic IDs. */
-    public void adopt(TopicId topicId) throws IOException {
-        PartitionMetadataFile.write(parts.state().directory(), topicId);
-        parts.state().topicId(topicId);
+    public void assignTopicId(TopicId topicId) throws IOException {
+        PartitionMetadataFile.write(components.state().directory(), topicId);
+        components.state().topicId(topicId);
     }
 
     /** Returns the recovery point for the next checkpoint. Called by the checkpoint writer. */
     public long takeRecoveryPoint() {
-        return parts.state().takeRecoveryPoint();
+        return components.state().takeRecoveryPoint();
     }
 
     /** Returns the current components. A move to another log directory replaces them. */
-    public LogComponents parts() {
-        return parts;
+    public LogComponents components() {
+        return components;
     }
 
     /**
@@ -467,26 +472,26 @@ public final class PartitionLog {
      * @param former the current location of the old files
      */
     public void relocate(PartitionLog copy, Path former) throws IOException {
-        LogComponents old = parts;
+        LogComponents old = components;
         Invariants.check(
                 copy.logEnd().equals(old.state().logEnd()),
                 "the future replica ends at %s, expected %s",
                 copy.logEnd(),
                 logEnd());
-        copy.parts.state().producers().takeOver(old.state().producers());
-        copy.parts.state().refreshFirstUnstable(copy.parts.reader());
+        copy.components.state().producers().copyFrom(old.state().producers());
+        copy.components.state().refreshFirstUnstable(copy.components.reader());
         old.state().directory(former);
-        parts = copy.parts;
-        old.abandon();
+        components = copy.components;
+        old.closeWithoutFlush();
     }
 
     /** Persists everything that the next startup needs to skip recovery, and closes the files. */
     public void close() throws IOException {
-        parts.close();
+        components.close();
     }
 
     /** Closes the files without flushing. Slices held by readers stay valid. */
-    public void abandon() throws IOException {
-        parts.abandon();
+    public void closeWithoutFlush() throws IOException {
+        components.closeWithoutFlush();
     }
 }

@@ -18,16 +18,16 @@ final class PreallocationPolicy {
     private static final Logger LOG = LoggerFactory.getLogger(PreallocationPolicy.class);
 
     /** The minimum window over which fsyncs and bytes are counted. */
-    private static final long COUNT_NANOS = 250_000_000;
+    private static final long WINDOW_NANOS = 250_000_000;
 
     /** The number of fsyncs per window from which writing zeros is cheaper than file system journal commits. */
-    private static final int OFTEN = 5;
+    private static final int MIN_FSYNCS_PER_WINDOW = 5;
 
     /**
      * The cost of a larger fsync is dominated by its data, which preallocation would double, rather than by the
      * journal.
      */
-    private static final long LARGE_FORCE_BYTES = 32 << 10;
+    private static final long LARGE_FSYNC_BYTES = 32 << 10;
 
     /** Steps are large because fsyncs also wait for the file system journal while space is being preallocated. */
     private static final int STEP_BYTES_MIN = 1 << 20;
@@ -39,11 +39,11 @@ final class PreallocationPolicy {
     /**
      * The backoff after a failure. It is long because neither an unsupported file system nor a full disk changes soon.
      */
-    private static final long PAUSE_NANOS = 60_000_000_000L;
+    private static final long BACKOFF_NANOS = 60_000_000_000L;
 
     private final LogState state;
-    private long countedSinceNanos;
-    private int forces;
+    private long windowStartNanos;
+    private int fsyncs;
     private long bytes;
 
     /** The preallocation step derived from the last window, or 0 for none. */
@@ -52,14 +52,14 @@ final class PreallocationPolicy {
     /** This log's share of the broker's {@link PreallocationBudget}: at least what is preallocated. */
     private int reservedBytes;
 
-    private long lastForceNanos;
-    private volatile boolean underWay;
+    private long lastFsyncNanos;
+    private volatile boolean inProgress;
     private volatile long pausedUntilNanos;
 
     PreallocationPolicy(LogState state) {
         this.state = state;
-        this.countedSinceNanos = nowNanos();
-        this.pausedUntilNanos = countedSinceNanos;
+        this.windowStartNanos = nowNanos();
+        this.pausedUntilNanos = windowStartNanos;
     }
 
     private long nowNanos() {
@@ -67,16 +67,16 @@ final class PreallocationPolicy {
     }
 
     void onFlushed(long flushedBytes) {
-        lastForceNanos = nowNanos();
-        forces++;
+        lastFsyncNanos = nowNanos();
+        fsyncs++;
         bytes += flushedBytes;
-        if (lastForceNanos - countedSinceNanos >= COUNT_NANOS) {
-            boolean often = forces >= OFTEN * (lastForceNanos - countedSinceNanos) / COUNT_NANOS;
-            stepBytes = often && bytes / forces < LARGE_FORCE_BYTES
+        if (lastFsyncNanos - windowStartNanos >= WINDOW_NANOS) {
+            boolean often = fsyncs >= MIN_FSYNCS_PER_WINDOW * (lastFsyncNanos - windowStartNanos) / WINDOW_NANOS;
+            stepBytes = often && bytes / fsyncs < LARGE_FSYNC_BYTES
                     ? (int) Math.max(STEP_BYTES_MIN, Math.min(STEP_BYTES_MAX, 8 * bytes))
                     : 0;
-            countedSinceNanos = lastForceNanos;
-            forces = 0;
+            windowStartNanos = lastFsyncNanos;
+            fsyncs = 0;
             bytes = 0;
         }
     }
@@ -85,12 +85,12 @@ final class PreallocationPolicy {
      * Returns the preallocation task that is due, if any. It may run on any thread that can block on disk I/O, and its
      * failure affects no request.
      */
-    Optional<Runnable> due() {
+    Optional<Runnable> dueTask() {
         SegmentFile records = state.segments().active().records();
         if (stepBytes == 0
-                || underWay
+                || inProgress
                 || state.isClosed()
-                || records.preparedBytes() > stepBytes / 4
+                || records.preallocatedBytes() > stepBytes / 4
                 || nowNanos() - pausedUntilNanos < 0) {
             return Optional.empty();
         }
@@ -102,9 +102,9 @@ final class PreallocationPolicy {
         if (!reserve(stepBytes)) {
             return Optional.empty();
         }
-        underWay = true;
-        SegmentFile.Preparation preparation = records.prepare((int) target);
-        return Optional.of(() -> prepare(preparation));
+        inProgress = true;
+        SegmentFile.PreallocationTask preparation = records.preallocationTask((int) target);
+        return Optional.of(() -> preallocate(preparation));
     }
 
     private boolean reserve(int wantedBytes) {
@@ -123,33 +123,33 @@ final class PreallocationPolicy {
         reservedBytes = 0;
     }
 
-    private void prepare(SegmentFile.Preparation preparation) {
+    private void preallocate(SegmentFile.PreallocationTask preparation) {
         try {
-            if (DiskSpaceReserve.runsShort(state.directory())) {
-                pausedUntilNanos = nowNanos() + PAUSE_NANOS;
+            if (DiskSpaceReserve.isLowOnSpace(state.directory())) {
+                pausedUntilNanos = nowNanos() + BACKOFF_NANOS;
             } else {
                 preparation.run();
             }
         } catch (IOException failed) {
-            pausedUntilNanos = nowNanos() + PAUSE_NANOS;
+            pausedUntilNanos = nowNanos() + BACKOFF_NANOS;
             LOG.debug(
                     "{}: cannot preallocate space in {}, so fsyncs will be slower",
                     state.topicPartition(),
                     state.directory(),
                     failed);
         } finally {
-            underWay = false;
+            inProgress = false;
         }
     }
 
     /**
      * Releases the preallocated space of a log that is no longer fsynced frequently. Called periodically by the owner.
      */
-    void giveBack() throws IOException {
+    void releaseIfIdle() throws IOException {
         SegmentFile records = state.segments().active().records();
-        if (!underWay
-                && (reservedBytes > 0 || records.preparedBytes() > 0)
-                && (stepBytes == 0 || nowNanos() - lastForceNanos > IDLE_NANOS)) {
+        if (!inProgress
+                && (reservedBytes > 0 || records.preallocatedBytes() > 0)
+                && (stepBytes == 0 || nowNanos() - lastFsyncNanos > IDLE_NANOS)) {
             stepBytes = 0;
             records.trim();
             release();

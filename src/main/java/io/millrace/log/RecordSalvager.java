@@ -25,7 +25,7 @@ final class RecordSalvager {
     /** How far past the corruption to search for a valid batch. */
     private static final int SEARCH_BYTES = 16 << 20;
 
-    private static final int PIECE_BYTES = 1 << 16;
+    private static final int CHUNK_BYTES = 1 << 16;
 
     private RecordSalvager() {}
 
@@ -35,10 +35,10 @@ final class RecordSalvager {
      *
      * @param offset the offset of the corrupt batch
      */
-    static void keep(TopicPartition partition, SegmentFile records, int position, long offset) throws IOException {
+    static void salvage(TopicPartition partition, SegmentFile records, int position, long offset) throws IOException {
         ByteBuffer behind = ByteBuffer.allocate(Math.min(SEARCH_BYTES, records.sizeBytes() - position));
         records.readFully(behind, position);
-        OptionalInt sound = TornWriteDetector.positionBehind(behind.flip(), 0, offset);
+        OptionalInt sound = TornWriteDetector.nextValidPosition(behind.flip(), 0, offset);
         if (sound.isEmpty()) {
             return;
         }
@@ -51,7 +51,8 @@ final class RecordSalvager {
             kept = "The valid records starting at offset " + first + " were saved to " + copy
                     + ". Read the file with 'millrace dump-log', and delete it when it is no longer needed";
         } catch (IOException failed) {
-            kept = "Failed to save the valid records starting at offset " + first + ": " + FileErrorMessages.of(failed);
+            kept = "Failed to save the valid records starting at offset " + first + ": "
+                    + FileErrorMessages.describe(failed);
         }
         LOG.error(
                 "{}: the batch at offset {} is corrupt on disk, and the log was truncated to that offset. The"
@@ -65,9 +66,9 @@ final class RecordSalvager {
     private static void copy(SegmentFile records, int from, Path to) throws IOException {
         try (FileChannel copy = records.opener()
                 .open(to, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
-            ByteBuffer piece = ByteBuffer.allocate(PIECE_BYTES);
+            ByteBuffer piece = ByteBuffer.allocate(CHUNK_BYTES);
             for (int at = from; at < records.sizeBytes(); at += piece.limit()) {
-                records.readFully(piece.clear().limit(Math.min(PIECE_BYTES, records.sizeBytes() - at)), at);
+                records.readFully(piece.clear().limit(Math.min(CHUNK_BYTES, records.sizeBytes() - at)), at);
                 piece.flip();
                 while (piece.hasRemaining()) {
                     copy.write(piece, (long) at - from + piece.position());
@@ -75,7 +76,7 @@ final class RecordSalvager {
             }
             copy.force(true);
         }
-        FileReplacement.force(
+        FileReplacement.fsync(
                 Objects.requireNonNull(to.getParent())); // Must be durable before the originals are truncated.
     }
 }

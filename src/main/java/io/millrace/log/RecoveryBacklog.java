@@ -22,14 +22,14 @@ public final class RecoveryBacklog {
     }
 
     /**
-     * Returns the backlog. Read it before building a checkpoint, and pass it to {@link #recorded} once the checkpoint
+     * Returns the backlog. Read it before building a checkpoint, and pass it to {@link #onCheckpointed} once the checkpoint
      * is written.
      */
     public long bytes() {
         return bytes.sum();
     }
 
-    public void recorded(long recordedBytes) {
+    public void onCheckpointed(long recordedBytes) {
         bytes.add(-recordedBytes);
     }
 }

@@ -11,8 +11,8 @@ public interface RetentionHold {
     /**
      * Returns how many of the segments that have expired by time or size may be deleted now, counting from the oldest.
      */
-    int release(List<Span> expired, long nowMs);
+    int deletableCount(List<OffsetRange> expired, long nowMs);
 
     /** The offset range of a segment. */
-    record Span(long baseOffset, long endOffset) {}
+    record OffsetRange(long baseOffset, long endOffset) {}
 }

@@ -63,7 +63,7 @@ final class SegmentGapDetector {
             while (cursor.next()) {
                 end = cursor.batch().nextOffset();
             }
-            return cursor.damage() == null ? OptionalLong.of(end) : OptionalLong.empty();
+            return cursor.corruption() == null ? OptionalLong.of(end) : OptionalLong.empty();
         } finally {
             records.release();
         }

@@ -89,14 +89,14 @@ public final class SegmentSwap {
         }
         Path directory = state.directory();
         LogSegment segment = cleaned.segment();
-        state.gaps().expect();
+        state.gaps().allowGaps();
         segment.rename(directory, LogFiles.SWAP);
-        FileReplacement.force(directory);
+        FileReplacement.fsync(directory);
         List<LogSegment> next = new ArrayList<>(current.subList(0, at));
         next.add(segment);
         next.addAll(current.subList(at + sources.size(), current.size()));
         for (LogSegment source : sources) {
-            retire(source, directory);
+            scheduleDeletion(source, directory);
         }
         segment.rename(directory, "");
         state.segments().replaceAll(next);
@@ -112,8 +112,8 @@ public final class SegmentSwap {
         return true;
     }
 
-    private void retire(LogSegment source, Path directory) throws IOException {
-        source.setAside(directory);
+    private void scheduleDeletion(LogSegment source, Path directory) throws IOException {
+        source.renameForDeletion(directory);
         for (Path path : source.paths()) {
             state.environment().deletions().add(path, state.config().fileDeleteDelayMs());
         }

@@ -24,7 +24,7 @@ final class SegmentVerifier {
     private final LogState state;
     private final LogSegment segment;
     private final int limit;
-    private int soundEnd;
+    private int validEnd;
     private int previousPosition;
     private long previousExpected = UNKNOWN;
     private long expected;
@@ -41,8 +41,8 @@ final class SegmentVerifier {
     }
 
     /** Returns the end position of the last valid batch. */
-    int soundEnd() {
-        return soundEnd;
+    int validEnd() {
+        return validEnd;
     }
 
     /** Returns the position of the last batch that was examined. */
@@ -60,53 +60,53 @@ final class SegmentVerifier {
      */
     @Nullable
     LogCorruption check(int context, int from, int to) throws IOException {
-        soundEnd = from;
+        validEnd = from;
         previousPosition = context;
         expected = context == 0 ? segment.baseOffset() : UNKNOWN;
         BatchCursor cursor = new BatchCursor(segment.records(), context, limit, WINDOW.get());
         LogCorruption logCorruption = null;
         boolean within = true;
         while (logCorruption == null && within && cursor.next()) {
-            logCorruption = chain(cursor.batch(), from);
+            logCorruption = checkOffsetOrder(cursor.batch(), from);
             within = cursor.position() < to;
             if (logCorruption == null && within) {
-                logCorruption = cursor.position() >= from ? content(cursor) : null;
+                logCorruption = cursor.position() >= from ? checkContent(cursor) : null;
                 previousPosition = cursor.position();
                 previousExpected = expected;
                 expected = cursor.batch().nextOffset();
-                soundEnd = logCorruption == null ? Math.max(soundEnd, cursor.nextPosition()) : soundEnd;
+                validEnd = logCorruption == null ? Math.max(validEnd, cursor.nextPosition()) : validEnd;
             }
         }
-        String broken = cursor.damage();
+        String broken = cursor.corruption();
         if (logCorruption == null && broken != null && cursor.position() < to) {
-            logCorruption = damage(cursor.position(), expected, broken);
+            logCorruption = corruption(cursor.position(), expected, broken);
         }
         if (logCorruption == null && cursor.nextPosition() >= limit) {
-            logCorruption = successor(from);
+            logCorruption = checkNextSegment(from);
         }
         if (logCorruption != null) {
-            soundEnd = Math.max(from, Math.min(soundEnd, logCorruption.position()));
+            validEnd = Math.max(from, Math.min(validEnd, logCorruption.position()));
         }
-        segment.checked().add(from, soundEnd);
+        segment.verified().add(from, validEnd);
         return logCorruption;
     }
 
     /** If offsets go backward, the previous batch may be the corrupt one. */
-    private @Nullable LogCorruption chain(RecordBatch batch, int from) {
+    private @Nullable LogCorruption checkOffsetOrder(RecordBatch batch, int from) {
         if (expected == UNKNOWN || batch.baseOffset() >= expected) {
             return null;
         }
-        return damage(
+        return corruption(
                 Math.max(previousPosition, from),
                 previousPosition >= from ? previousExpected : expected,
                 "found offset " + batch.baseOffset() + " after a batch that ends at offset " + (expected - 1));
     }
 
-    private @Nullable LogCorruption content(BatchCursor cursor) throws IOException {
+    private @Nullable LogCorruption checkContent(BatchCursor cursor) throws IOException {
         RecordBatch batch = cursor.batch();
         long first = expected == UNKNOWN ? batch.baseOffset() : expected;
         if (batch.lastOffsetDelta() < 0) {
-            return damage(cursor.position(), first, "the last offset of the batch is below its base offset");
+            return corruption(cursor.position(), first, "the last offset of the batch is below its base offset");
         }
         if (!cursor.crcIsValid()) {
             int position = cursor.position();
@@ -122,8 +122,8 @@ final class SegmentVerifier {
                     "the checksum does not match",
                     agrees ? OptionalLong.of(behind) : OptionalLong.empty());
         }
-        OptionalInt epoch = state.epochs().dueInsteadOf(batch);
-        return epoch.isPresent() ? damage(cursor.position(), first, wrongEpoch(batch, epoch)) : null;
+        OptionalInt epoch = state.epochs().expectedEpochIfMismatch(batch);
+        return epoch.isPresent() ? corruption(cursor.position(), first, wrongEpoch(batch, epoch)) : null;
     }
 
     private static String wrongEpoch(RecordBatch batch, OptionalInt epoch) {
@@ -131,17 +131,17 @@ final class SegmentVerifier {
     }
 
     /** Checks that the last batch does not overlap the next segment. */
-    private @Nullable LogCorruption successor(int from) {
+    private @Nullable LogCorruption checkNextSegment(int from) {
         LogSegment next = state.segments().higher(segment.baseOffset());
         return next == null || expected <= next.baseOffset() || previousPosition < from
                 ? null
-                : damage(
+                : corruption(
                         previousPosition,
                         previousExpected,
                         "the last batch ends at offset " + (expected - 1) + ", which belongs to the next segment");
     }
 
-    private LogCorruption damage(int position, long offset, String reason) {
+    private LogCorruption corruption(int position, long offset, String reason) {
         long known = offset == UNKNOWN ? segment.baseOffset() : offset;
         return new LogCorruption(segment.records().path(), position, known, reason);
     }

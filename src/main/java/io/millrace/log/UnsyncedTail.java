@@ -23,7 +23,7 @@ final class UnsyncedTail {
     private static final int CHUNK_BYTES = 1 << 16;
 
     /** A log never has more unsynced data than this. */
-    private static final int UNDER_WAY_BYTES = 64 << 20;
+    private static final int MAX_UNSYNCED_BYTES = 64 << 20;
 
     private UnsyncedTail() {}
 
@@ -32,7 +32,7 @@ final class UnsyncedTail {
      *
      * @param nextOffset the lowest offset that can be at that position
      */
-    static boolean isAt(SegmentFile records, int position, long nextOffset) throws IOException {
+    static boolean startsAt(SegmentFile records, int position, long nextOffset) throws IOException {
         int dataEnd = position;
         boolean gap = false;
         ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES);
@@ -74,7 +74,7 @@ final class UnsyncedTail {
     private static boolean endsEarly(SegmentFile records, int position, int dataEnd, long nextOffset)
             throws IOException {
         int left = dataEnd - position;
-        if (left > UNDER_WAY_BYTES || (dataEnd == records.sizeBytes() && dataEnd % PAGE_BYTES != 0)) {
+        if (left > MAX_UNSYNCED_BYTES || (dataEnd == records.sizeBytes() && dataEnd % PAGE_BYTES != 0)) {
             return false;
         }
         if (left < RecordBatch.HEADER_BYTES) {
@@ -86,6 +86,6 @@ final class UnsyncedTail {
         batch.wrap(data.flip(), 0);
         return batch.magic() == MAGIC
                 && batch.sizeBytes() > left
-                && TornWriteDetector.offsetBehind(data, 0, nextOffset).isEmpty();
+                && TornWriteDetector.nextValidOffset(data, 0, nextOffset).isEmpty();
     }
 }

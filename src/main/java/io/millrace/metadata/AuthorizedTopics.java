@@ -23,14 +23,14 @@ final class AuthorizedTopics<K> extends AbstractMap<K, TopicRegistration> {
         this.access = access;
     }
 
-    private boolean isSeen(TopicRegistration topic) {
+    private boolean isVisible(TopicRegistration topic) {
         return access.allows(Operation.DESCRIBE, ResourceKind.TOPIC, topic.name());
     }
 
     @Override
     public @Nullable TopicRegistration get(Object key) {
         TopicRegistration topic = all.get(key);
-        return topic != null && isSeen(topic) ? topic : null;
+        return topic != null && isVisible(topic) ? topic : null;
     }
 
     @Override
@@ -44,14 +44,14 @@ final class AuthorizedTopics<K> extends AbstractMap<K, TopicRegistration> {
             @Override
             public Iterator<Map.Entry<K, TopicRegistration>> iterator() {
                 return all.entrySet().stream()
-                        .filter(entry -> isSeen(entry.getValue()))
+                        .filter(entry -> isVisible(entry.getValue()))
                         .iterator();
             }
 
             @Override
             public int size() {
                 return (int)
-                        all.values().stream().filter(topic -> isSeen(topic)).count();
+                        all.values().stream().filter(topic -> isVisible(topic)).count();
             }
         };
     }

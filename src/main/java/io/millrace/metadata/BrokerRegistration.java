@@ -25,7 +25,7 @@ public record BrokerRegistration(
     /**
      * Incarnation of a standalone broker, which need not be distinguished from another process with the same node ID.
      */
-    public static final UUID ALONE = new UUID(0, 0);
+    public static final UUID STANDALONE = new UUID(0, 0);
 
     /**
      * Incarnation of a broker whose cluster was restored from remote storage and that has not started since. Its old
@@ -54,7 +54,7 @@ public record BrokerRegistration(
 
     /** Creates the registration of a standalone broker, which is always active. */
     public BrokerRegistration(int nodeId, List<Endpoint> endpoints, Optional<String> rack) {
-        this(nodeId, ALONE, 0, endpoints, rack, State.ACTIVE, false);
+        this(nodeId, STANDALONE, 0, endpoints, rack, State.ACTIVE, false);
     }
 
     /** Returns whether the broker is eligible for leadership and ISR membership. */
@@ -68,7 +68,7 @@ public record BrokerRegistration(
     }
 
     /** Returns a copy with the given state. */
-    public BrokerRegistration in(State changed) {
+    public BrokerRegistration withState(State changed) {
         return new BrokerRegistration(nodeId, incarnation, brokerEpoch, endpoints, rack, changed, draining);
     }
 

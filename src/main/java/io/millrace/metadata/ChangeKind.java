@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * The kinds of {@link MetadataChange}, ordered by feature level. Levels only grow, and a version that supports one
  * level supports all lower ones. A cluster accepts a change only once all brokers support its kind; see {@link
- * ClusterState#level}. To add a kind, add a constant here, return it from the change's {@link MetadataChange#kind}, and
+ * ClusterState#featureLevel}. To add a kind, add a constant here, return it from the change's {@link MetadataChange#kind}, and
  * extend the metadata log codec.
  */
 public enum ChangeKind {
@@ -48,7 +48,7 @@ public enum ChangeKind {
     }
 
     /** Returns the kind with this number; empty if only newer versions know it, or if all versions support it. */
-    public static Optional<ChangeKind> numbered(int number) {
+    public static Optional<ChangeKind> forNumber(int number) {
         return Arrays.stream(values()).filter(kind -> kind.number == number).findFirst();
     }
 

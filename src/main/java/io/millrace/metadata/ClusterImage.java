@@ -1,7 +1,6 @@
 package io.millrace.metadata;
 
 import io.millrace.common.PartitionId;
-
 import io.millrace.common.PersistentMap;
 import io.millrace.common.TopicId;
 import io.millrace.security.access.Access;
@@ -69,8 +68,8 @@ public record ClusterImage(
     }
 
     /** Returns this image without the topics that the caller is not authorized to see. */
-    public ClusterImage seenBy(Access access) {
-        return access == Access.EVERYTHING
+    public ClusterImage visibleTo(Access access) {
+        return access == Access.ALLOW_ALL
                 ? this
                 : new ClusterImage(
                         clusterId,
@@ -98,7 +97,7 @@ public record ClusterImage(
      * brokers, since they may be starting too. librdkafka forgets every broker that a response omits, and never
      * recovers from an empty list.
      */
-    public List<BrokerRegistration> brokersNamedBy(int nodeId) {
+    public List<BrokerRegistration> brokersAdvertisedBy(int nodeId) {
         BrokerRegistration own = brokers.get(nodeId);
         return own == null || own.reachable() ? reachableBrokers() : List.copyOf(brokers.values());
     }
@@ -114,7 +113,7 @@ public record ClusterImage(
     }
 
     /** Returns what the partition has in remote storage. */
-    public Optional<RemoteLogRange> tier(TopicId topicId, int partition) {
+    public Optional<RemoteLogRange> remoteLogRange(TopicId topicId, int partition) {
         return Optional.ofNullable(tiers.get(new PartitionId(topicId, partition)));
     }
 

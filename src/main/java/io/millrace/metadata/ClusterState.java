@@ -1,40 +1,40 @@
 package io.millrace.metadata;
 
-import io.millrace.metadata.MetadataChange.AccessRuled;
+import io.millrace.common.PersistentMap;
+import io.millrace.common.Secret;
+import io.millrace.common.TopicId;
+import io.millrace.metadata.MetadataChange.AclsChanged;
 import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
 import io.millrace.metadata.MetadataChange.ClientMetricsChanged;
-import io.millrace.metadata.MetadataChange.ClusterNamed;
+import io.millrace.metadata.MetadataChange.ClusterIdSet;
 import io.millrace.metadata.MetadataChange.ControllerElected;
+import io.millrace.metadata.MetadataChange.FeatureLevelRaised;
 import io.millrace.metadata.MetadataChange.GroupConfigChanged;
-import io.millrace.metadata.MetadataChange.JournalsElect;
-import io.millrace.metadata.MetadataChange.KafkaTakenOver;
-import io.millrace.metadata.MetadataChange.LevelRaised;
+import io.millrace.metadata.MetadataChange.KafkaImported;
 import io.millrace.metadata.MetadataChange.MirrorLinked;
 import io.millrace.metadata.MetadataChange.MirrorTopicChanged;
-import io.millrace.metadata.MetadataChange.ProducerIdsClaimed;
+import io.millrace.metadata.MetadataChange.ProducerIdsAllocated;
+import io.millrace.metadata.MetadataChange.QuorumElectionsEnabled;
 import io.millrace.metadata.MetadataChange.QuotaChanged;
 import io.millrace.metadata.MetadataChange.RoleChanged;
-import io.millrace.metadata.MetadataChange.SecretShared;
-import io.millrace.metadata.MetadataChange.SessionsEnded;
+import io.millrace.metadata.MetadataChange.SessionsRevoked;
+import io.millrace.metadata.MetadataChange.SharedSecretSet;
 import io.millrace.metadata.MetadataChange.TierChanged;
 import io.millrace.metadata.MetadataChange.TokenChanged;
 import io.millrace.metadata.MetadataChange.TopicCreated;
 import io.millrace.metadata.MetadataChange.TopicDeleted;
-import io.millrace.metadata.MetadataChange.TopicShelved;
+import io.millrace.metadata.MetadataChange.TopicSoftDeleted;
 import io.millrace.metadata.MetadataChange.UserChanged;
-import io.millrace.common.PersistentMap;
-import io.millrace.common.Secret;
-import io.millrace.common.TopicId;
-import io.millrace.security.quota.ClientQuotas;
-import io.millrace.security.quota.QuotaEntity;
-import io.millrace.security.quota.QuotaKind;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.ResourcePattern;
 import io.millrace.security.delegation.DelegationToken;
 import io.millrace.security.delegation.DelegationTokens;
 import io.millrace.security.login.RevokedSessions;
 import io.millrace.security.login.Users;
+import io.millrace.security.quota.ClientQuotas;
+import io.millrace.security.quota.QuotaEntity;
+import io.millrace.security.quota.QuotaKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,24 +48,24 @@ import java.util.Set;
  * @param deletedTopics deleted topics whose logs may still be on disk and must not be adopted again, with the brokers
  *     that may hold them
  * @param nextProducerId the first producer ID that has never been allocated
- * @param legacy metadata imported from Kafka
- * @param level the feature level: the number of the highest {@link ChangeKind} that all brokers are known to support; 0
+ * @param imported metadata imported from Kafka
+ * @param featureLevel the feature level: the number of the highest {@link ChangeKind} that all brokers are known to support; 0
  *     until determined
- * @param journalsElect whether the metadata quorum elects a leader to order commits
- * @param shelved soft-deleted topics that can be restored from remote storage
+ * @param quorumElections whether the metadata quorum elects a leader to order commits
+ * @param softDeleted soft-deleted topics that can be restored from remote storage
  */
 public record ClusterState(
         ClusterImage image,
         int controllerEpoch,
         Map<TopicId, Set<Integer>> deletedTopics,
         long nextProducerId,
-        ImportedKafkaMetadata legacy,
-        int level,
-        boolean journalsElect,
-        Map<TopicId, SoftDeletedTopic> shelved) {
+        ImportedKafkaMetadata imported,
+        int featureLevel,
+        boolean quorumElections,
+        Map<TopicId, SoftDeletedTopic> softDeleted) {
     public ClusterState {
         deletedTopics = Map.copyOf(deletedTopics);
-        shelved = Map.copyOf(shelved);
+        softDeleted = Map.copyOf(softDeleted);
     }
 
     /** Creates a state without soft-deleted topics. */
@@ -74,10 +74,10 @@ public record ClusterState(
             int controllerEpoch,
             Map<TopicId, Set<Integer>> deletedTopics,
             long nextProducerId,
-            ImportedKafkaMetadata legacy,
-            int level,
-            boolean journalsElect) {
-        this(image, controllerEpoch, deletedTopics, nextProducerId, legacy, level, journalsElect, Map.of());
+            ImportedKafkaMetadata imported,
+            int featureLevel,
+            boolean quorumElections) {
+        this(image, controllerEpoch, deletedTopics, nextProducerId, imported, featureLevel, quorumElections, Map.of());
     }
 
     /** Returns the state of a cluster without topics, with the given broker as controller. */
@@ -103,11 +103,11 @@ public record ClusterState(
     public ClusterState apply(List<MetadataChange> changes) {
         ClusterStateBuilder draft = new ClusterStateBuilder(this);
         changes.forEach(draft::apply);
-        return draft.finish(image.version() + 1);
+        return draft.build(image.version() + 1);
     }
 
     /** Returns how many brokers were registered or unregistered between an earlier state and this one. */
-    public long brokersMovedSince(ClusterState earlier) {
+    public long brokerChangesSince(ClusterState earlier) {
         Set<Integer> before = earlier.image().brokers().keySet();
         Set<Integer> now = image.brokers().keySet();
         return before.stream().filter(node -> !now.contains(node)).count()
@@ -118,20 +118,20 @@ public record ClusterState(
      * Returns whether all brokers support this kind of change. They do if the feature level has reached it, or if the
      * state already contains such metadata, since a broker that did not support it could not be a member.
      */
-    public boolean isFollowed(ChangeKind kind) {
-        return kind.number() <= Math.max(level, ChangeKind.FIRST.number())
+    public boolean isSupported(ChangeKind kind) {
+        return kind.number() <= Math.max(featureLevel, ChangeKind.FIRST.number())
                 || toChanges().stream().anyMatch(change -> change.kind().number() >= kind.number());
     }
 
     /** Returns this state with another version, for metadata logs that start with a snapshot. */
-    public ClusterState at(long version) {
-        return new ClusterStateBuilder(this).finish(version);
+    public ClusterState withVersion(long version) {
+        return new ClusterStateBuilder(this).build(version);
     }
 
     /** Returns the changes that rebuild this state from an empty one. */
     public List<MetadataChange> toChanges() {
         List<MetadataChange> changes = new ArrayList<>();
-        changes.add(new ClusterNamed(image.clusterId()));
+        changes.add(new ClusterIdSet(image.clusterId()));
         image.brokers().values().forEach(broker -> changes.add(new BrokerRegistered(broker)));
         image.dynamicConfigs()
                 .brokers()
@@ -145,41 +145,41 @@ public record ClusterState(
         image.topicsByName().values().forEach(topic -> changes.add(new TopicCreated(topic)));
         deletedTopics.forEach((id, holders) ->
                 changes.add(new TopicDeleted(id, holders.stream().sorted().toList())));
-        changes.add(new ProducerIdsClaimed(nextProducerId));
-        if (!legacy.equals(ImportedKafkaMetadata.NONE)) {
-            changes.add(new KafkaTakenOver(legacy));
+        changes.add(new ProducerIdsAllocated(nextProducerId));
+        if (!imported.equals(ImportedKafkaMetadata.NONE)) {
+            changes.add(new KafkaImported(imported));
         }
         Users users = image.security().users();
         if (!users.secret().isEmpty()) {
-            changes.add(new SecretShared(Secret.of(users.secret())));
+            changes.add(new SharedSecretSet(Secret.of(users.secret())));
         }
-        ImportedUsers.gone(legacy, users).forEach(user -> changes.add(new UserChanged(user, List.of())));
+        ImportedUsers.deletedUsers(imported, users).forEach(user -> changes.add(new UserChanged(user, List.of())));
         users.credentials().forEach((user, credentials) -> changes.add(new UserChanged(user, credentials)));
-        if (!users.ended().equals(RevokedSessions.NONE)) {
-            changes.add(new SessionsEnded(users.ended()));
+        if (!users.revokedSessions().equals(RevokedSessions.NONE)) {
+            changes.add(new SessionsRevoked(users.revokedSessions()));
         }
-        changes.addAll(rulesSince(ImportedAcls.of(legacy)));
+        changes.addAll(aclsSince(ImportedAcls.of(imported)));
         image.security()
-                .rules()
+                .acls()
                 .roles()
                 .members()
                 .forEach((role, members) -> changes.add(new RoleChanged(role, members)));
-        changes.addAll(quotasSince(ImportedQuotas.of(legacy)));
-        changes.addAll(tokensSince(ImportedTokens.of(legacy)));
+        changes.addAll(quotasSince(ImportedQuotas.of(imported)));
+        changes.addAll(tokensSince(ImportedTokens.of(imported)));
         image.mirrors().links().values().forEach(link -> changes.add(new MirrorLinked(link)));
         image.mirrors().topics().forEach((topic, as) -> changes.add(new MirrorTopicChanged(topic, as)));
         image.tiers()
                 .forEach(
                         (key, mark) -> changes.add(new TierChanged(key.topicId(), key.partition(), Optional.of(mark))));
-        shelved.forEach((id, topic) -> changes.add(new TopicShelved(id, Optional.of(topic))));
+        softDeleted.forEach((id, topic) -> changes.add(new TopicSoftDeleted(id, Optional.of(topic))));
         if (controllerEpoch > 0) {
             changes.add(new ControllerElected(image.controllerId(), controllerEpoch));
         }
-        if (level > 0) {
-            changes.add(new LevelRaised(level));
+        if (featureLevel > 0) {
+            changes.add(new FeatureLevelRaised(featureLevel));
         }
-        if (journalsElect) {
-            changes.add(new JournalsElect());
+        if (quorumElections) {
+            changes.add(new QuorumElectionsEnabled());
         }
         return changes;
     }
@@ -218,15 +218,15 @@ public record ClusterState(
      * Returns the changes to ACLs relative to those imported from Kafka. If there are none, older versions can still
      * read the snapshot.
      */
-    private List<MetadataChange> rulesSince(Map<ResourcePattern, List<AclEntry>> before) {
-        Map<ResourcePattern, List<AclEntry>> now = image.security().rules().byPattern();
+    private List<MetadataChange> aclsSince(Map<ResourcePattern, List<AclEntry>> before) {
+        Map<ResourcePattern, List<AclEntry>> now = image.security().acls().byPattern();
         List<MetadataChange> changes = new ArrayList<>();
         before.keySet().stream()
                 .filter(pattern -> !now.containsKey(pattern))
-                .forEach(pattern -> changes.add(new AccessRuled(pattern, List.of())));
+                .forEach(pattern -> changes.add(new AclsChanged(pattern, List.of())));
         now.forEach((pattern, rules) -> {
             if (!rules.equals(before.get(pattern))) {
-                changes.add(new AccessRuled(pattern, rules));
+                changes.add(new AclsChanged(pattern, rules));
             }
         });
         return changes;

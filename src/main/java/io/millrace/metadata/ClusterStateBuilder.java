@@ -1,45 +1,44 @@
 package io.millrace.metadata;
 
 import io.millrace.common.PartitionId;
-
-import io.millrace.metadata.MetadataChange.AccessRuled;
+import io.millrace.common.PersistentMap;
+import io.millrace.common.TopicId;
+import io.millrace.metadata.MetadataChange.AclsChanged;
 import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
 import io.millrace.metadata.MetadataChange.BrokerUnregistered;
 import io.millrace.metadata.MetadataChange.ClientMetricsChanged;
-import io.millrace.metadata.MetadataChange.ClusterNamed;
+import io.millrace.metadata.MetadataChange.ClusterIdSet;
 import io.millrace.metadata.MetadataChange.ControllerElected;
 import io.millrace.metadata.MetadataChange.DeletedTopicCleared;
 import io.millrace.metadata.MetadataChange.DeletedTopicForgotten;
+import io.millrace.metadata.MetadataChange.FeatureLevelRaised;
 import io.millrace.metadata.MetadataChange.GroupConfigChanged;
-import io.millrace.metadata.MetadataChange.JournalsElect;
-import io.millrace.metadata.MetadataChange.KafkaTakenOver;
-import io.millrace.metadata.MetadataChange.LevelRaised;
+import io.millrace.metadata.MetadataChange.KafkaImported;
 import io.millrace.metadata.MetadataChange.MirrorLinked;
 import io.millrace.metadata.MetadataChange.MirrorTopicChanged;
 import io.millrace.metadata.MetadataChange.MirrorUnlinked;
 import io.millrace.metadata.MetadataChange.PartitionChanged;
 import io.millrace.metadata.MetadataChange.PartitionsAdded;
-import io.millrace.metadata.MetadataChange.ProducerIdsClaimed;
+import io.millrace.metadata.MetadataChange.ProducerIdsAllocated;
+import io.millrace.metadata.MetadataChange.QuorumElectionsEnabled;
 import io.millrace.metadata.MetadataChange.QuotaChanged;
 import io.millrace.metadata.MetadataChange.RoleChanged;
-import io.millrace.metadata.MetadataChange.SecretShared;
-import io.millrace.metadata.MetadataChange.SessionsEnded;
+import io.millrace.metadata.MetadataChange.SessionsRevoked;
+import io.millrace.metadata.MetadataChange.SharedSecretSet;
 import io.millrace.metadata.MetadataChange.TierChanged;
 import io.millrace.metadata.MetadataChange.TokenChanged;
 import io.millrace.metadata.MetadataChange.TopicConfigChanged;
 import io.millrace.metadata.MetadataChange.TopicCreated;
 import io.millrace.metadata.MetadataChange.TopicDeleted;
-import io.millrace.metadata.MetadataChange.TopicShelved;
+import io.millrace.metadata.MetadataChange.TopicSoftDeleted;
 import io.millrace.metadata.MetadataChange.UserChanged;
-import io.millrace.common.PersistentMap;
-import io.millrace.common.TopicId;
-import io.millrace.security.quota.QuotaEntity;
-import io.millrace.security.quota.QuotaKind;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.AclSet;
 import io.millrace.security.access.ResourcePattern;
 import io.millrace.security.access.Roles;
+import io.millrace.security.quota.QuotaEntity;
+import io.millrace.security.quota.QuotaKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -59,13 +58,13 @@ final class ClusterStateBuilder {
     private DynamicConfigs dynamicConfigs;
     private SecurityImage security;
     private MirrorImage mirrors;
-    private PersistentMap<PartitionId, RemoteLogRange> tiers;
+    private PersistentMap<PartitionId, RemoteLogRange> remoteLogRanges;
     private final Map<TopicId, Set<Integer>> deleted;
     private long nextProducerId;
-    private ImportedKafkaMetadata legacy;
-    private int level;
-    private boolean journalsElect;
-    private final Map<TopicId, SoftDeletedTopic> shelved;
+    private ImportedKafkaMetadata imported;
+    private int featureLevel;
+    private boolean quorumElections;
+    private final Map<TopicId, SoftDeletedTopic> softDeleted;
 
     /**
      * Pending partition replacements by topic, applied when the topic is next read. A broker failure can change a
@@ -85,17 +84,17 @@ final class ClusterStateBuilder {
         dynamicConfigs = image.dynamicConfigs();
         security = image.security();
         mirrors = image.mirrors();
-        tiers = PersistentMap.copyOf(image.tiers());
+        remoteLogRanges = PersistentMap.copyOf(image.tiers());
         deleted = new HashMap<>(state.deletedTopics());
         nextProducerId = state.nextProducerId();
-        legacy = state.legacy();
-        level = state.level();
-        journalsElect = state.journalsElect();
-        shelved = new HashMap<>(state.shelved());
+        imported = state.imported();
+        featureLevel = state.featureLevel();
+        quorumElections = state.quorumElections();
+        softDeleted = new HashMap<>(state.softDeleted());
     }
 
     void apply(MetadataChange change) {
-        if (change instanceof ClusterNamed named) {
+        if (change instanceof ClusterIdSet named) {
             clusterId = named.clusterId();
         } else if (change instanceof TopicCreated created) {
             put(created.topic());
@@ -127,64 +126,67 @@ final class ClusterStateBuilder {
             controllerEpoch = elected.controllerEpoch();
         } else if (change instanceof UserChanged user) {
             security = security.with(security.users().with(user.user(), user.credentials()));
-        } else if (change instanceof SessionsEnded sessions) {
-            security = security.with(security.users().withEnded(sessions.ended()));
+        } else if (change instanceof SessionsRevoked sessions) {
+            security = security.with(security.users().withRevokedSessions(sessions.revoked()));
         } else if (change instanceof QuotaChanged quota) {
-            limit(quota.entity(), quota.limits());
+            setQuotas(quota.entity(), quota.limits());
         } else if (change instanceof TokenChanged token) {
             security = security.with(security.tokens().with(token.id(), token.token()));
-        } else if (change instanceof SecretShared shared) {
+        } else if (change instanceof SharedSecretSet shared) {
             security = security.with(security.users().withSecret(shared.secret().reveal()));
-        } else if (change instanceof ProducerIdsClaimed claimed) {
+        } else if (change instanceof ProducerIdsAllocated claimed) {
             nextProducerId = Math.max(nextProducerId, claimed.nextProducerId());
-        } else if (change instanceof KafkaTakenOver taken) {
-            legacy = taken.legacy();
-            security = security.with(ImportedUsers.adopt(legacy, security.users()));
-            ImportedAcls.of(legacy).forEach(this::rule);
-            ImportedQuotas.of(legacy).limits().forEach(this::limit);
-            security = security.with(ImportedTokens.of(legacy));
-        } else if (change instanceof AccessRuled ruled) {
-            rule(ruled.pattern(), ruled.rules());
+        } else if (change instanceof KafkaImported taken) {
+            imported = taken.imported();
+            security = security.with(ImportedUsers.merge(imported, security.users()));
+            ImportedAcls.of(imported).forEach(this::setAcls);
+            ImportedQuotas.of(imported).limits().forEach(this::setQuotas);
+            security = security.with(ImportedTokens.of(imported));
+        } else if (change instanceof AclsChanged ruled) {
+            setAcls(ruled.pattern(), ruled.acls());
         } else if (change instanceof RoleChanged role) {
-            give(role.role(), role.members());
-        } else if (change instanceof LevelRaised raised) {
-            level = Math.max(level, raised.level());
+            setRoleMembers(role.role(), role.members());
+        } else if (change instanceof FeatureLevelRaised raised) {
+            featureLevel = Math.max(featureLevel, raised.level());
         } else if (change instanceof MirrorLinked linked) {
             mirrors = mirrors.with(linked.link());
             nextProducerId = Math.max(nextProducerId, linked.link().firstProducerId());
         } else if (change instanceof MirrorUnlinked unlinked) {
             mirrors = mirrors.without(unlinked.name());
         } else if (change instanceof MirrorTopicChanged mirror) {
-            mirrors = mirrors.with(mirror.topicId(), mirror.as());
+            mirrors = mirrors.with(mirror.topicId(), mirror.mirror());
         } else if (change instanceof TierChanged tier) {
             PartitionId key = new PartitionId(tier.topicId(), tier.partition());
-            tiers = tier.mark().map(mark -> tiers.with(key, mark)).orElseGet(() -> tiers.without(key));
-        } else if (change instanceof TopicShelved shelf) {
-            shelf.as()
+            remoteLogRanges = tier.range()
+                    .map(mark -> remoteLogRanges.with(key, mark))
+                    .orElseGet(() -> remoteLogRanges.without(key));
+        } else if (change instanceof TopicSoftDeleted shelf) {
+            shelf.softDeleted()
                     .ifPresentOrElse(
-                            topic -> shelved.put(shelf.topicId(), topic), () -> shelved.remove(shelf.topicId()));
-        } else if (change instanceof JournalsElect) {
-            journalsElect = true;
+                            topic -> softDeleted.put(shelf.topicId(), topic),
+                            () -> softDeleted.remove(shelf.topicId()));
+        } else if (change instanceof QuorumElectionsEnabled) {
+            quorumElections = true;
         }
     }
 
-    private void limit(QuotaEntity entity, Map<QuotaKind, Double> limits) {
+    private void setQuotas(QuotaEntity entity, Map<QuotaKind, Double> limits) {
         security = security.with(security.quotas().with(entity, limits));
     }
 
-    private void rule(ResourcePattern pattern, List<AclEntry> rules) {
+    private void setAcls(ResourcePattern pattern, List<AclEntry> rules) {
         PersistentMap<ResourcePattern, List<AclEntry>> before =
-                PersistentMap.copyOf(security.rules().byPattern());
+                PersistentMap.copyOf(security.acls().byPattern());
         security = security.with(new AclSet(
                 rules.isEmpty() ? before.without(pattern) : before.with(pattern, List.copyOf(rules)),
-                security.rules().roles()));
+                security.acls().roles()));
     }
 
-    private void give(String role, Set<String> members) {
+    private void setRoleMembers(String role, Set<String> members) {
         PersistentMap<String, Set<String>> before =
-                PersistentMap.copyOf(security.rules().roles().members());
+                PersistentMap.copyOf(security.acls().roles().members());
         security = security.with(new AclSet(
-                security.rules().byPattern(),
+                security.acls().byPattern(),
                 new Roles(members.isEmpty() ? before.without(role) : before.with(role, members))));
     }
 
@@ -195,11 +197,11 @@ final class ClusterStateBuilder {
     }
 
     private Optional<TopicRegistration> topic(TopicId id) {
-        settle(id);
+        applyReplacements(id);
         return Optional.ofNullable(byId.get(id));
     }
 
-    private void settle(TopicId id) {
+    private void applyReplacements(TopicId id) {
         TopicRegistration topic = byId.get(id);
         List<PartitionRegistration> changed = replaced.remove(id);
         if (topic != null && changed != null) {
@@ -226,8 +228,8 @@ final class ClusterStateBuilder {
         });
     }
 
-    ClusterState finish(long version) {
-        List.copyOf(replaced.keySet()).forEach(this::settle);
+    ClusterState build(long version) {
+        List.copyOf(replaced.keySet()).forEach(this::applyReplacements);
         ClusterImage image = new ClusterImage(
                 clusterId,
                 version,
@@ -238,7 +240,8 @@ final class ClusterStateBuilder {
                 dynamicConfigs,
                 security,
                 mirrors,
-                tiers);
-        return new ClusterState(image, controllerEpoch, deleted, nextProducerId, legacy, level, journalsElect, shelved);
+                remoteLogRanges);
+        return new ClusterState(
+                image, controllerEpoch, deleted, nextProducerId, imported, featureLevel, quorumElections, softDeleted);
     }
 }

@@ -24,7 +24,7 @@ public interface ClusterView {
      * Returns the feature level: the number of the highest {@link ChangeKind} that all brokers are known to support; 0
      * if there are no other brokers to agree with.
      */
-    default int level() {
+    default int featureLevel() {
         return 0;
     }
 }

@@ -9,20 +9,20 @@ import java.io.IOException;
 public final class CommitUnknownException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    private final boolean last;
+    private final boolean fatal;
 
     public CommitUnknownException(String why) {
         this(why, false);
     }
 
-    /** @param last whether this broker must restart before it can commit again */
-    public CommitUnknownException(String why, boolean last) {
+    /** @param fatal whether this broker must restart before it can commit again */
+    public CommitUnknownException(String why, boolean fatal) {
         super("The metadata change may or may not have been committed: " + why);
-        this.last = last;
+        this.fatal = fatal;
     }
 
     /** Returns whether retrying is futile. */
-    public boolean isLast() {
-        return last;
+    public boolean isFatal() {
+        return fatal;
     }
 }

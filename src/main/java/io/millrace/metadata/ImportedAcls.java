@@ -25,12 +25,12 @@ public final class ImportedAcls {
      */
     static Map<ResourcePattern, List<AclEntry>> of(ImportedKafkaMetadata legacy) {
         return legacy.records(KIND).stream()
-                .flatMap(record -> rule(record).stream())
+                .flatMap(record -> toAcl(record).stream())
                 .distinct()
                 .collect(Collectors.groupingBy(AclEntry::pattern, LinkedHashMap::new, Collectors.toList()));
     }
 
-    private static Optional<AclEntry> rule(KafkaRecord record) {
+    private static Optional<AclEntry> toAcl(KafkaRecord record) {
         Optional<ResourceKind> kind = ResourceKind.of((int) record.number("ResourceType"));
         Optional<Operation> operation = Operation.of((int) record.number("Operation"));
         return kind.flatMap(known -> operation.map(wanted -> new AclEntry(

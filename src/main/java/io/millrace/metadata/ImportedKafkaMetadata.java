@@ -28,7 +28,7 @@ public record ImportedKafkaMetadata(String source, List<KafkaRecord> records) {
      * Returns a copy that also covers {@code next}, the state that this broker is about to write to Kafka's metadata
      * log.
      */
-    public ImportedKafkaMetadata alsoOf(String state, String next) {
+    public ImportedKafkaMetadata alsoCovering(String state, String next) {
         return new ImportedKafkaMetadata(state + '\n' + next, records);
     }
 

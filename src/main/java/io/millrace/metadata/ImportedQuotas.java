@@ -20,7 +20,7 @@ public final class ImportedQuotas {
         ClientQuotas quotas = ClientQuotas.NONE;
         for (KafkaRecord record : legacy.records(KIND)) {
             Optional<QuotaEntity> entity = entity(record);
-            Optional<QuotaKind> kind = QuotaKind.named(record.text("Key"));
+            Optional<QuotaKind> kind = QuotaKind.forName(record.text("Key"));
             if (entity.isPresent() && kind.isPresent()) {
                 Map<QuotaKind, Double> limits = new HashMap<>(quotas.limits().getOrDefault(entity.get(), Map.of()));
                 limits.put(kind.get(), Double.valueOf(record.text("Value")));
@@ -33,7 +33,7 @@ public final class ImportedQuotas {
     private static Optional<QuotaEntity> entity(KafkaRecord record) {
         Map<QuotaEntityType, Optional<String>> names = new HashMap<>();
         for (int part = 0; record.fields().containsKey("Entity." + part + ".EntityType"); part++) {
-            Optional<QuotaEntityType> subject = QuotaEntityType.named(record.text("Entity." + part + ".EntityType"));
+            Optional<QuotaEntityType> subject = QuotaEntityType.forName(record.text("Entity." + part + ".EntityType"));
             if (subject.isEmpty()) {
                 return Optional.empty();
             }

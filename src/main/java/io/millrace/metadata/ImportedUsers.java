@@ -16,7 +16,7 @@ public final class ImportedUsers {
     private ImportedUsers() {}
 
     /** Returns {@code users} merged with the imported users. The imported credential wins if both have one. */
-    static Users adopt(ImportedKafkaMetadata legacy, Users users) {
+    static Users merge(ImportedKafkaMetadata legacy, Users users) {
         Users all = users;
         for (KafkaRecord record : legacy.records(KIND)) {
             Optional<ScramMechanism> mechanism = ScramMechanism.ofCode((int) record.number("Mechanism"));
@@ -32,7 +32,7 @@ public final class ImportedUsers {
     }
 
     /** Returns the imported users that have since been deleted. */
-    static List<String> gone(ImportedKafkaMetadata legacy, Users users) {
+    static List<String> deletedUsers(ImportedKafkaMetadata legacy, Users users) {
         return legacy.records(KIND).stream()
                 .map(record -> record.text("Name"))
                 .filter(user -> !users.credentials().containsKey(user))

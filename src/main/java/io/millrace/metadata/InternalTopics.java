@@ -44,7 +44,7 @@ public final class InternalTopics {
      * Returns whether the topic must keep every record instead of being compacted. Share group records build on each
      * other, and audit events have no key.
      */
-    public static boolean keepsAll(String topic) {
+    public static boolean retainsAllRecords(String topic) {
         return topic.equals(SHARE_GROUP_STATE) || topic.equals(AUDIT);
     }
 }

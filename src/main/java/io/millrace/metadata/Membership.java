@@ -16,7 +16,7 @@ public interface Membership {
      * Returns the number of the highest {@link ChangeKind} that each member supports; {@link ChangeKind#FIRST} if a
      * member does not advertise one.
      */
-    Map<Integer, Integer> followed();
+    Map<Integer, Integer> supportedLevels();
 
     /**
      * Returns the brokers that have left and whose hosts confirm that they are not running. An unreachable broker is

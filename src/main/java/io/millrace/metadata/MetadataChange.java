@@ -2,13 +2,13 @@ package io.millrace.metadata;
 
 import io.millrace.common.Secret;
 import io.millrace.common.TopicId;
-import io.millrace.security.quota.QuotaEntity;
-import io.millrace.security.quota.QuotaKind;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.ResourcePattern;
 import io.millrace.security.delegation.DelegationToken;
 import io.millrace.security.login.RevokedSessions;
 import io.millrace.security.login.ScramCredential;
+import io.millrace.security.quota.QuotaEntity;
+import io.millrace.security.quota.QuotaKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +25,7 @@ public sealed interface MetadataChange {
     }
 
     /** Sets the cluster ID. The first change in every metadata log. */
-    record ClusterNamed(String clusterId) implements MetadataChange {}
+    record ClusterIdSet(String clusterId) implements MetadataChange {}
 
     /** Creates a topic, or replaces its registration. */
     record TopicCreated(TopicRegistration topic) implements MetadataChange {}
@@ -110,9 +110,9 @@ public sealed interface MetadataChange {
     record ControllerElected(int nodeId, int controllerEpoch) implements MetadataChange {}
 
     /** Replaces the ACLs of a resource pattern. The list may be empty. */
-    record AccessRuled(ResourcePattern pattern, List<AclEntry> rules) implements MetadataChange {
-        public AccessRuled {
-            rules = List.copyOf(rules);
+    record AclsChanged(ResourcePattern pattern, List<AclEntry> acls) implements MetadataChange {
+        public AclsChanged {
+            acls = List.copyOf(acls);
         }
 
         @Override
@@ -122,7 +122,7 @@ public sealed interface MetadataChange {
     }
 
     /** Replaces the metadata imported from Kafka that has no dedicated representation. */
-    record KafkaTakenOver(ImportedKafkaMetadata legacy) implements MetadataChange {
+    record KafkaImported(ImportedKafkaMetadata imported) implements MetadataChange {
         @Override
         public ChangeKind kind() {
             return ChangeKind.KAFKA_TAKEN_OVER;
@@ -142,7 +142,7 @@ public sealed interface MetadataChange {
     }
 
     /** Replaces the set of browser sessions that were revoked before their expiry. */
-    record SessionsEnded(RevokedSessions ended) implements MetadataChange {}
+    record SessionsRevoked(RevokedSessions revoked) implements MetadataChange {}
 
     /** Replaces the users and groups that have a role. An empty set deletes the role. */
     record RoleChanged(String role, Set<String> members) implements MetadataChange {
@@ -177,7 +177,7 @@ public sealed interface MetadataChange {
     }
 
     /** Sets the secret that the brokers share. */
-    record SecretShared(Secret secret) implements MetadataChange {
+    record SharedSecretSet(Secret secret) implements MetadataChange {
         @Override
         public ChangeKind kind() {
             return ChangeKind.SHARED_SECRET;
@@ -203,23 +203,23 @@ public sealed interface MetadataChange {
     }
 
     /** Sets the mirroring state of a topic. */
-    record MirrorTopicChanged(TopicId topicId, MirrorTopic as) implements MetadataChange {
+    record MirrorTopicChanged(TopicId topicId, MirrorTopic mirror) implements MetadataChange {
         @Override
         public ChangeKind kind() {
             return ChangeKind.MIRROR_TOPIC;
         }
     }
 
-    /** Sets what a partition has in remote storage; {@code mark} is empty if it has nothing. */
-    record TierChanged(TopicId topicId, int partition, Optional<RemoteLogRange> mark) implements MetadataChange {
+    /** Sets what a partition has in remote storage; {@code range} is empty if it has nothing. */
+    record TierChanged(TopicId topicId, int partition, Optional<RemoteLogRange> range) implements MetadataChange {
         @Override
         public ChangeKind kind() {
             return ChangeKind.TIER;
         }
     }
 
-    /** Marks a deleted topic as restorable; {@code as} is empty once it has been restored or no longer can be. */
-    record TopicShelved(TopicId topicId, Optional<SoftDeletedTopic> as) implements MetadataChange {
+    /** Marks a deleted topic as restorable; {@code softDeleted} is empty once it has been restored or no longer can be. */
+    record TopicSoftDeleted(TopicId topicId, Optional<SoftDeletedTopic> softDeleted) implements MetadataChange {
         @Override
         public ChangeKind kind() {
             return ChangeKind.SHELVED_TOPIC;
@@ -227,7 +227,7 @@ public sealed interface MetadataChange {
     }
 
     /** Switches the metadata quorum to leader election for ordering commits. */
-    record JournalsElect() implements MetadataChange {
+    record QuorumElectionsEnabled() implements MetadataChange {
         @Override
         public ChangeKind kind() {
             return ChangeKind.JOURNALS_ELECT;
@@ -235,10 +235,10 @@ public sealed interface MetadataChange {
     }
 
     /** All producer IDs below {@code nextProducerId} have been allocated. */
-    record ProducerIdsClaimed(long nextProducerId) implements MetadataChange {}
+    record ProducerIdsAllocated(long nextProducerId) implements MetadataChange {}
 
     /** Raises the feature level. A broker that does not support the new level cannot be part of the cluster. */
-    record LevelRaised(int level) implements MetadataChange {
+    record FeatureLevelRaised(int level) implements MetadataChange {
         @Override
         public ChangeKind kind() {
             return ChangeKind.LEVEL;

@@ -16,10 +16,10 @@ public final class MinInsyncReplicas implements ToIntFunction<TopicRegistration>
 
     private final BrokerConfig startup;
     private final ClusterView cluster;
-    private volatile @Nullable Default known;
+    private volatile @Nullable Default cachedDefault;
 
     /** The default for topics without an override, and the dynamic configs that it was resolved from. */
-    private record Default(DynamicConfigs under, int replicas) {}
+    private record Default(DynamicConfigs configs, int replicas) {}
 
     public MinInsyncReplicas(BrokerConfig startup, ClusterView cluster) {
         this.startup = startup;
@@ -29,16 +29,16 @@ public final class MinInsyncReplicas implements ToIntFunction<TopicRegistration>
     @Override
     public int applyAsInt(TopicRegistration topic) {
         String own = topic.overrides().get(KEY);
-        return own == null ? ofNode() : Integer.parseInt(own.trim()); // Validated when it was set.
+        return own == null ? brokerDefault() : Integer.parseInt(own.trim()); // Validated when it was set.
     }
 
-    private int ofNode() {
+    private int brokerDefault() {
         ClusterImage image = cluster.image();
-        Default last = known;
-        if (last == null || !last.under().equals(image.dynamicConfigs())) {
+        Default last = cachedDefault;
+        if (last == null || !last.configs().equals(image.dynamicConfigs())) {
             TopicConfig plain = TopicConfig.of(EffectiveConfigs.ofBroker(startup, image), Map.of());
             last = new Default(image.dynamicConfigs(), plain.minInsyncReplicas());
-            known = last;
+            cachedDefault = last;
         }
         return last.replicas();
     }

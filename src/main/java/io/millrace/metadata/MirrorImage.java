@@ -19,7 +19,7 @@ public record MirrorImage(Map<String, MirrorLink> links, Map<TopicId, MirrorTopi
     /** Returns the link that the topic currently replicates from, if it is a mirror topic. */
     public Optional<MirrorLink> sourceOf(TopicId topic) {
         MirrorTopic known = topics.get(topic);
-        return known == null || !known.follows() ? Optional.empty() : Optional.ofNullable(links.get(known.link()));
+        return known == null || !known.mirroring() ? Optional.empty() : Optional.ofNullable(links.get(known.link()));
     }
 
     /** Returns the first producer ID that this cluster may allocate to its own producers. */

@@ -18,10 +18,10 @@ public record MirrorLink(
         long firstProducerId,
         MirrorOptions options) {
     /** The size of this cluster's own producer ID range, which starts at {@link #firstProducerId}. */
-    public static final long OWN_PRODUCER_IDS = 1L << 40;
+    public static final long PRODUCER_ID_RANGE_SIZE = 1L << 40;
 
     /** The topic config that identifies a mirror topic to other clusters. Its value is the link name. */
-    public static final String SETTING = "mirror.link";
+    public static final String TOPIC_CONFIG_KEY = "mirror.link";
 
     private static final String SERVERS = "bootstrap.servers";
 

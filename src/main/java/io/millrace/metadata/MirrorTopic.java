@@ -4,10 +4,10 @@ package io.millrace.metadata;
  * The local state of a topic mirrored from another cluster. Immutable.
  *
  * @param link the name of its mirror link
- * @param follows whether it still replicates from the source and is therefore read-only; false once it has been
+ * @param mirroring whether it still replicates from the source and is therefore read-only; false once it has been
  *     promoted
  */
-public record MirrorTopic(String link, boolean follows) {
+public record MirrorTopic(String link, boolean mirroring) {
     /** Promotion raises the leader epoch by this much, so that the epoch of a record shows which cluster wrote it. */
     public static final int EPOCH_GAP = 10_000;
 

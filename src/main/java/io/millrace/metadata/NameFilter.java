@@ -7,31 +7,31 @@ import java.util.Optional;
  * Selects the names that match an include pattern and no exclude pattern. In a pattern, {@code *} matches any
  * characters. Immutable.
  */
-public record NameFilter(List<String> wanted, List<String> unwanted) {
+public record NameFilter(List<String> includes, List<String> excludes) {
     /** Matches every name. */
     public static final NameFilter ALL = new NameFilter(List.of("*"), List.of());
 
     public NameFilter {
-        wanted = List.copyOf(wanted);
-        unwanted = List.copyOf(unwanted);
+        includes = List.copyOf(includes);
+        excludes = List.copyOf(excludes);
     }
 
-    public boolean takes(String name) {
-        return wanted.stream().anyMatch(pattern -> fits(pattern, name))
-                && unwanted.stream().noneMatch(pattern -> fits(pattern, name));
+    public boolean matches(String name) {
+        return includes.stream().anyMatch(pattern -> matchesPattern(pattern, name))
+                && excludes.stream().noneMatch(pattern -> matchesPattern(pattern, name));
     }
 
     /** Returns the included names that have no wildcard and therefore must exist. */
     public List<String> exactNames() {
-        return wanted.stream().filter(pattern -> pattern.indexOf('*') < 0).toList();
+        return includes.stream().filter(pattern -> pattern.indexOf('*') < 0).toList();
     }
 
     /** Returns the validation error; empty if the patterns are valid. */
-    public Optional<String> complaint() {
-        if (wanted.isEmpty()) {
+    public Optional<String> validationError() {
+        if (includes.isEmpty()) {
             return Optional.of("The filter includes no names. Specify at least one name, or * for all.");
         }
-        return wanted.stream().anyMatch(String::isBlank) || unwanted.stream().anyMatch(String::isBlank)
+        return includes.stream().anyMatch(String::isBlank) || excludes.stream().anyMatch(String::isBlank)
                 ? Optional.of("Names in the filter must not be empty.")
                 : Optional.empty();
     }
@@ -40,7 +40,7 @@ public record NameFilter(List<String> wanted, List<String> unwanted) {
      * Returns whether the parts between the wildcards occur in the name in order. Each is matched at its earliest
      * position.
      */
-    private static boolean fits(String pattern, String name) {
+    private static boolean matchesPattern(String pattern, String name) {
         int star = pattern.indexOf('*');
         if (star < 0) {
             return pattern.equals(name);

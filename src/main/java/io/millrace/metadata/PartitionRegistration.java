@@ -50,12 +50,12 @@ public record PartitionRegistration(
      * Returns the ISR size required for acks=all: {@code min.insync.replicas}, capped at the replication factor. As in
      * Kafka, a topic with fewer replicas than that config remains writable.
      */
-    public int requiredInSync(int minInsyncReplicas) {
+    public int effectiveMinIsr(int minInsyncReplicas) {
         return Math.min(minInsyncReplicas, replicas.size());
     }
 
     /** Returns the error for a partition without a leader; empty if it has one. */
-    public Optional<OperationError> withoutLeader(String topic) {
+    public Optional<OperationError> noLeaderError(String topic) {
         return hasLeader()
                 ? Optional.empty()
                 : Optional.of(new OperationError(
@@ -83,7 +83,7 @@ public record PartitionRegistration(
     }
 
     /** Returns a copy with a new leader epoch and the given leader, which may be {@link #NO_LEADER}. */
-    public PartitionRegistration ledBy(int elected, List<Integer> changedIsr) {
+    public PartitionRegistration withLeader(int elected, List<Integer> changedIsr) {
         Invariants.check(
                 !changedIsr.isEmpty() && (elected == NO_LEADER || changedIsr.contains(elected)),
                 "broker %s is not in the ISR %s",
@@ -97,13 +97,13 @@ public record PartitionRegistration(
      * Returns a copy with the same leader and the leader epoch after {@code lastEpoch}, an epoch that the metadata did
      * not know.
      */
-    public PartitionRegistration behindEpoch(int lastEpoch) {
+    public PartitionRegistration withEpochAfter(int lastEpoch) {
         return new PartitionRegistration(
                 partition, leader, lastEpoch + 1, partitionEpoch + 1, replicas, isr, adding, removing);
     }
 
     /** Returns a copy with the given replicas. Increments the leader epoch if the leader changes. */
-    public PartitionRegistration on(
+    public PartitionRegistration withReplicas(
             List<Integer> changed,
             List<Integer> changedIsr,
             int nowLeader,

@@ -7,7 +7,7 @@ package io.millrace.metadata;
  *
  * <p>Invariant: every record from {@code startOffset} to {@code endOffset} is in an object of that manifest.
  *
- * @param term the epoch of the leader that wrote the manifest; together with the next two fields, it forms the
+ * @param leaderEpoch the epoch of the leader that wrote the manifest; together with the next two fields, it forms the
  *     manifest's name
  * @param sequence increases with each manifest
  * @param random makes the name unique
@@ -19,7 +19,7 @@ package io.millrace.metadata;
  * @param sizeBytes the total size of the objects in the manifest
  */
 public record RemoteLogRange(
-        int term,
+        int leaderEpoch,
         long sequence,
         long random,
         long startOffset,
@@ -36,12 +36,12 @@ public record RemoteLogRange(
      * Returns whether tiered storage was disabled for the partition, so that segments before {@code endOffset} no
      * longer have remote copies.
      */
-    public boolean isGivenUp() {
+    public boolean isTieringDisabled() {
         return isEmpty() && lastEpoch < 0;
     }
 
     /** Returns whether the offset can be read from remote storage. */
-    public boolean has(long offset) {
+    public boolean contains(long offset) {
         return offset >= startOffset && offset < endOffset;
     }
 
@@ -49,7 +49,7 @@ public record RemoteLogRange(
      * Returns the log start offset of a partition whose local log starts at {@code localStart}. Explicitly deleted
      * records stay deleted.
      */
-    public long firstOffset(long localStart) {
+    public long logStartOffset(long localStart) {
         if (startOffset < endOffset) {
             return startOffset;
         }
@@ -60,6 +60,6 @@ public record RemoteLogRange(
     public RemoteLogRange startingAt(long offset) {
         return offset <= startOffset
                 ? this
-                : new RemoteLogRange(term, sequence, random, offset, endOffset, lastEpoch, sizeBytes, segments);
+                : new RemoteLogRange(leaderEpoch, sequence, random, offset, endOffset, lastEpoch, sizeBytes, segments);
     }
 }

@@ -1,29 +1,29 @@
 package io.millrace.metadata;
 
-import io.millrace.security.quota.ClientQuotas;
 import io.millrace.security.access.AclSet;
 import io.millrace.security.delegation.DelegationTokens;
 import io.millrace.security.login.Users;
+import io.millrace.security.quota.ClientQuotas;
 
 /**
  * The security and quota part of the metadata image. Immutable.
  *
  * @param users the users that can authenticate with a password
- * @param rules the ACLs and role assignments
+ * @param acls the ACLs and role assignments
  * @param quotas the client quotas
  * @param tokens the delegation tokens, with which applications authenticate on behalf of users
  */
-public record SecurityImage(Users users, AclSet rules, ClientQuotas quotas, DelegationTokens tokens) {
+public record SecurityImage(Users users, AclSet acls, ClientQuotas quotas, DelegationTokens tokens) {
     public static final SecurityImage NONE =
             new SecurityImage(Users.NONE, AclSet.NONE, ClientQuotas.NONE, DelegationTokens.NONE);
 
     /** Returns whether the image holds any credentials. */
-    public boolean hasLogins() {
+    public boolean hasCredentials() {
         return !users.credentials().isEmpty() || !tokens.byId().isEmpty();
     }
 
     SecurityImage with(Users changed) {
-        return new SecurityImage(changed, rules, quotas, tokens);
+        return new SecurityImage(changed, acls, quotas, tokens);
     }
 
     SecurityImage with(AclSet changed) {
@@ -31,10 +31,10 @@ public record SecurityImage(Users users, AclSet rules, ClientQuotas quotas, Dele
     }
 
     SecurityImage with(ClientQuotas changed) {
-        return new SecurityImage(users, rules, changed, tokens);
+        return new SecurityImage(users, acls, changed, tokens);
     }
 
     SecurityImage with(DelegationTokens changed) {
-        return new SecurityImage(users, rules, quotas, changed);
+        return new SecurityImage(users, acls, quotas, changed);
     }
 }

@@ -13,7 +13,7 @@ public final class TopicNames {
     private TopicNames() {}
 
     /** Returns the validation error message; empty if the name is valid. */
-    public static Optional<String> complaint(String name) {
+    public static Optional<String> validationError(String name) {
         if (name.isEmpty()) {
             return Optional.of("Topic name must not be empty.");
         }

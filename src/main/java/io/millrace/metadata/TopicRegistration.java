@@ -25,7 +25,7 @@ public record TopicRegistration(
     }
 
     /** Returns the brokers that host a replica of any of the topic's partitions, in ascending order. */
-    public List<Integer> nodes() {
+    public List<Integer> replicaBrokers() {
         return partitions.stream()
                 .flatMap(partition -> partition.replicas().stream())
                 .distinct()

@@ -7,19 +7,19 @@ import java.util.stream.Stream;
 /** Estimates when log directories will be full at their recent growth rate. Stateless. */
 public final class DiskForecast {
     /** The history needed before a growth rate is extrapolated over days. */
-    private static final long SETTLED_MS = 600_000;
+    private static final long STABLE_HISTORY_MS = 600_000;
 
     /**
      * The minimum history. A burst predicts minutes but not hours: it is extrapolated to ten times its observed
      * duration.
      */
-    private static final long LEAST_MS = 60_000;
+    private static final long MIN_HISTORY_MS = 60_000;
 
     private static final int AHEAD = 10;
 
-    private static final long NOTHING_BYTES = 1 << 20;
+    private static final long NEGLIGIBLE_BYTES = 1 << 20;
 
-    private static final double MS_OF_HOUR = 3_600_000;
+    private static final double MS_PER_HOUR = 3_600_000;
 
     private DiskForecast() {}
 
@@ -30,11 +30,11 @@ public final class DiskForecast {
      * @param usableBytes the current free space, which may have grown since the last sample
      */
     public static OptionalDouble hoursLeft(NodeHistory history, int index, long usableBytes) {
-        if (usableBytes < NOTHING_BYTES) {
+        if (usableBytes < NEGLIGIBLE_BYTES) {
             return OptionalDouble.empty();
         }
         List<NodeSample> hour = history.hour().all();
-        return Stream.of(history.day().all(), hour, latest(hour, SETTLED_MS), latest(hour, LEAST_MS))
+        return Stream.of(history.day().all(), hour, latest(hour, STABLE_HISTORY_MS), latest(hour, MIN_HISTORY_MS))
                 .flatMapToDouble(samples -> hoursLeft(samples, index, usableBytes).stream())
                 .min();
     }
@@ -63,13 +63,13 @@ public final class DiskForecast {
         NodeSample first = samples.get(0);
         NodeSample last = samples.get(samples.size() - 1);
         long tookMs = last.timeMs() - first.timeMs();
-        if (tookMs < LEAST_MS || index >= first.usableBytes().size()) {
+        if (tookMs < MIN_HISTORY_MS || index >= first.usableBytes().size()) {
             return OptionalDouble.empty();
         }
         double bytesOfMs = (double) (first.usableBytes().get(index) - left) / tookMs;
-        if (bytesOfMs <= 0 || (tookMs < SETTLED_MS && left / bytesOfMs > AHEAD * (double) tookMs)) {
+        if (bytesOfMs <= 0 || (tookMs < STABLE_HISTORY_MS && left / bytesOfMs > AHEAD * (double) tookMs)) {
             return OptionalDouble.empty();
         }
-        return OptionalDouble.of(left / bytesOfMs / MS_OF_HOUR);
+        return OptionalDouble.of(left / bytesOfMs / MS_PER_HOUR);
     }
 }

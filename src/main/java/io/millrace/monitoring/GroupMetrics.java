@@ -1,11 +1,11 @@
 package io.millrace.monitoring;
 
 import io.millrace.common.TopN;
+import io.millrace.common.metrics.Exposition;
+import io.millrace.common.metrics.MetricsSource;
 import io.millrace.coordinator.group.monitor.GroupAlert;
 import io.millrace.coordinator.group.monitor.GroupAlert.Kind;
 import io.millrace.coordinator.group.monitor.GroupSummary;
-import io.millrace.common.metrics.Exposition;
-import io.millrace.common.metrics.MetricsSource;
 import io.millrace.coordinator.group.service.GroupDiagnostics;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * kafka_exporter's names. An unknown lag has no sample. Thread-safe because it reads published state.
  */
 public final class GroupMetrics implements MetricsSource {
-    private final GroupDiagnostics insight;
+    private final GroupDiagnostics diagnostics;
     private final Supplier<UnavailablePartitions> unavailable;
     private final int maxGroups;
     private final int maxPartitions;
@@ -33,14 +33,17 @@ public final class GroupMetrics implements MetricsSource {
      * @param maxPartitions the limit on partitions with their own series, across all groups; the highest lags are kept
      */
     public GroupMetrics(
-            GroupDiagnostics insight, Supplier<UnavailablePartitions> unavailable, int maxGroups, int maxPartitions) {
-        this.insight = insight;
+            GroupDiagnostics diagnostics,
+            Supplier<UnavailablePartitions> unavailable,
+            int maxGroups,
+            int maxPartitions) {
+        this.diagnostics = diagnostics;
         this.unavailable = unavailable;
         this.maxGroups = maxGroups;
         this.maxPartitions = maxPartitions;
     }
 
-    private record One(String groupId, GroupSummary.OfPartition partition) {
+    private record PartitionSeries(String groupId, GroupSummary.PartitionSummary partition) {
 
         long lag() {
             return partition.lag();
@@ -59,7 +62,7 @@ public final class GroupMetrics implements MetricsSource {
     }
 
     /** A group's totals over all partitions of a topic. */
-    private record OfTopic(String groupId, String topic, long lag, long committed, boolean lagKnown) {}
+    private record TopicSeries(String groupId, String topic, long lag, long committed, boolean lagKnown) {}
 
     /** A group with its sort keys. */
     private record Ranked(GroupSummary group, boolean hasMembers, long lag) {}
@@ -68,7 +71,7 @@ public final class GroupMetrics implements MetricsSource {
     public void addTo(Exposition out) {
         // Groups with members come first, so that abandoned groups with their growing lag do not push them out.
         List<GroupSummary> groups = TopN.of(
-                        insight.latest().values().stream()
+                        diagnostics.summaries().values().stream()
                                 .map(group -> new Ranked(group, group.members() > 0, group.lag(topic -> true))),
                         maxGroups,
                         Comparator.comparing(Ranked::hasMembers)
@@ -78,25 +81,25 @@ public final class GroupMetrics implements MetricsSource {
                 .map(Ranked::group)
                 .toList();
         UnavailablePartitions unknown = unavailable.get();
-        List<OfTopic> topics = most(groups, group -> byTopic(group, unknown), OfTopic::lag);
+        List<TopicSeries> topics = topByLag(groups, group -> byTopic(group, unknown), TopicSeries::lag);
         out.gauge("kafka_consumergroup_lag_sum", "Consumer group lag on a topic, in records");
         topics.stream()
-                .filter(OfTopic::lagKnown)
+                .filter(TopicSeries::lagKnown)
                 .forEach(one -> out.sample(one.lag(), "consumergroup", one.groupId(), "topic", one.topic()));
         out.gauge("kafka_consumergroup_current_offset_sum", "Sum of a group's committed offsets on a topic");
         topics.forEach(one -> out.sample(one.committed(), "consumergroup", one.groupId(), "topic", one.topic()));
         out.gauge("kafka_consumergroup_lag_seconds_max", "Age of the oldest record that a group has not consumed");
         groups.stream()
-                .filter(group -> group.hasLag() && !unknown.affect(group, topic -> true))
+                .filter(group -> group.hasLag() && !unknown.affectsLag(group, topic -> true))
                 .forEach(group -> out.sample(group.lagMs(topic -> true) / 1e3, "consumergroup", group.groupId()));
         out.gauge("kafka_consumergroup_members", "Number of members in a group");
         groups.forEach(group -> out.sample(group.members(), "consumergroup", group.groupId()));
-        ofPartitions(out, groups, unknown);
-        alerts(out);
+        addPartitionMetrics(out, groups, unknown);
+        addAlertMetrics(out);
     }
 
     /** The series with the most lag: first those of groups with members, then the others as far as the limit allows. */
-    private <T> List<T> most(
+    private <T> List<T> topByLag(
             List<GroupSummary> groups, Function<GroupSummary, Stream<T>> series, ToLongFunction<T> lag) {
         Comparator<T> order = Comparator.comparingLong(lag).reversed();
         List<T> most = new ArrayList<>(
@@ -108,33 +111,33 @@ public final class GroupMetrics implements MetricsSource {
         return most;
     }
 
-    private static Stream<OfTopic> byTopic(GroupSummary group, UnavailablePartitions unknown) {
+    private static Stream<TopicSeries> byTopic(GroupSummary group, UnavailablePartitions unknown) {
         return group.topics()
                 .filter(topic -> topic.committed().isPresent())
-                .map(topic -> new OfTopic(
+                .map(topic -> new TopicSeries(
                         group.groupId(),
                         topic.topic(),
                         topic.lag(),
                         topic.committed().getAsLong(),
-                        !unknown.affect(topic)));
+                        !unknown.affectsLag(topic)));
     }
 
     /** Inactive alert kinds are exported as 0, so that an alerting rule can tell "none" from "unknown". */
-    private void alerts(Exposition out) {
+    private void addAlertMetrics(Exposition out) {
         Map<Kind, Long> standing =
-                insight.alerts().stream().collect(Collectors.groupingBy(GroupAlert::kind, Collectors.counting()));
+                diagnostics.alerts().stream().collect(Collectors.groupingBy(GroupAlert::kind, Collectors.counting()));
         out.gauge("millrace_group_alerts", "Active alerts for groups that this broker coordinates; see /admin/alerts");
         for (Kind kind : Kind.values()) {
             out.sample(standing.getOrDefault(kind, 0L), "kind", kind.label());
         }
     }
 
-    private void ofPartitions(Exposition out, List<GroupSummary> groups, UnavailablePartitions unknown) {
-        List<One> most = most(
+    private void addPartitionMetrics(Exposition out, List<GroupSummary> groups, UnavailablePartitions unknown) {
+        List<PartitionSeries> most = topByLag(
                 groups,
-                group -> group.partitions().stream().map(partition -> new One(group.groupId(), partition)),
-                One::lag);
-        List<One> known = most.stream()
+                group -> group.partitions().stream().map(partition -> new PartitionSeries(group.groupId(), partition)),
+                PartitionSeries::lag);
+        List<PartitionSeries> known = most.stream()
                 .filter(one -> one.partition().lagKnown()
                         && !unknown.has(one.partition().partition()))
                 .toList();

@@ -1,19 +1,19 @@
 package io.millrace.monitoring;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.SegmentDescription;
 import io.millrace.common.metrics.SpaceSaving;
 import io.millrace.common.metrics.SpaceSaving.Counted;
-import io.millrace.partition.HostedPartition;
-import io.millrace.partition.HostedPartitions;
-import io.millrace.partition.waiting.BlockingPool;
+import io.millrace.log.LogPosition;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordReader;
 import io.millrace.log.record.RecordSlice;
-import io.millrace.log.LogPosition;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -29,12 +29,12 @@ public final class KeyRanking {
     private static final int CHUNK_BYTES = 1 << 20;
     private static final int SKETCH_KEYS = 1_000;
 
-    private final HostedPartitions directory;
+    private final HostedPartitions hostedPartitions;
     private final BlockingPool coldReads;
     private final AtomicBoolean searching = new AtomicBoolean();
 
-    public KeyRanking(HostedPartitions directory, BlockingPool coldReads) {
-        this.directory = directory;
+    public KeyRanking(HostedPartitions hostedPartitions, BlockingPool coldReads) {
+        this.hostedPartitions = hostedPartitions;
         this.coldReads = coldReads;
     }
 
@@ -49,9 +49,9 @@ public final class KeyRanking {
 
     /** Reads about the last {@code maxBytes} of a partition and ranks their keys. */
     public Future<Outcome<Ranking>> of(TopicRegistration topic, int partition, int maxBytes, int limit) {
-        Optional<HostedPartition> hosted = directory
+        Optional<HostedPartition> hosted = hostedPartitions
                 .find(topic.id(), partition)
-                .filter(found -> found.snapshot().closed().isEmpty());
+                .filter(found -> found.snapshot().clientError().isEmpty());
         if (hosted.isEmpty()) {
             return Future.succeededFuture(Outcome.refused(
                     OperationError.Reason.NOT_LEADER,
@@ -102,11 +102,11 @@ public final class KeyRanking {
             while (more && next < end.offset() && bytes < 2L * maxBytes) {
                 Outcome<RecordSlice> read = hosted.log().read(next, CHUNK_BYTES, end, true);
                 if (!(read instanceof Outcome.Done<RecordSlice> done)) {
-                    return new Outcome.Refused<>(((Outcome.Refused<RecordSlice>) read).refusal());
+                    return new Outcome.Refused<>(((Outcome.Refused<RecordSlice>) read).error());
                 }
-                more = take(done.value());
+                more = scanSlice(done.value());
             }
-            return Outcome.done(new Ranking(from, next, records, withoutKey, bytes, sketch.most(limit)));
+            return Outcome.done(new Ranking(from, next, records, withoutKey, bytes, sketch.top(limit)));
         }
 
         private long start() throws IOException {
@@ -124,7 +124,7 @@ public final class KeyRanking {
             return hosted.log().logStartOffset();
         }
 
-        private boolean take(RecordSlice slice) throws IOException, CorruptRecordException {
+        private boolean scanSlice(RecordSlice slice) throws IOException, CorruptRecordException {
             try (slice) {
                 ByteBuffer into = slice.sizeBytes() > CHUNK_BYTES ? ByteBuffer.allocate(slice.sizeBytes()) : chunk;
                 into.clear().limit(slice.sizeBytes());
@@ -132,11 +132,11 @@ public final class KeyRanking {
                 while (into.hasRemaining() && count > 0) {
                     count = slice.read(into, into.position());
                 }
-                return batches(into.flip());
+                return scanBatches(into.flip());
             }
         }
 
-        private boolean batches(ByteBuffer into) throws CorruptRecordException {
+        private boolean scanBatches(ByteBuffer into) throws CorruptRecordException {
             long before = next;
             int position = 0;
             while (into.limit() - position >= RecordBatch.HEADER_BYTES) {
@@ -146,7 +146,7 @@ public final class KeyRanking {
                     break; // Partial batch at the read limit; the next read returns it.
                 }
                 if (!batch.isControl()) {
-                    keys(batch);
+                    countKeys(batch);
                 }
                 bytes += sizeBytes;
                 next = batch.lastOffset() + 1;
@@ -155,7 +155,7 @@ public final class KeyRanking {
             return next > before;
         }
 
-        private void keys(RecordBatch batch) throws CorruptRecordException {
+        private void countKeys(RecordBatch batch) throws CorruptRecordException {
             try (RecordReader reader = RecordReader.open(batch)) {
                 while (reader.next()) {
                     records++;

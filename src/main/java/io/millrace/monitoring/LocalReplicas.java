@@ -1,12 +1,12 @@
 package io.millrace.monitoring;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.RecordAmount;
 import io.millrace.common.SegmentDescription;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.common.metrics.Traffic.Counts;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.BlockingPool;
@@ -23,7 +23,7 @@ import java.util.TreeMap;
 
 /** Describes this broker's replicas for operators. Thread-safe because it reads state that partitions publish. */
 public final class LocalReplicas {
-    private final HostedPartitions directory;
+    private final HostedPartitions hostedPartitions;
     private final BlockingPool coldReads;
 
     /**
@@ -31,8 +31,8 @@ public final class LocalReplicas {
      *
      * @param coldReads the pool for file system calls
      */
-    public LocalReplicas(HostedPartitions directory, BlockingPool coldReads) {
-        this.directory = directory;
+    public LocalReplicas(HostedPartitions hostedPartitions, BlockingPool coldReads) {
+        this.hostedPartitions = hostedPartitions;
         this.coldReads = coldReads;
     }
 
@@ -59,25 +59,25 @@ public final class LocalReplicas {
      * @param full whether the directory is full, so that partitions count even without a failed write
      */
     public List<String> unwritable(Path logDirectory, boolean full) {
-        return directory.all().stream()
+        return hostedPartitions.all().stream()
                 .filter(hosted -> logDirectory.equals(hosted.log().directory().getParent()))
-                .filter(hosted -> hosted.snapshot().closed().isEmpty())
-                .filter(hosted -> full || hosted.diskTrouble().isPresent())
+                .filter(hosted -> hosted.snapshot().clientError().isEmpty())
+                .filter(hosted -> full || hosted.diskError().isPresent())
                 .map(hosted -> hosted.topicPartition().toString())
                 .sorted()
                 .toList();
     }
 
     /** Returns a description and remedy for each known local corruption, by partition name. */
-    public SortedMap<String, String> damaged() {
+    public SortedMap<String, String> corruptPartitions() {
         SortedMap<String, String> found = new TreeMap<>();
-        for (HostedPartition hosted : directory.all()) {
+        for (HostedPartition hosted : hostedPartitions.all()) {
             hosted.log()
-                    .damage()
+                    .corruption()
                     .first()
                     .ifPresent(logCorruption -> found.put(
                             hosted.topicPartition().toString(),
-                            logCorruption.sentence() + ". " + logCorruption.advice()));
+                            logCorruption.describe() + ". " + logCorruption.recoveryAdvice()));
         }
         return found;
     }
@@ -86,16 +86,19 @@ public final class LocalReplicas {
     public List<Replica> of(TopicRegistration topic) {
         List<Replica> found = new ArrayList<>();
         for (int partition = 0; partition < topic.partitions().size(); partition++) {
-            directory.find(topic.id(), partition).map(LocalReplicas::look).ifPresent(found::add);
+            hostedPartitions
+                    .find(topic.id(), partition)
+                    .map(LocalReplicas::describe)
+                    .ifPresent(found::add);
         }
         return found;
     }
 
-    private static Replica look(HostedPartition hosted) {
+    private static Replica describe(HostedPartition hosted) {
         PartitionSnapshot snapshot = hosted.snapshot();
         return new Replica(
                 hosted.topicPartition().partition(),
-                snapshot.closed().isEmpty(),
+                snapshot.clientError().isEmpty(),
                 hosted.firstOffset(),
                 hosted.log().logEnd().offset(),
                 snapshot.highWatermark().offset(),
@@ -106,7 +109,7 @@ public final class LocalReplicas {
     }
 
     /** Returns the amount of data in the topic's partitions that this broker leads. */
-    public RecordAmount held(TopicRegistration topic) {
+    public RecordAmount leaderData(TopicRegistration topic) {
         return of(topic).stream()
                 .filter(Replica::serves)
                 .map(replica ->
@@ -115,13 +118,13 @@ public final class LocalReplicas {
     }
 
     /** Returns how much of that data is only in remote storage. */
-    public RecordAmount onlyInStore(TopicRegistration topic) {
+    public RecordAmount remoteOnlyData(TopicRegistration topic) {
         RecordAmount all = RecordAmount.NONE;
         for (int partition = 0; partition < topic.partitions().size(); partition++) {
-            all = all.plus(directory
+            all = all.plus(hostedPartitions
                     .find(topic.id(), partition)
-                    .filter(hosted -> hosted.snapshot().closed().isEmpty())
-                    .flatMap(hosted -> hosted.tier().map(mark -> {
+                    .filter(hosted -> hosted.snapshot().clientError().isEmpty())
+                    .flatMap(hosted -> hosted.remoteRange().map(mark -> {
                         long records = Math.max(0, hosted.log().logStartOffset() - hosted.firstOffset());
                         return new RecordAmount(records, (long) ((double) mark.sizeBytes()
                                 * records
@@ -137,11 +140,11 @@ public final class LocalReplicas {
         return coldReads.run(() -> {
             RecordAmount all = RecordAmount.NONE;
             for (int partition = 0; partition < topic.partitions().size(); partition++) {
-                Optional<HostedPartition> led = directory
+                Optional<HostedPartition> led = hostedPartitions
                         .find(topic.id(), partition)
-                        .filter(hosted -> hosted.snapshot().closed().isEmpty());
+                        .filter(hosted -> hosted.snapshot().clientError().isEmpty());
                 if (led.isPresent()) {
-                    all = all.plus(expiring(led.get(), then).beyond(expiring(led.get(), now)));
+                    all = all.plus(expiring(led.get(), then).minus(expiring(led.get(), now)));
                 }
             }
             return all;
@@ -160,7 +163,7 @@ public final class LocalReplicas {
 
     /** Returns the segments of a local replica, oldest first. */
     public Future<Outcome<List<SegmentDescription>>> segments(TopicRegistration topic, int partition) {
-        Optional<HostedPartition> hosted = directory.find(topic.id(), partition);
+        Optional<HostedPartition> hosted = hostedPartitions.find(topic.id(), partition);
         if (hosted.isEmpty()) {
             return Future.succeededFuture(Outcome.refused(
                     OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION,

@@ -15,49 +15,50 @@ import java.util.stream.IntStream;
  * Timestamp statistics of the partitions that this broker leads. Thread-safe because it reads state that logs publish.
  */
 public final class LogTimes {
-    private final HostedPartitions directory;
+    private final HostedPartitions hostedPartitions;
     private final BlockingPool coldReads;
 
-    public LogTimes(HostedPartitions directory, BlockingPool coldReads) {
-        this.directory = directory;
+    public LogTimes(HostedPartitions hostedPartitions, BlockingPool coldReads) {
+        this.hostedPartitions = hostedPartitions;
         this.coldReads = coldReads;
     }
 
     /** A range from the first to the last timestamp. Immutable. */
-    public record Span(long fromMs, long toMs) {
-        private Span with(Span other) {
-            return new Span(Math.min(fromMs, other.fromMs), Math.max(toMs, other.toMs));
+    public record TimeRange(long fromMs, long toMs) {
+        private TimeRange with(TimeRange other) {
+            return new TimeRange(Math.min(fromMs, other.fromMs), Math.max(toMs, other.toMs));
         }
     }
 
-    private List<HostedPartition> led(TopicRegistration topic) {
+    private List<HostedPartition> leaderPartitions(TopicRegistration topic) {
         return IntStream.range(0, topic.partitions().size())
-                .mapToObj(partition -> directory.find(topic.id(), partition))
+                .mapToObj(partition -> hostedPartitions.find(topic.id(), partition))
                 .flatMap(Optional::stream)
-                .filter(hosted -> hosted.snapshot().closed().isEmpty())
+                .filter(hosted -> hosted.snapshot().clientError().isEmpty())
                 .toList();
     }
 
     /** Returns the time span of a topic's records on this broker; empty if there are none. */
-    public Future<Optional<Span>> span(TopicRegistration topic) {
-        return coldReads.run(() ->
-                led(topic).stream().flatMap(hosted -> span(hosted).stream()).reduce(Span::with));
+    public Future<Optional<TimeRange>> timeRange(TopicRegistration topic) {
+        return coldReads.run(() -> leaderPartitions(topic).stream()
+                .flatMap(hosted -> timeRange(hosted).stream())
+                .reduce(TimeRange::with));
     }
 
-    private static Optional<Span> span(HostedPartition hosted) {
+    private static Optional<TimeRange> timeRange(HostedPartition hosted) {
         try {
             long[] times = hosted.log().timeline().firstAndLast();
-            return times[0] < 0 ? Optional.empty() : Optional.of(new Span(times[0], times[1]));
+            return times[0] < 0 ? Optional.empty() : Optional.of(new TimeRange(times[0], times[1]));
         } catch (IOException unreadable) {
             throw new UncheckedIOException(hosted.topicPartition() + ": failed to read timestamps", unreadable);
         }
     }
 
     /** Returns the record count of each time bucket, starting at {@code fromMs}. */
-    public Future<long[]> volume(TopicRegistration topic, long fromMs, long bucketMs, int buckets) {
+    public Future<long[]> recordCounts(TopicRegistration topic, long fromMs, long bucketMs, int buckets) {
         return coldReads.run(() -> {
             long[] counts = new long[buckets];
-            for (HostedPartition hosted : led(topic)) {
+            for (HostedPartition hosted : leaderPartitions(topic)) {
                 try {
                     hosted.log().timeline().count(fromMs, bucketMs, counts);
                 } catch (IOException unreadable) {

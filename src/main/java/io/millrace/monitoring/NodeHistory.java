@@ -4,10 +4,10 @@ import io.millrace.common.Clock;
 import io.millrace.common.metrics.FlushMeter;
 import io.millrace.common.metrics.LatencyWindow;
 import io.millrace.common.metrics.RequestMeters;
+import io.millrace.log.directory.LogManager;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.BlockingPool;
-import io.millrace.log.directory.LogManager;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -23,7 +23,7 @@ public final class NodeHistory {
 
     private static final long STEP_MS = 5_000;
     private static final int STEPS = 720;
-    private static final int STEPS_OF_LONG_STEP = 24;
+    private static final int STEPS_PER_DAY_SAMPLE = 24;
 
     private final Clock clock;
     private final HostedPartitions partitions;
@@ -34,7 +34,7 @@ public final class NodeHistory {
     private final LatencyWindow flush;
     private final PartitionRates rates = new PartitionRates();
     private final SampleRing hour = new SampleRing(STEPS, STEP_MS);
-    private final SampleRing day = new SampleRing(STEPS, STEP_MS * STEPS_OF_LONG_STEP);
+    private final SampleRing day = new SampleRing(STEPS, STEP_MS * STEPS_PER_DAY_SAMPLE);
     /** Set while a sample is being taken. The sampler owns the fields below and the windows. */
     private final AtomicBoolean sampling = new AtomicBoolean();
 
@@ -84,7 +84,7 @@ public final class NodeHistory {
         }
         NodeSample sample = new NodeSample(
                 clock.nowMs(),
-                rates.look(hosted, clock.nowNanos()),
+                rates.sample(hosted, clock.nowNanos()),
                 produce.nextQuantileMs(0.99),
                 fetch.nextQuantileMs(0.99),
                 flush.nextQuantileMs(0.99),
@@ -93,7 +93,7 @@ public final class NodeHistory {
                         .map(LogManager.LogDirState::usableBytes)
                         .toList());
         hour.add(sample);
-        if (sampled++ % STEPS_OF_LONG_STEP == 0) {
+        if (sampled++ % STEPS_PER_DAY_SAMPLE == 0) {
             day.add(sample);
         }
         return sample;

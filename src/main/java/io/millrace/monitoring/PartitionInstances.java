@@ -16,12 +16,12 @@ public final class PartitionInstances {
 
     /** How many partitions each instance has. */
     public List<Integer> partitions() {
-        return verticles.partitionsOfOwners();
+        return verticles.partitionsPerOwner();
     }
 
     /** Returns how many partitions would change owner with {@code count} instances. */
-    public int movingAt(int count) {
-        return verticles.movingAt(count);
+    public int partitionsMovedAt(int count) {
+        return verticles.partitionsMovedAt(count);
     }
 
     public int queuedCommands() {

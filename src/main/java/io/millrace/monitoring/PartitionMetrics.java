@@ -1,11 +1,11 @@
 package io.millrace.monitoring;
 
+import io.millrace.common.metrics.Exposition;
+import io.millrace.common.metrics.MetricsSource;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.metrics.Exposition;
-import io.millrace.common.metrics.MetricsSource;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
 import java.util.Comparator;
@@ -51,8 +51,9 @@ public final class PartitionMetrics implements MetricsSource {
     }
 
     /** A partition that this broker leads. */
-    private record Led(String topic, PartitionRegistration partition, IsrState isr, HostedPartition hosted) {
-        int trouble() {
+    private record LeaderPartition(
+            String topic, PartitionRegistration partition, IsrState isr, HostedPartition hosted) {
+        int severity() {
             return (isr.underMinIsr() ? 2 : 0) + (isr.underReplicated() ? 1 : 0);
         }
     }
@@ -72,30 +73,30 @@ public final class PartitionMetrics implements MetricsSource {
                     .limit(maxSeries)
                     .forEach(topic -> out.sample(topic.partitions().size(), "topic", topic.name()));
         }
-        List<Led> led = partitions.all().stream()
+        List<LeaderPartition> led = partitions.all().stream()
                 .flatMap(hosted -> image
                         .topic(hosted.topicId())
                         .map(topic -> led(topic, hosted, status))
                         .filter(one -> one.partition().leader() == nodeId)
                         .stream())
-                .sorted(Comparator.comparingInt(Led::trouble)
+                .sorted(Comparator.comparingInt(LeaderPartition::severity)
                         .thenComparingLong(
                                 one -> one.hosted().traffic().counts().bytes())
                         .reversed())
                 .limit(maxSeries)
                 .toList();
-        ofExporter(out, led);
-        ofKafka(out, led);
+        addExporterMetrics(out, led);
+        addKafkaMetrics(out, led);
     }
 
-    private Led led(TopicRegistration topic, HostedPartition hosted, QuorumStatus status) {
+    private LeaderPartition led(TopicRegistration topic, HostedPartition hosted, QuorumStatus status) {
         PartitionRegistration partition =
                 topic.partitions().get(hosted.topicPartition().partition());
-        int minIsr = partition.requiredInSync(minInsyncReplicas.apply(topic));
-        return new Led(topic.name(), partition, IsrState.of(partition, minIsr, status), hosted);
+        int minIsr = partition.effectiveMinIsr(minInsyncReplicas.apply(topic));
+        return new LeaderPartition(topic.name(), partition, IsrState.of(partition, minIsr, status), hosted);
     }
 
-    private static void ofExporter(Exposition out, List<Led> led) {
+    private static void addExporterMetrics(Exposition out, List<LeaderPartition> led) {
         String prefix = "kafka_topic_partition_";
         family(
                 out,
@@ -144,7 +145,7 @@ public final class PartitionMetrics implements MetricsSource {
                 one -> one.isr().underReplicated() ? 1 : 0);
     }
 
-    private static void ofKafka(Exposition out, List<Led> led) {
+    private static void addKafkaMetrics(Exposition out, List<LeaderPartition> led) {
         String prefix = "kafka_cluster_partition_";
         family(
                 out,
@@ -166,7 +167,12 @@ public final class PartitionMetrics implements MetricsSource {
                 one -> one.isr().atMinIsr() ? 1 : 0);
     }
 
-    private static void family(Exposition out, String name, String help, List<Led> led, ToLongFunction<Led> figure) {
+    private static void family(
+            Exposition out,
+            String name,
+            String help,
+            List<LeaderPartition> led,
+            ToLongFunction<LeaderPartition> figure) {
         out.gauge(name, help + ", for partitions led by this broker");
         led.forEach(one -> out.sample(
                 figure.applyAsLong(one),

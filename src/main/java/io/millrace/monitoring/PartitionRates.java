@@ -18,10 +18,10 @@ public final class PartitionRates {
     private volatile List<Rate> hottest = List.of();
     private volatile Map<String, Rate> topics = Map.of();
     /** The counts at the last sample. Confined to the sampler. */
-    private Map<HostedPartition, Counts> before = new HashMap<>();
+    private Map<HostedPartition, Counts> previousCounts = new HashMap<>();
 
-    private long lookedNanos;
-    private boolean looked;
+    private long lastSampleNanos;
+    private boolean hasSample;
 
     /**
      * Throughput per second. Immutable.
@@ -42,8 +42,8 @@ public final class PartitionRates {
     }
 
     /** Takes a sample and returns the total counts of all partitions. */
-    Counts look(List<HostedPartition> partitions, long nowNanos) {
-        double seconds = Math.max(1, nowNanos - lookedNanos) / 1e9;
+    Counts sample(List<HostedPartition> partitions, long nowNanos) {
+        double seconds = Math.max(1, nowNanos - lastSampleNanos) / 1e9;
         Map<HostedPartition, Counts> now = new HashMap<>();
         List<Rate> rates = new ArrayList<>();
         Map<String, Rate> byTopic = new HashMap<>();
@@ -52,8 +52,8 @@ public final class PartitionRates {
             Counts counts = partition.traffic().counts();
             now.put(partition, counts);
             all = all.plus(counts);
-            Counts old = before.getOrDefault(partition, Counts.NONE); // A new partition counts from zero.
-            if (looked && counts.bytes() > old.bytes()) {
+            Counts old = previousCounts.getOrDefault(partition, Counts.NONE); // A new partition counts from zero.
+            if (hasSample && counts.bytes() > old.bytes()) {
                 Rate rate = rate(partition, old, counts, seconds);
                 rates.add(rate);
                 byTopic.merge(rate.topic(), rate, (one, other) -> one.plus(other));
@@ -62,9 +62,9 @@ public final class PartitionRates {
         rates.sort(Comparator.comparingDouble(Rate::bytes).reversed());
         hottest = List.copyOf(rates.subList(0, Math.min(MAX_PARTITIONS, rates.size())));
         topics = Map.copyOf(byTopic);
-        before = now;
-        lookedNanos = nowNanos;
-        looked = true;
+        previousCounts = now;
+        lastSampleNanos = nowNanos;
+        hasSample = true;
         return all;
     }
 

@@ -9,7 +9,7 @@ import java.util.zip.CRC32C;
  *
  * @param bytes the stored bytes; for a truncated key, the last four are the checksum
  */
-public record RecordKey(ByteBuffer bytes, boolean cut) {
+public record RecordKey(ByteBuffer bytes, boolean truncated) {
     private static final int MAX_BYTES = 512;
 
     /** Copies a key out of a view. */
@@ -28,6 +28,6 @@ public record RecordKey(ByteBuffer bytes, boolean cut) {
 
     /** Returns the stored key bytes, without the checksum. */
     public ByteBuffer prefix() {
-        return cut ? bytes.slice(0, bytes.limit() - Integer.BYTES) : bytes.duplicate();
+        return truncated ? bytes.slice(0, bytes.limit() - Integer.BYTES) : bytes.duplicate();
     }
 }

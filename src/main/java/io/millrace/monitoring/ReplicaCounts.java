@@ -9,7 +9,7 @@ import java.util.function.Function;
 record ReplicaCounts(
         long partitions,
         long replicas,
-        long leads,
+        long leaders,
         long underReplicated,
         long underMinIsr,
         long atMinIsr,
@@ -26,7 +26,7 @@ record ReplicaCounts(
         for (TopicRegistration topic : image.topicsByName().values()) {
             int minIsr = minInsyncReplicas.apply(topic);
             for (PartitionRegistration partition : topic.partitions()) {
-                count(partition, quorum, nodeId, partition.requiredInSync(minIsr), counts);
+                count(partition, quorum, nodeId, partition.effectiveMinIsr(minIsr), counts);
             }
         }
         return new ReplicaCounts(

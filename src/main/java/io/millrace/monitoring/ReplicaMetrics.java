@@ -1,12 +1,12 @@
 package io.millrace.monitoring;
 
+import io.millrace.common.metrics.Exposition;
+import io.millrace.common.metrics.MetricsSource;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.runtime.ImageListener;
-import io.millrace.common.metrics.Exposition;
-import io.millrace.common.metrics.MetricsSource;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.role.FollowerPosition;
@@ -105,7 +105,7 @@ public final class ReplicaMetrics implements MetricsSource, ImageListener {
     private static void replicaFamilies(Exposition out, ReplicaCounts counts) {
         String prefix = "kafka_server_replicamanager_";
         out.gauge(prefix + "partitioncount", "Replicas on this broker").sample(counts.replicas());
-        out.gauge(prefix + "leadercount", "Partitions led by this broker").sample(counts.leads());
+        out.gauge(prefix + "leadercount", "Partitions led by this broker").sample(counts.leaders());
         out.gauge(prefix + "underreplicatedpartitions", "Under-replicated partitions led by this broker")
                 .sample(counts.underReplicated());
         out.gauge(
@@ -152,7 +152,7 @@ public final class ReplicaMetrics implements MetricsSource, ImageListener {
                 most = Math.max(
                         most,
                         position.highWatermark() - partition.log().logEnd().offset());
-            } else if (partition.snapshot().closed().isPresent()) {
+            } else if (partition.snapshot().clientError().isPresent()) {
                 offline++;
             }
         }

@@ -33,7 +33,7 @@ public final class RequestMetrics implements MetricsSource {
         out.counter("kafka_network_requestmetrics_requests_total", "Completed requests");
         used.forEach(meter -> out.sample(meter.latency().count(), "request", meter.name()));
         out.counter("kafka_network_requestmetrics_errors_total", "Requests that failed with an internal error");
-        used.forEach(meter -> out.sample(meter.bugs(), "request", meter.name()));
+        used.forEach(meter -> out.sample(meter.internalErrors(), "request", meter.name()));
         out.counter("kafka_network_requestmetrics_totaltimems_sum", "Total time until responses were ready, in ms");
         used.forEach(meter -> out.sample(meter.latency().sumSeconds() * 1e3, "request", meter.name()));
         out.gauge(

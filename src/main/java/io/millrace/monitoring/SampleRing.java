@@ -9,12 +9,12 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
  * published individually; a reader that the writer overtakes misses the oldest sample.
  */
 public final class SampleRing {
-    private final AtomicReferenceArray<NodeSample> places;
+    private final AtomicReferenceArray<NodeSample> slots;
     private final long intervalMs;
     private volatile long written;
 
     public SampleRing(int capacity, long intervalMs) {
-        this.places = new AtomicReferenceArray<>(capacity);
+        this.slots = new AtomicReferenceArray<>(capacity);
         this.intervalMs = intervalMs;
     }
 
@@ -25,7 +25,7 @@ public final class SampleRing {
     /** Adds a sample, overwriting the oldest one if the ring is full. */
     public void add(NodeSample sample) {
         long number = written;
-        places.set((int) (number % places.length()), sample);
+        slots.set((int) (number % slots.length()), sample);
         written = number + 1;
     }
 
@@ -33,8 +33,8 @@ public final class SampleRing {
     public List<NodeSample> all() {
         long end = written;
         List<NodeSample> found = new ArrayList<>();
-        for (long number = Math.max(0, end - places.length()); number < end; number++) {
-            NodeSample sample = places.get((int) (number % places.length()));
+        for (long number = Math.max(0, end - slots.length()); number < end; number++) {
+            NodeSample sample = slots.get((int) (number % slots.length()));
             if (found.isEmpty() || sample.timeMs() > found.get(found.size() - 1).timeMs()) {
                 found.add(sample);
             }

@@ -1,10 +1,10 @@
 package io.millrace.monitoring;
 
+import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.group.monitor.GroupSummary;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.TopicPartition;
-import io.millrace.coordinator.group.monitor.GroupSummary;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
@@ -43,13 +43,13 @@ public final class UnavailablePartitions {
     }
 
     /** Whether the total lag of a group in some topics is unknown. */
-    public boolean affect(GroupSummary group, Predicate<String> topics) {
+    public boolean affectsLag(GroupSummary group, Predicate<String> topics) {
         return group.topics()
-                .anyMatch(each -> each.committed().isPresent() && affect(each) && topics.test(each.topic()));
+                .anyMatch(each -> each.committed().isPresent() && affectsLag(each) && topics.test(each.topic()));
     }
 
     /** A leader that is reachable can still fail to respond, for example when its disk hangs. */
-    boolean affect(GroupSummary.OfTopic topic) {
+    boolean affectsLag(GroupSummary.TopicSummary topic) {
         return !topic.lagKnown() || hasAnyOf(topic.topic());
     }
 }

@@ -1,8 +1,8 @@
 package io.millrace.partition;
 
 import io.millrace.common.OperationError;
-import io.millrace.partition.waiting.Completion;
 import io.millrace.log.AppendOutcome;
+import io.millrace.partition.waiting.Completion;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -23,7 +23,7 @@ public final class AppendBatch implements Completion {
     private final long deadlineNanos;
     private final @Nullable ProduceTransaction transaction;
     private final AppendOutcome[] outcomes;
-    private final AtomicInteger open;
+    private final AtomicInteger openSlots;
     private final Promise<List<AppendOutcome>> promise = Promise.promise();
 
     /**
@@ -43,7 +43,7 @@ public final class AppendBatch implements Completion {
         this.deadlineNanos = deadlineNanos;
         this.transaction = transaction;
         this.outcomes = new AppendOutcome[size];
-        this.open = new AtomicInteger(size);
+        this.openSlots = new AtomicInteger(size);
     }
 
     /** Creates a batch for a transactional request. */
@@ -58,8 +58,8 @@ public final class AppendBatch implements Completion {
     }
 
     /** Fails a slot that never reached an owner. Called on {@link #context}. */
-    public void refuse(int slot, OperationError operationError) {
-        if (settle(slot, new AppendOutcome.Refused(operationError, -1))) {
+    public void reject(int slot, OperationError operationError) {
+        if (complete(slot, new AppendOutcome.Rejected(operationError, -1))) {
             deliver();
         }
     }
@@ -79,9 +79,9 @@ public final class AppendBatch implements Completion {
     }
 
     /** Returns whether this was the last open slot, so that the batch must be delivered. */
-    boolean settle(int slot, AppendOutcome outcome) {
+    boolean complete(int slot, AppendOutcome outcome) {
         outcomes[slot] = outcome;
-        return open.decrementAndGet() == 0;
+        return openSlots.decrementAndGet() == 0;
     }
 
     @Override

@@ -1,12 +1,12 @@
 package io.millrace.partition;
 
+import io.millrace.log.LogCorruption;
+import io.millrace.log.PartitionLog;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.partition.role.FollowerWriter;
 import io.millrace.partition.role.PartitionLeadership;
 import io.millrace.partition.role.ReplicaRole;
 import io.millrace.partition.role.ReplicaState;
-import io.millrace.log.LogCorruption;
-import io.millrace.log.PartitionLog;
 import java.io.IOException;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -20,29 +20,29 @@ import org.slf4j.LoggerFactory;
 final class CorruptReplicaRepair {
     private static final Logger log = LoggerFactory.getLogger(CorruptReplicaRepair.class);
 
-    private static final long LOOK_INTERVAL_MS = 10_000;
+    private static final long CHECK_INTERVAL_MS = 10_000;
 
     private final PartitionLog partitionLog;
     private final ReplicaState state;
     private final IsrWithdrawal withdrawal;
-    private final FollowerWriter following;
+    private final FollowerWriter followerWriter;
 
-    private long nextLookMs = Long.MIN_VALUE;
+    private long nextCheckMs = Long.MIN_VALUE;
 
     /** Unrepairable corruption that has already been logged. */
-    private Optional<LogCorruption> lamented = Optional.empty();
+    private Optional<LogCorruption> loggedCorruption = Optional.empty();
 
     CorruptReplicaRepair(
-            PartitionLog partitionLog, ReplicaState state, IsrWithdrawal withdrawal, FollowerWriter following) {
+            PartitionLog partitionLog, ReplicaState state, IsrWithdrawal withdrawal, FollowerWriter followerWriter) {
         this.partitionLog = partitionLog;
         this.state = state;
         this.withdrawal = withdrawal;
-        this.following = following;
+        this.followerWriter = followerWriter;
     }
 
     /** Checks the log's files when this replica becomes leader, because the followers will rely on them. */
-    void onLeading() {
-        nextLookMs = Long.MIN_VALUE;
+    void onBecomeLeader() {
+        nextCheckMs = Long.MIN_VALUE;
     }
 
     /**
@@ -50,31 +50,31 @@ final class CorruptReplicaRepair {
      *
      * @return whether there was corruption, in which case the replica's acknowledged offset must be published again
      */
-    boolean onTime(PartitionOwner owner) {
-        if ((partitionLog.damage().filesAreInDoubt() || owner.nowMs() >= nextLookMs)
-                && owner.mayLookFor(partitionLog.segmentCount())) {
-            nextLookMs = owner.nowMs() + LOOK_INTERVAL_MS;
-            lookForFiles();
+    boolean onTick(PartitionOwner owner) {
+        if ((partitionLog.corruption().needsFileCheck() || owner.nowMs() >= nextCheckMs)
+                && owner.tryAcquireFileChecks(partitionLog.segmentCount())) {
+            nextCheckMs = owner.nowMs() + CHECK_INTERVAL_MS;
+            checkFiles();
         }
-        Optional<LogCorruption> damage = partitionLog.damage().first();
+        Optional<LogCorruption> damage = partitionLog.corruption().first();
         if (damage.isEmpty()) {
             return false;
         }
-        PartitionLeadership partitionLeadership = state.term();
+        PartitionLeadership partitionLeadership = state.leadership();
         if (!partitionLeadership.othersInSync()) {
-            lament(damage.get());
+            logUnrepairable(damage.get());
         } else if (partitionLeadership.inSync()) {
-            withdrawal.leave(owner, damage.get().sentence());
-        } else if (state.role() instanceof ReplicaRole.Following follows
+            withdrawal.leaveIsr(owner, damage.get().describe());
+        } else if (state.role() instanceof ReplicaRole.Follower follows
                 && follows.leader() != PartitionRegistration.NO_LEADER) {
-            following.cutDamage(follows.state());
+            followerWriter.truncateCorruption(follows.state());
         }
         return true;
     }
 
-    private void lookForFiles() {
+    private void checkFiles() {
         try {
-            partitionLog.damage().lookForFiles();
+            partitionLog.corruption().checkFiles();
         } catch (IOException failed) {
             log.warn(
                     "{}: failed to check {} for missing files: {}",
@@ -84,15 +84,15 @@ final class CorruptReplicaRepair {
         }
     }
 
-    private void lament(LogCorruption logCorruption) {
-        if (!lamented.equals(Optional.of(logCorruption))) {
-            lamented = Optional.of(logCorruption);
+    private void logUnrepairable(LogCorruption logCorruption) {
+        if (!loggedCorruption.equals(Optional.of(logCorruption))) {
+            loggedCorruption = Optional.of(logCorruption);
             log.error(
                     "{}: {}; there is no other in-sync replica to repair them from. Reads of these records fail,"
                             + " and other requests are not affected. {}",
                     partitionLog.topicPartition(),
-                    logCorruption.sentence(),
-                    logCorruption.advice());
+                    logCorruption.describe(),
+                    logCorruption.recoveryAdvice());
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.millrace.partition;
 
 import io.millrace.common.PartitionId;
-
 import io.millrace.common.StallCounter;
 import io.millrace.common.text.Amounts;
 import io.vertx.core.Vertx;
@@ -24,31 +23,32 @@ import org.slf4j.LoggerFactory;
 final class DiskStallWatchdog {
     private static final Logger log = LoggerFactory.getLogger(DiskStallWatchdog.class);
 
-    private static final long LOOK_MS = 500;
-    private static final int LOOKS_MIN = 4;
+    private static final long CHECK_INTERVAL_MS = 500;
+    private static final int MIN_CHECKS = 4;
 
     private final Vertx vertx;
     private final PartitionVerticles verticles;
-    private final HostedPartitions directory;
-    private final long patienceMs;
-    private final int patience;
-    private final Map<PartitionOwner, StallCounter> standstills = new HashMap<>();
-    private final FileIoTracker hosting = new FileIoTracker();
-    private final StallCounter hostingStandstill = new StallCounter();
-    private volatile Runnable whileHanging = () -> {};
+    private final HostedPartitions hostedPartitions;
+    private final long stallTimeoutMs;
+    private final int stallTimeoutChecks;
+    private final Map<PartitionOwner, StallCounter> stallCounters = new HashMap<>();
+    private final FileIoTracker unownedIo = new FileIoTracker();
+    private final StallCounter unownedIoStall = new StallCounter();
+    private volatile Runnable onStall = () -> {};
     private volatile long timerId = -1;
 
-    /** @param patienceMs how long an owner may stall */
-    DiskStallWatchdog(Vertx vertx, PartitionVerticles verticles, HostedPartitions directory, long patienceMs) {
+    /** @param stallTimeoutMs how long an owner may stall */
+    DiskStallWatchdog(
+            Vertx vertx, PartitionVerticles verticles, HostedPartitions hostedPartitions, long stallTimeoutMs) {
         this.vertx = vertx;
         this.verticles = verticles;
-        this.directory = directory;
-        this.patienceMs = patienceMs;
-        this.patience = (int) Math.max(LOOKS_MIN, patienceMs / LOOK_MS);
+        this.hostedPartitions = hostedPartitions;
+        this.stallTimeoutMs = stallTimeoutMs;
+        this.stallTimeoutChecks = (int) Math.max(MIN_CHECKS, stallTimeoutMs / CHECK_INTERVAL_MS);
     }
 
     void start() {
-        timerId = vertx.setPeriodic(LOOK_MS, ignored -> look());
+        timerId = vertx.setPeriodic(CHECK_INTERVAL_MS, ignored -> check());
     }
 
     void stop() {
@@ -56,33 +56,34 @@ final class DiskStallWatchdog {
     }
 
     /** Returns the tracker for I/O on logs that have no owner. */
-    FileIoTracker hosting() {
-        return hosting;
+    FileIoTracker unownedIo() {
+        return unownedIo;
     }
 
     /**
      * Registers a listener that is called on the watchdog's thread at each check that finds a stalled disk. Any thread.
      */
-    void whileHanging(Runnable listener) {
-        whileHanging = listener;
+    void onStall(Runnable listener) {
+        onStall = listener;
     }
 
-    private void look() {
-        int looks = hostingStandstill.look(hosting.progress());
+    private void check() {
+        int looks = unownedIoStall.sample(unownedIo.progress());
         for (PartitionOwner owner : verticles.owners()) {
-            looks = Math.max(looks, look(owner));
+            looks = Math.max(looks, check(owner));
         }
-        if (looks >= patience) {
-            whileHanging.run();
+        if (looks >= stallTimeoutChecks) {
+            onStall.run();
         }
     }
 
     /** Resigns again after each further timeout, because another replica may have joined the ISR. */
-    private int look(PartitionOwner owner) {
-        int looks =
-                standstills.computeIfAbsent(owner, first -> new StallCounter()).look(owner.progress());
-        if (looks > 0 && looks % patience == 0) {
-            giveWay(looks == patience);
+    private int check(PartitionOwner owner) {
+        int looks = stallCounters
+                .computeIfAbsent(owner, first -> new StallCounter())
+                .sample(owner.progress());
+        if (looks > 0 && looks % stallTimeoutChecks == 0) {
+            resignLeadership(looks == stallTimeoutChecks);
         }
         return looks;
     }
@@ -91,9 +92,9 @@ final class DiskStallWatchdog {
      * Resigns all of this broker's leaderships at once, including those of healthy owners. They may block on that disk
      * next, and the first metadata change makes this broker wait for the stalled owner to apply it.
      */
-    private void giveWay(boolean isFirst) {
-        Set<PartitionId> led = directory.all().stream()
-                .filter(hosted -> hosted.snapshot().closed().isEmpty())
+    private void resignLeadership(boolean isFirst) {
+        Set<PartitionId> led = hostedPartitions.all().stream()
+                .filter(hosted -> hosted.snapshot().clientError().isEmpty())
                 .map(hosted -> new PartitionId(
                         hosted.topicId(), hosted.topicPartition().partition()))
                 .collect(Collectors.toSet());
@@ -101,9 +102,9 @@ final class DiskStallWatchdog {
             log.warn(
                     "Disk I/O has been stalled for {} s without an error. Resigning leadership of {}."
                             + " Check the disks in log.dirs, and the kernel log for hung I/O",
-                    patienceMs / 1_000,
+                    stallTimeoutMs / 1_000,
                     Amounts.count(led.size(), "partition"));
         }
-        verticles.giveWay(led);
+        verticles.resignLeadership(led);
     }
 }

@@ -9,33 +9,33 @@ import java.util.concurrent.atomic.AtomicLong;
  * atomic.
  */
 final class FileIoTracker {
-    private final AtomicInteger underWay = new AtomicInteger();
+    private final AtomicInteger inFlight = new AtomicInteger();
     private final AtomicLong progress = new AtomicLong();
 
     /** An operation with at most a few fsyncs. */
-    interface Piece<T> {
+    interface IoCallable<T> {
         T run() throws IOException;
     }
 
     /** An operation without a result. */
-    interface Deed {
+    interface IoRunnable {
         void run() throws IOException;
     }
 
-    void run(Deed deed) throws IOException {
+    void run(IoRunnable deed) throws IOException {
         get(() -> {
             deed.run();
             return true;
         });
     }
 
-    <T> T get(Piece<T> piece) throws IOException {
-        underWay.incrementAndGet();
+    <T> T get(IoCallable<T> piece) throws IOException {
+        inFlight.incrementAndGet();
         try {
             return piece.run();
         } finally {
             progress.incrementAndGet();
-            underWay.decrementAndGet();
+            inFlight.decrementAndGet();
         }
     }
 
@@ -44,6 +44,6 @@ final class FileIoTracker {
      * completed since.
      */
     long progress() {
-        return underWay.get() == 0 ? progress.incrementAndGet() : progress.get();
+        return inFlight.get() == 0 ? progress.incrementAndGet() : progress.get();
     }
 }

@@ -6,5 +6,5 @@ package io.millrace.partition;
  */
 public interface FollowerListener {
     /** Called when {@link HostedPartition#followerPosition} has changed. */
-    void moved(HostedPartition partition);
+    void onPositionChanged(HostedPartition partition);
 }

@@ -3,8 +3,8 @@ package io.millrace.partition;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.controller.IsrOutcome;
 import io.millrace.metadata.controller.IsrProposal;
-import io.millrace.partition.role.ReplicaState;
 import io.millrace.partition.replica.LeaderState;
+import io.millrace.partition.role.ReplicaState;
 import java.util.Optional;
 
 /**
@@ -26,7 +26,7 @@ final class FollowerTracking {
 
     /** Records a follower's log start offset and that it has everything before {@code acknowledged}. */
     void onFetch(int followerId, long brokerEpoch, int leaderEpoch, long acknowledged, long logStart) {
-        if (!state.open() || leaderEpoch != state.leaderEpoch()) {
+        if (!state.isServing() || leaderEpoch != state.leaderEpoch()) {
             return;
         }
         LeaderState leader = state.leader();
@@ -41,8 +41,8 @@ final class FollowerTracking {
     }
 
     /** Called when a follower's broker has left the cluster. */
-    void onLost(int followerId) {
-        if (state.open()) {
+    void onFollowerLost(int followerId) {
+        if (state.isServing()) {
             LeaderState leader = state.leader();
             if (leader.onFollowerLost(followerId, assignment.owner().nowMs())) {
                 appends.acknowledge();
@@ -52,12 +52,12 @@ final class FollowerTracking {
     }
 
     /**
-     * Checks for lagging and unresponsive followers. Call {@link #propose} afterward.
+     * Checks for lagging and unresponsive followers. Call {@link #maybeProposeIsr} afterward.
      *
      * @return whether the high watermark advanced
      */
-    boolean onTime() {
-        if (!tracks() || !state.leader().onTime(assignment.owner().nowMs())) {
+    boolean onTick() {
+        if (!isTracking() || !state.leader().onTick(assignment.owner().nowMs())) {
             return false;
         }
         appends.acknowledge();
@@ -65,18 +65,18 @@ final class FollowerTracking {
     }
 
     /** Proposes the leader's desired ISR if it differs from the current one. */
-    void propose() {
-        if (tracks()) {
+    void maybeProposeIsr() {
+        if (isTracking()) {
             isr.propose(state.leader(), assignment.owner());
         }
     }
 
-    private boolean tracks() {
-        return state.open() && state.leader().registration().replicas().size() > 1;
+    private boolean isTracking() {
+        return state.isServing() && state.leader().registration().replicas().size() > 1;
     }
 
     void onOutcome(IsrProposal proposal, Optional<IsrOutcome> outcome) {
-        if (state.open() && proposal.leaderEpoch() == state.leaderEpoch()) {
+        if (state.isServing() && proposal.leaderEpoch() == state.leaderEpoch()) {
             LeaderState leader = state.leader();
             isr.logOutcome(leader.registration(), proposal, outcome);
             if (leader.onOutcome(proposal, outcome, assignment.owner().nowMs())) {
@@ -86,9 +86,9 @@ final class FollowerTracking {
     }
 
     /** Applies a newer registration within the leader epoch in which this broker leads. */
-    void adopt(LeaderState leader, PartitionRegistration registration) {
+    void updateRegistration(LeaderState leader, PartitionRegistration registration) {
         isr.logChange(leader.registration(), registration);
-        if (leader.adopt(registration, assignment.owner().nowMs())) {
+        if (leader.updateRegistration(registration, assignment.owner().nowMs())) {
             appends.acknowledge();
         }
     }

@@ -1,6 +1,5 @@
 package io.millrace.partition;
 
-import io.millrace.metadata.RemoteLogRange;
 import io.millrace.common.ActiveProducer;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
@@ -8,13 +7,6 @@ import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.common.metrics.Traffic;
-import io.millrace.partition.role.FollowerPosition;
-import io.millrace.partition.role.LeaderFetchResult;
-import io.millrace.partition.role.PartitionLeadership;
-import io.millrace.partition.waiting.PartitionSnapshot;
-import io.millrace.partition.waiting.PendingFetches;
-import io.millrace.partition.replica.FetchPoint;
-import io.millrace.partition.replica.LeaderState;
 import io.millrace.log.AppendOutcome;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.compaction.CleaningPlan;
@@ -22,6 +14,14 @@ import io.millrace.log.compaction.LogCleaner;
 import io.millrace.log.directory.FutureReplica;
 import io.millrace.log.directory.LogMoves;
 import io.millrace.log.producer.AppendOrigin;
+import io.millrace.metadata.RemoteLogRange;
+import io.millrace.partition.replica.FetchPoint;
+import io.millrace.partition.replica.LeaderState;
+import io.millrace.partition.role.FollowerPosition;
+import io.millrace.partition.role.LeaderFetchResult;
+import io.millrace.partition.role.PartitionLeadership;
+import io.millrace.partition.waiting.PartitionSnapshot;
+import io.millrace.partition.waiting.PendingFetches;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -51,7 +51,7 @@ public final class HostedPartition {
     private final QueueBudget budget;
     private final ConcurrentLinkedQueue<PartitionCommand> inbox = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
-    private final PendingFetches fetches = new PendingFetches();
+    private final PendingFetches pendingFetches = new PendingFetches();
     private final Traffic traffic = new Traffic();
     private final PartitionWriter writer;
 
@@ -59,15 +59,15 @@ public final class HostedPartition {
     private volatile PartitionOwner owner;
 
     /** The range in tiered storage; empty for most partitions. Written when a metadata image is applied. */
-    private volatile Optional<RemoteLogRange> tier = Optional.empty();
+    private volatile Optional<RemoteLogRange> remoteRange = Optional.empty();
 
     private final TieredRetentionHold tieredRetentionHold = new TieredRetentionHold();
 
     /** Written by the task that queries the table coordinators. */
-    private volatile TableWatermark table = TableWatermark.UNKNOWN;
+    private volatile TableWatermark tableWatermark = TableWatermark.UNKNOWN;
 
     /** Counts the completed reads from tiered storage, which fetches may be waiting for. */
-    private final AtomicInteger arrivals = new AtomicInteger();
+    private final AtomicInteger remoteReadCount = new AtomicInteger();
 
     private volatile PartitionSnapshot snapshot;
     private volatile FollowerPosition followerPosition = FollowerPosition.NONE;
@@ -78,7 +78,7 @@ public final class HostedPartition {
         this.budget = budget;
         this.owner = owner;
         this.writer = new PartitionWriter(this, partitionLeadership, owner.nowMs());
-        this.snapshot = writer.firstSnapshot();
+        this.snapshot = writer.initialSnapshot();
     }
 
     public TopicPartition topicPartition() {
@@ -89,16 +89,18 @@ public final class HostedPartition {
      * Returns an error if this broker is isolated from the quorum and may have lost leadership without knowing.
      * Normally empty. Any thread.
      */
-    public Optional<OperationError> separated() {
-        return owner.ports().separation().get();
+    public Optional<OperationError> isolationError() {
+        return owner.ports().isolationError().get();
     }
 
     /**
      * Returns an error if this leader cannot tell where an epoch later than its own ends, because it is isolated from
      * the quorum and may have been replaced. Normally empty. Any thread.
      */
-    public Optional<OperationError> doubtAbout(int leaderEpoch) {
-        return leaderEpoch > snapshot.leaderEpoch() ? owner.ports().separation().get() : Optional.empty();
+    public Optional<OperationError> unknownEpochError(int leaderEpoch) {
+        return leaderEpoch > snapshot.leaderEpoch()
+                ? owner.ports().isolationError().get()
+                : Optional.empty();
     }
 
     public TopicId topicId() {
@@ -124,21 +126,21 @@ public final class HostedPartition {
      * Describes the disk failure of this partition as a sentence fragment, or returns empty if the disk is healthy. Any
      * thread.
      */
-    public Optional<String> diskTrouble() {
-        return writer.diskTrouble();
+    public Optional<String> diskError() {
+        return writer.diskError();
     }
 
     /** Returns the partition's range in tiered storage, as known to this broker. */
-    public Optional<RemoteLogRange> tier() {
-        return tier;
+    public Optional<RemoteLogRange> remoteRange() {
+        return remoteRange;
     }
 
-    void tier(Optional<RemoteLogRange> now) {
-        tier = now;
+    void remoteRange(Optional<RemoteLogRange> now) {
+        remoteRange = now;
     }
 
     /** Returns the hold on segments whose uploads have yet to be verified. */
-    public TieredRetentionHold storeHold() {
+    public TieredRetentionHold tieredHold() {
         return tieredRetentionHold;
     }
 
@@ -146,39 +148,39 @@ public final class HostedPartition {
      * Confirms that tiered storage has the local records before an offset, so that the segments held for this check can
      * be deleted.
      */
-    public void seenInStore(long endOffset) {
-        tieredRetentionHold.seen(endOffset);
+    public void onUploadVerified(long endOffset) {
+        tieredRetentionHold.markVerified(endOffset);
         command(PartitionWriter::applyRetention);
     }
 
     /** Returns the progress of the topic's table, if it has one. */
-    public TableWatermark table() {
-        return table;
+    public TableWatermark tableWatermark() {
+        return tableWatermark;
     }
 
-    public void table(TableWatermark now) {
-        table = now;
+    public void tableWatermark(TableWatermark now) {
+        tableWatermark = now;
     }
 
     /** Returns the first readable offset, whether local or in tiered storage. */
     public long firstOffset() {
         long local =
                 snapshot.logStartOffset(); // Read first: segments are deleted only after the tiered range covers them.
-        Optional<RemoteLogRange> mark = tier;
-        return mark.isEmpty() ? local : mark.get().firstOffset(local); // On the path of every fetch.
+        Optional<RemoteLogRange> mark = remoteRange;
+        return mark.isEmpty() ? local : mark.get().logStartOffset(local); // On the path of every fetch.
     }
 
     /** Signals that data has arrived from tiered storage, so that waiting fetches read again. */
-    public void arrived() {
-        arrivals.incrementAndGet();
-        if (fetches.any()) {
-            command(writer -> fetches.disturb(writer.assignment().owner().completions()));
+    public void onRemoteRead() {
+        remoteReadCount.incrementAndGet();
+        if (pendingFetches.hasWaiters()) {
+            command(writer -> pendingFetches.wakeAll(writer.assignment().owner().completions()));
         }
     }
 
     /** Returns a counter that changes whenever data arrives from tiered storage. */
-    public int arrivals() {
-        return arrivals.get();
+    public int remoteReadCount() {
+        return remoteReadCount.get();
     }
 
     /** Returns the traffic counters since this broker started hosting the partition. */
@@ -186,8 +188,8 @@ public final class HostedPartition {
         return traffic;
     }
 
-    public PendingFetches fetches() {
-        return fetches;
+    public PendingFetches pendingFetches() {
+        return pendingFetches;
     }
 
     /**
@@ -197,7 +199,7 @@ public final class HostedPartition {
     public void append(AppendBatch batch, int slot, ByteBuffer records) {
         int sizeBytes = records.remaining();
         if (!budget.reserve(sizeBytes)) {
-            refuse(
+            reject(
                     batch,
                     slot,
                     records,
@@ -213,12 +215,12 @@ public final class HostedPartition {
      * Rejects a client's records instead of calling {@link #append}, and remembers the rejection for the producer's
      * subsequent in-flight batches.
      */
-    public void refuse(AppendBatch batch, int slot, ByteBuffer records, OperationError operationError) {
-        rejectedBatchTracker.refused(records, records.position(), operationError);
-        batch.refuse(slot, operationError);
+    public void reject(AppendBatch batch, int slot, ByteBuffer records, OperationError operationError) {
+        rejectedBatchTracker.onRejected(records, records.position(), operationError);
+        batch.reject(slot, operationError);
     }
 
-    RejectedBatchTracker turnedAway() {
+    RejectedBatchTracker rejectedBatches() {
         return rejectedBatchTracker;
     }
 
@@ -229,7 +231,7 @@ public final class HostedPartition {
      * @param leaderEpoch the epoch in which the coordinator loaded its state; nothing is appended in any other
      * @param deadlineNanos the monotonic time at which waiting for the acknowledgment times out
      */
-    public Future<AppendOutcome> appendOfCoordinator(
+    public Future<AppendOutcome> appendAsCoordinator(
             Context caller, ByteBuffer records, int leaderEpoch, long deadlineNanos) {
         return append(caller, records, AppendOrigin.COORDINATOR, leaderEpoch, deadlineNanos);
     }
@@ -259,8 +261,8 @@ public final class HostedPartition {
      * Delivers the result of a {@link TransactionVerifier} request. {@code refusal} is present if the partition is not
      * part of the transaction.
      */
-    public void verified(VerificationRequest verification, Optional<OperationError> refusal) {
-        command(writer -> writer.verified(verification, refusal));
+    public void onVerified(VerificationRequest verification, Optional<OperationError> refusal) {
+        command(writer -> writer.onVerified(verification, refusal));
     }
 
     /** Returns the partition's active producers. Completes on {@code caller}. */
@@ -277,10 +279,10 @@ public final class HostedPartition {
     }
 
     /** Requests an immediate flush, because a consumer has read everything that is already flushed. */
-    public void flushSoon() {
+    public void requestFlush() {
         if (log.config().flushBeforeAck()
                 && log.flushedEnd().offset() < log.logEnd().offset()) {
-            enqueue(writer -> writer.flush().want());
+            enqueue(writer -> writer.flushState().requestFlush());
             owner.wake();
         }
     }
@@ -304,8 +306,9 @@ public final class HostedPartition {
      * @return completes on {@code caller} once applied; false if the response was for another leader epoch or log end
      *     offset
      */
-    public Future<Outcome<Boolean>> follow(Context caller, LeaderFetchResult answer) {
-        OwnerCall<Outcome<Boolean>> call = new OwnerCall<>(caller, answer.sizeBytes(), writer -> writer.follow(answer));
+    public Future<Outcome<Boolean>> applyLeaderFetch(Context caller, LeaderFetchResult answer) {
+        OwnerCall<Outcome<Boolean>> call =
+                new OwnerCall<>(caller, answer.sizeBytes(), writer -> writer.applyLeaderFetch(answer));
         enqueue(call);
         return call.future();
     }
@@ -328,8 +331,8 @@ public final class HostedPartition {
      * Returns the log end of a mirror partition's leader, or empty if this broker is not mirroring it. Completes on
      * {@code caller}.
      */
-    public Future<Optional<FetchPoint>> mirrorPoint(Context caller) {
-        return call(caller, PartitionWriter::mirrorPoint);
+    public Future<Optional<FetchPoint>> mirrorFetchPoint(Context caller) {
+        return call(caller, PartitionWriter::mirrorFetchPoint);
     }
 
     /**
@@ -338,8 +341,9 @@ public final class HostedPartition {
      * @return completes on {@code caller} once applied; false if the response was for another leader epoch or log end
      *     offset
      */
-    public Future<Outcome<Boolean>> mirror(Context caller, LeaderFetchResult answer) {
-        OwnerCall<Outcome<Boolean>> call = new OwnerCall<>(caller, answer.sizeBytes(), writer -> writer.mirror(answer));
+    public Future<Outcome<Boolean>> applyMirrorFetch(Context caller, LeaderFetchResult answer) {
+        OwnerCall<Outcome<Boolean>> call =
+                new OwnerCall<>(caller, answer.sizeBytes(), writer -> writer.applyMirrorFetch(answer));
         enqueue(call);
         owner.wake();
         return call.future();
@@ -353,8 +357,8 @@ public final class HostedPartition {
 
     // ---- leader epochs and configs
 
-    Future<Boolean> begin(Context caller, PartitionLeadership partitionLeadership) {
-        return call(caller, writer -> writer.begin(partitionLeadership));
+    Future<Boolean> applyLeadership(Context caller, PartitionLeadership partitionLeadership) {
+        return call(caller, writer -> writer.applyLeadership(partitionLeadership));
     }
 
     Future<Boolean> updateConfig(Context caller, TopicConfig config) {
@@ -389,8 +393,8 @@ public final class HostedPartition {
     }
 
     /** Switches to the future replica. The result is false if too much remains to be copied. */
-    public Future<Outcome<Boolean>> relocate(Context caller, LogMoves moves, FutureReplica copy) {
-        return call(caller, writer -> writer.relocate(moves, copy));
+    public Future<Outcome<Boolean>> promoteFutureReplica(Context caller, LogMoves moves, FutureReplica copy) {
+        return call(caller, writer -> writer.promoteFutureReplica(moves, copy));
     }
 
     private <T> Future<T> call(Context caller, Function<PartitionWriter, T> work) {
@@ -423,7 +427,7 @@ public final class HostedPartition {
      */
     long drain(long maxBytes) {
         long bytes = 0;
-        while (bytes < maxBytes && !writer.assignment().moving()) {
+        while (bytes < maxBytes && !writer.assignment().isMoving()) {
             PartitionCommand command = inbox.poll();
             if (command == null) {
                 break;
@@ -435,7 +439,7 @@ public final class HostedPartition {
     }
 
     /** Releases the partition after a drain, and requeues it if commands remain or have arrived since. */
-    void rest() {
+    void releaseAfterDrain() {
         scheduled.set(false);
         if (!inbox.isEmpty() && scheduled.compareAndSet(false, true)) {
             owner.ready(this);

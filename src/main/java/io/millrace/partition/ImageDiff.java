@@ -1,10 +1,10 @@
 package io.millrace.partition;
 
+import io.millrace.common.PersistentMap;
+import io.millrace.common.TopicId;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.PersistentMap;
-import io.millrace.common.TopicId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

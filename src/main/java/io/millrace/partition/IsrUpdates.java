@@ -37,13 +37,13 @@ final class IsrUpdates {
                     partition.topicPartition(),
                     proposal.leaderEpoch(),
                     proposal.isr());
-        } else if (outcome.get() instanceof IsrOutcome.Refused refused) {
+        } else if (outcome.get() instanceof IsrOutcome.Rejected refused) {
             log.info(
                     "{} epoch {}: ISR update rejected, the ISR remains {}: {}",
                     partition.topicPartition(),
                     proposal.leaderEpoch(),
                     before.isr(),
-                    refused.refusal().message());
+                    refused.error().message());
         } else {
             logChange(
                     before,

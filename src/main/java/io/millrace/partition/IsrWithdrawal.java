@@ -15,14 +15,14 @@ import org.slf4j.LoggerFactory;
  */
 final class IsrWithdrawal {
     private static final Logger log = LoggerFactory.getLogger(IsrWithdrawal.class);
-    private static final long PATIENCE_MS = 2_000;
+    private static final long FAILURE_GRACE_MS = 2_000;
 
     private final HostedPartition partition;
     private final StorageHealth health;
-    private boolean underWay;
+    private boolean inFlight;
     private long failingSinceMs = Long.MAX_VALUE;
-    private long wellSinceMs = Long.MAX_VALUE;
-    private long quietUntilMs = Long.MIN_VALUE;
+    private long healthySinceMs = Long.MAX_VALUE;
+    private long backoffUntilMs = Long.MIN_VALUE;
 
     IsrWithdrawal(HostedPartition partition, StorageHealth health) {
         this.partition = partition;
@@ -34,33 +34,33 @@ final class IsrWithdrawal {
      * disk may accept an occasional probe or small record, so it counts as healthy again only after an equally long
      * period without failures.
      */
-    void look(PartitionOwner owner) {
-        Optional<String> failing = health.failing();
+    void check(PartitionOwner owner) {
+        Optional<String> failing = health.diskError();
         if (failing.isEmpty()) {
-            wellSinceMs = Math.min(wellSinceMs, owner.nowMs());
-            if (owner.nowMs() - wellSinceMs >= PATIENCE_MS) {
+            healthySinceMs = Math.min(healthySinceMs, owner.nowMs());
+            if (owner.nowMs() - healthySinceMs >= FAILURE_GRACE_MS) {
                 failingSinceMs = Long.MAX_VALUE;
             }
             return;
         }
-        wellSinceMs = Long.MAX_VALUE;
+        healthySinceMs = Long.MAX_VALUE;
         failingSinceMs = Math.min(failingSinceMs, owner.nowMs());
-        if (underWay || owner.nowMs() - failingSinceMs < PATIENCE_MS) {
+        if (inFlight || owner.nowMs() - failingSinceMs < FAILURE_GRACE_MS) {
             return;
         }
-        ask(owner, failing.get());
+        requestRemoval(owner, failing.get());
     }
 
     /** Leaves the ISR immediately, for a permanent failure. */
-    void leave(PartitionOwner owner, String why) {
-        if (!underWay && owner.nowMs() >= quietUntilMs) {
-            quietUntilMs = owner.nowMs() + PATIENCE_MS;
-            ask(owner, why);
+    void leaveIsr(PartitionOwner owner, String why) {
+        if (!inFlight && owner.nowMs() >= backoffUntilMs) {
+            backoffUntilMs = owner.nowMs() + FAILURE_GRACE_MS;
+            requestRemoval(owner, why);
         }
     }
 
-    private void ask(PartitionOwner owner, String why) {
-        underWay = true;
+    private void requestRemoval(PartitionOwner owner, String why) {
+        inFlight = true;
         TopicPartition name = partition.topicPartition();
         owner.ports()
                 .withdrawals()
@@ -69,8 +69,8 @@ final class IsrWithdrawal {
         log.warn("{}: requesting removal from the ISR, because {}", name, why);
     }
 
-    void onAnswered() {
-        underWay = false;
+    void onResponse() {
+        inFlight = false;
         failingSinceMs =
                 Long.MAX_VALUE; // The request may have had no effect. Others may be in sync by the next timeout.
     }

@@ -1,16 +1,16 @@
 package io.millrace.partition;
 
-import io.millrace.metadata.MirrorTopic;
 import io.millrace.common.OperationError;
 import io.millrace.common.metrics.Traffic;
-import io.millrace.partition.flush.FlushState;
-import io.millrace.partition.flush.StorageHealth;
-import io.millrace.partition.role.LeaderFetchResult;
-import io.millrace.partition.role.ReplicaState;
-import io.millrace.log.record.RecordBatch;
-import io.millrace.partition.replica.LeaderState;
 import io.millrace.log.AppendOutcome;
 import io.millrace.log.PartitionLog;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.metadata.MirrorTopic;
+import io.millrace.partition.flush.FlushState;
+import io.millrace.partition.flush.StorageHealth;
+import io.millrace.partition.replica.LeaderState;
+import io.millrace.partition.role.LeaderFetchResult;
+import io.millrace.partition.role.ReplicaState;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -23,7 +23,7 @@ import java.util.function.UnaryOperator;
  */
 final class LeaderAppends {
     /** Stands for the end offset of a log that has lost all of its records. */
-    private static final long NOTHING = -1;
+    private static final long NO_RECORDS = -1;
 
     /** The time after a failed write by which all batches that were then in flight have arrived. */
     private static final long GAP_MS = 30_000;
@@ -35,7 +35,7 @@ final class LeaderAppends {
     private final FlushState flush;
     private final StorageHealth health;
     private final Function<Throwable, OperationError> goOffline;
-    private final TransactionVerificationQueue gate;
+    private final TransactionVerificationQueue verificationQueue;
     private final RejectedBatchTracker rejectedBatchTracker;
     private final PendingAppends pending = new PendingAppends();
     private long writeFailedAtMs = -GAP_MS;
@@ -50,8 +50,8 @@ final class LeaderAppends {
             Function<Throwable, OperationError> goOffline) {
         this.log = partition.log();
         this.traffic = partition.traffic();
-        this.gate = new TransactionVerificationQueue(partition);
-        this.rejectedBatchTracker = partition.turnedAway();
+        this.verificationQueue = new TransactionVerificationQueue(partition);
+        this.rejectedBatchTracker = partition.rejectedBatches();
         this.state = state;
         this.assignment = assignment;
         this.flush = flush;
@@ -61,18 +61,18 @@ final class LeaderAppends {
 
     void append(QueuedAppend append) {
         short acks = acks(append);
-        boolean marker = !append.origin().ofProducer() && append.leaderEpoch() == QueuedAppend.ANY_EPOCH;
+        boolean marker = !append.origin().isFromProducer() && append.leaderEpoch() == QueuedAppend.ANY_EPOCH;
         if (marker && state.mirroring()) {
-            settle(append, endedAtTheSource());
+            complete(append, mirrorMarkerOutcome());
             return;
         }
         Optional<OperationError> refusal = admit(append, acks);
         if (refusal.isPresent()) {
-            turnAway(append, refusal.get());
+            rejectAndTrack(append, refusal.get());
             return;
         }
         ProduceTransaction transaction = append.batch().transaction();
-        if (transaction == null || passes(append, transaction)) {
+        if (transaction == null || passesVerification(append, transaction)) {
             appendAdmitted(append, acks);
         }
     }
@@ -81,7 +81,7 @@ final class LeaderAppends {
      * A local transaction has no records in a mirror partition, because they were rejected. Its coordinator still needs
      * the marker to succeed.
      */
-    private AppendOutcome endedAtTheSource() {
+    private AppendOutcome mirrorMarkerOutcome() {
         long last = log.logEnd().offset() - 1;
         return new AppendOutcome.Duplicate(last, last, RecordBatch.NO_TIMESTAMP, log.logStartOffset());
     }
@@ -95,55 +95,55 @@ final class LeaderAppends {
         return weaker ? least : asked;
     }
 
-    private boolean passes(QueuedAppend append, ProduceTransaction transaction) {
-        TransactionVerificationQueue.Passage passage = gate.admit(append, transaction);
-        if (passage == TransactionVerificationQueue.Passage.OUT_OF_ORDER) {
-            settle(
+    private boolean passesVerification(QueuedAppend append, ProduceTransaction transaction) {
+        TransactionVerificationQueue.Admission passage = verificationQueue.admit(append, transaction);
+        if (passage == TransactionVerificationQueue.Admission.OUT_OF_ORDER) {
+            complete(
                     append,
-                    refused(new OperationError(
+                    rejected(new OperationError(
                             OperationError.Reason.OUT_OF_ORDER_SEQUENCE,
                             log.topicPartition() + " has no state for the producer with transactional ID '"
                                     + transaction.transactionalId()
                                     + "', and this is not the producer's first batch")));
         }
-        return passage == TransactionVerificationQueue.Passage.OPEN;
+        return passage == TransactionVerificationQueue.Admission.OPEN;
     }
 
     /** Applies the coordinator's verification result and resumes the appends that were waiting for it. */
-    void verified(VerificationRequest verification, Optional<OperationError> refusal) {
-        for (QueuedAppend append : gate.onAnswer(verification, refusal)) {
+    void onVerified(VerificationRequest verification, Optional<OperationError> refusal) {
+        for (QueuedAppend append : verificationQueue.onVerified(verification, refusal)) {
             Optional<OperationError> closed = refusal.isPresent() ? refusal : admit(append, acks(append));
             if (closed.isPresent()) {
-                turnAway(append, closed.get());
+                rejectAndTrack(append, closed.get());
             } else {
-                appendAdmitted(append.verified(), acks(append));
+                appendAdmitted(append.asVerified(), acks(append));
             }
         }
     }
 
-    private void turnAway(QueuedAppend append, OperationError operationError) {
-        rejectedBatchTracker.refused(append.records(), append.start(), operationError);
-        settle(append, refused(operationError));
+    private void rejectAndTrack(QueuedAppend append, OperationError operationError) {
+        rejectedBatchTracker.onRejected(append.records(), append.start(), operationError);
+        complete(append, rejected(operationError));
     }
 
     private void appendAdmitted(QueuedAppend append, short acks) {
         AppendOutcome outcome = write(append);
         if (acks != LeaderState.ACKS_ALL) {
-            settle(append, outcome);
+            complete(append, outcome);
         } else if (outcome instanceof AppendOutcome.Appended appended) {
             park(append, appended.end().offset(), outcome);
         } else if (outcome instanceof AppendOutcome.Duplicate duplicate) {
             park(append, duplicate.lastOffset() + 1, outcome);
-        } else if (outcome instanceof AppendOutcome.Forgotten forgotten) {
+        } else if (outcome instanceof AppendOutcome.OldDuplicate forgotten) {
             park(append, forgotten.beforeOffset(), outcome);
         } else {
-            settle(append, outcome);
+            complete(append, outcome);
         }
     }
 
     private Optional<OperationError> admit(QueuedAppend append, short acks) {
-        if (!state.open()) {
-            return state.closed();
+        if (!state.isServing()) {
+            return state.clientError();
         }
         if (append.leaderEpoch() != QueuedAppend.ANY_EPOCH && append.leaderEpoch() != state.leaderEpoch()) {
             return Optional.of(new OperationError(
@@ -151,20 +151,20 @@ final class LeaderAppends {
                     log.topicPartition() + " is at leader epoch " + state.leaderEpoch()
                             + ", but the append was issued in leader epoch " + append.leaderEpoch()));
         }
-        Optional<OperationError> mirror = state.notForProducers();
+        Optional<OperationError> mirror = state.mirrorWriteError();
         if (mirror.isPresent()) {
             return mirror;
         }
-        Optional<OperationError> separated = acks == LeaderState.ACKS_ALL ? separation() : Optional.empty();
+        Optional<OperationError> separated = acks == LeaderState.ACKS_ALL ? isolationError() : Optional.empty();
         return separated.isPresent()
                 ? separated
-                : state.leader().admit(acks, log.config().minInsyncReplicas());
+                : state.leader().checkAppend(acks, log.config().minInsyncReplicas());
     }
 
     /** Returns an error if the required replicas can neither respond nor be removed from the ISR at present. */
-    private Optional<OperationError> separation() {
+    private Optional<OperationError> isolationError() {
         return state.leader().registration().isr().size() > 1
-                ? assignment.owner().ports().separation().get()
+                ? assignment.owner().ports().isolationError().get()
                 : Optional.empty();
     }
 
@@ -173,29 +173,29 @@ final class LeaderAppends {
             AppendOutcome outcome = log.append(append.records(), state.leaderEpoch(), append.origin());
             if (outcome instanceof AppendOutcome.Appended appended) {
                 flush.onAppended(append.sizeBytes());
-                health.written();
-                gate.onAppended(append);
+                health.onWriteSuccess();
+                verificationQueue.onAppended(append);
                 traffic.appended(appended.end().offset() - appended.baseOffset(), append.sizeBytes());
-            } else if (outcome instanceof AppendOutcome.Refused refused) {
+            } else if (outcome instanceof AppendOutcome.Rejected refused) {
                 traffic.appendFailed();
-                return behindGap(append, refused);
+                return handleSequenceGap(append, refused);
             } else if (repeatsMirroredBatch(outcome)) {
                 // After these errors, clients continue with a new epoch: a transactional one once it has aborted.
-                return refused(new OperationError(
+                return rejected(new OperationError(
                         append.batch().transaction() == null
                                 ? OperationError.Reason.UNKNOWN_PRODUCER_ID
                                 : OperationError.Reason.OUT_OF_ORDER_SEQUENCE,
                         log.topicPartition() + " has mirrored records with the same producer ID and sequence number."
                                 + " The batch was not written: send it again with a new producer epoch."));
             }
-            rejectedBatchTracker.taken(append.records(), append.start());
+            rejectedBatchTracker.onAppended(append.records(), append.start());
             return outcome;
         } catch (IOException failure) {
             traffic.appendFailed();
             writeFailedAtMs = assignment.owner().nowMs();
-            return refused(health.writeFailed(failure));
+            return rejected(health.writeFailed(failure));
         } catch (RuntimeException | VirtualMachineError broken) {
-            return refused(
+            return rejected(
                     goOffline.apply(broken)); // Also on OutOfMemoryError, or the queued appends would never complete.
         }
     }
@@ -209,8 +209,8 @@ final class LeaderAppends {
         int lastMirroredEpoch = MirrorTopic.lastMirroredEpoch(state.leaderEpoch());
         long original = outcome instanceof AppendOutcome.Duplicate duplicate
                 ? duplicate.lastOffset()
-                : outcome instanceof AppendOutcome.Forgotten forgotten ? forgotten.beforeOffset() : NOTHING;
-        return original != NOTHING
+                : outcome instanceof AppendOutcome.OldDuplicate forgotten ? forgotten.beforeOffset() : NO_RECORDS;
+        return original != NO_RECORDS
                 && lastMirroredEpoch >= 0
                 && log.epochOf(original).orElse(0) <= lastMirroredEpoch;
     }
@@ -219,30 +219,30 @@ final class LeaderAppends {
      * Handles batches that are out of order only because an earlier in-flight batch was rejected; see {@link
      * RejectedBatchTracker}.
      */
-    private AppendOutcome behindGap(QueuedAppend append, AppendOutcome.Refused refused) {
-        if (refused.refusal().reason() != OperationError.Reason.OUT_OF_ORDER_SEQUENCE) {
-            return refused;
+    private AppendOutcome handleSequenceGap(QueuedAppend append, AppendOutcome.Rejected rejected) {
+        if (rejected.error().reason() != OperationError.Reason.OUT_OF_ORDER_SEQUENCE) {
+            return rejected;
         }
         if (assignment.owner().nowMs() - writeFailedAtMs < GAP_MS) {
-            return comesAgain(OperationError.Reason.STORAGE_ERROR, "could not be written");
+            return retriableError(OperationError.Reason.STORAGE_ERROR, "could not be written");
         }
-        return rejectedBatchTracker.explains(append.records(), append.start())
-                ? comesAgain(OperationError.Reason.NOT_ENOUGH_REPLICAS, "was rejected")
-                : refused;
+        return rejectedBatchTracker.followsRejectedBatch(append.records(), append.start())
+                ? retriableError(OperationError.Reason.NOT_ENOUGH_REPLICAS, "was rejected")
+                : rejected;
     }
 
     /** @param reason an error after which all clients retry the batch unchanged */
-    private AppendOutcome comesAgain(OperationError.Reason reason, String what) {
-        return refused(new OperationError(
+    private AppendOutcome retriableError(OperationError.Reason reason, String what) {
+        return rejected(new OperationError(
                 reason, log.topicPartition() + ": an earlier batch " + what + " and must be retried first"));
     }
 
     private void park(QueuedAppend append, long requiredOffset, AppendOutcome outcome) {
         if (requiredOffset <= state.highWatermark()) {
-            settle(append, acknowledgement().apply(outcome));
+            complete(append, acknowledgement().apply(outcome));
             return;
         }
-        pending.park(append.batch(), append.slot(), requiredOffset, append.isRepeatable(), outcome);
+        pending.park(append.batch(), append.slot(), requiredOffset, append.isSafeToRetry(), outcome);
         assignment.owner().expireAt(append.batch().deadlineNanos());
     }
 
@@ -257,12 +257,12 @@ final class LeaderAppends {
      */
     private UnaryOperator<AppendOutcome> acknowledgement() {
         Optional<OperationError> tooFew =
-                state.leader().admitAcknowledgement(log.config().minInsyncReplicas());
-        return tooFew.isEmpty() ? UnaryOperator.identity() : outcome -> refused(tooFew.get());
+                state.leader().checkMinIsrAfterAppend(log.config().minInsyncReplicas());
+        return tooFew.isEmpty() ? UnaryOperator.identity() : outcome -> rejected(tooFew.get());
     }
 
     /** Returns whether any append is waiting for the ISR. */
-    boolean waiting() {
+    boolean hasPending() {
         return !pending.isEmpty();
     }
 
@@ -272,7 +272,7 @@ final class LeaderAppends {
     }
 
     private AppendOutcome timedOut() {
-        return refused(new OperationError(
+        return rejected(new OperationError(
                 OperationError.Reason.TIMED_OUT,
                 log.topicPartition()
                         + ": the records were written, but the request timed out before all in-sync replicas had"
@@ -283,9 +283,9 @@ final class LeaderAppends {
      * Fails the pending appends while this broker is isolated from the quorum. Another leader may be able to
      * acknowledge them, and waiting for the timeout would only delay the producer's failover.
      */
-    void failSeparated() {
-        if (waiting() && state.open()) {
-            separation().ifPresent(this::sendAway);
+    void failIfIsolated() {
+        if (hasPending() && state.isServing()) {
+            isolationError().ifPresent(this::failRetriable);
         }
     }
 
@@ -293,42 +293,43 @@ final class LeaderAppends {
      * Fails pending appends so that producers retry on the new leader, which deduplicates the batches that it already
      * has. Appends without a producer ID would be duplicated, so they keep waiting for their outcome.
      */
-    void sendAway(OperationError reason) {
-        pending.failRepeatable(refused(reason), assignment.owner());
-        gate.clear().forEach(append -> settle(append, refused(reason)));
+    void failRetriable(OperationError reason) {
+        pending.failRetriable(rejected(reason), assignment.owner());
+        verificationQueue.clear().forEach(append -> complete(append, rejected(reason)));
     }
 
     /**
      * Completes the appends left from this replica's time as leader, after it has applied a fetch response as a
      * follower.
      */
-    void onFollowed(LeaderFetchResult answer) {
-        if (!waiting()) {
+    void onLeaderFetchApplied(LeaderFetchResult answer) {
+        if (!hasPending()) {
             return;
         }
         if (answer instanceof LeaderFetchResult.Records) {
             pending.onHighWatermark(state.highWatermark(), UnaryOperator.identity(), assignment.owner());
         } else {
-            onCut(answer instanceof LeaderFetchResult.Diverging ? log.logEnd().offset() : NOTHING);
+            onTruncated(
+                    answer instanceof LeaderFetchResult.Diverging ? log.logEnd().offset() : NO_RECORDS);
         }
     }
 
     /** Fails the appends that a follower truncated, because it is unknown whether the leader has them. */
-    void onCut(long logEnd) {
-        state.closed().ifPresent(reason -> pending.failAbove(logEnd, refused(reason), assignment.owner()));
+    void onTruncated(long logEnd) {
+        state.clientError().ifPresent(reason -> pending.failAbove(logEnd, rejected(reason), assignment.owner()));
     }
 
     /** Fails all pending appends, because the high watermark will not reach them soon. */
     void failAll(OperationError reason) {
-        pending.failAll(refused(reason), assignment.owner());
-        gate.clear().forEach(append -> settle(append, refused(reason)));
+        pending.failAll(rejected(reason), assignment.owner());
+        verificationQueue.clear().forEach(append -> complete(append, rejected(reason)));
     }
 
-    private AppendOutcome refused(OperationError operationError) {
-        return new AppendOutcome.Refused(operationError, log.logStartOffset());
+    private AppendOutcome rejected(OperationError operationError) {
+        return new AppendOutcome.Rejected(operationError, log.logStartOffset());
     }
 
-    private void settle(QueuedAppend append, AppendOutcome outcome) {
-        assignment.owner().settle(append.batch(), append.slot(), outcome);
+    private void complete(QueuedAppend append, AppendOutcome outcome) {
+        assignment.owner().complete(append.batch(), append.slot(), outcome);
     }
 }

@@ -1,17 +1,17 @@
 package io.millrace.partition;
 
-import io.millrace.metadata.RemoteLogRange;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.TableSettings;
-import io.millrace.partition.flush.StorageHealth;
-import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.LogPosition;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.RetentionHold;
 import io.millrace.log.compaction.CleaningPlan;
 import io.millrace.log.compaction.CleaningPolicy;
 import io.millrace.log.compaction.LogCleaner;
+import io.millrace.log.record.CorruptRecordException;
+import io.millrace.metadata.RemoteLogRange;
+import io.millrace.partition.flush.StorageHealth;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -55,7 +55,7 @@ final class LogCleanup {
             partitionLog.advanceLogStart(target);
             return Outcome.done(target);
         } catch (IOException failure) {
-            return new Outcome.Refused<>(health.refusal("could not advance the log start offset", failure));
+            return new Outcome.Refused<>(health.storageError("could not advance the log start offset", failure));
         }
     }
 
@@ -73,16 +73,16 @@ final class LogCleanup {
         TableSettings table = partitionLog.config().table();
         Optional<RemoteLogRange> copies = tier.filter(
                 stored -> !stored.isEmpty() && partitionLog.config().tier().enabled());
-        RetentionHold hold = (expired, nowMs) -> tableRetentionHold.release(
+        RetentionHold hold = (expired, nowMs) -> tableRetentionHold.deletableCount(
                 expired.subList(
                         0,
-                        copies.map(stored -> tieredRetentionHold.release(expired, stored))
+                        copies.map(stored -> tieredRetentionHold.deletableCount(expired, stored))
                                 .orElse(expired.size())),
                 Math.max(partitionLog.logStartOffset(), Math.max(storeEnd, mark.endOffset())),
-                table.enabled() && !mark.isCramped() ? table.holdRetentionMs() : 0,
+                table.enabled() && !mark.isLowOnSpace() ? table.holdRetentionMs() : 0,
                 nowMs);
         try {
-            partitionLog.applyRetention(highWatermark, copiedEnd(tier), hold);
+            partitionLog.applyRetention(highWatermark, remoteEndOffset(tier), hold);
         } catch (IOException failure) {
             log.warn(
                     "{}: failed to apply retention in {}: {}",
@@ -96,19 +96,19 @@ final class LogCleanup {
      * Returns the end offset of the data in tiered storage. If uploads are disabled, local retention ignores tiering,
      * but only once the older remote data is gone.
      */
-    private long copiedEnd(Optional<RemoteLogRange> tier) {
+    private long remoteEndOffset(Optional<RemoteLogRange> tier) {
         boolean nothingOlder = tier.isEmpty() || tier.get().isEmpty();
         return partitionLog.config().tier().copyDisabled() && nothingOlder
                 ? Long.MAX_VALUE
-                : tier.filter(stored -> !stored.isGivenUp())
+                : tier.filter(stored -> !stored.isTieringDisabled())
                         .map(RemoteLogRange::endOffset)
                         .orElse(0L);
     }
 
     /** Releases the preallocated space of a log that is no longer busy. */
-    void giveSpaceBack() {
+    void releasePreallocation() {
         try {
-            partitionLog.giveSpaceBack();
+            partitionLog.releaseIdleResources();
         } catch (IOException failure) {
             log.warn(
                     "{}: failed to release preallocated space in {}, which is kept until the next append: {}",

@@ -19,42 +19,42 @@ final class LogStartCheckpointer {
     private static final Logger log = LoggerFactory.getLogger(LogStartCheckpointer.class);
 
     private final Flusher flusher;
-    private final Set<HostedPartition> moved = new LinkedHashSet<>();
-    private boolean underWay;
+    private final Set<HostedPartition> dirty = new LinkedHashSet<>();
+    private boolean inFlight;
     private boolean failed;
 
     LogStartCheckpointer(Flusher flusher) {
         this.flusher = flusher;
     }
 
-    /** Registers a partition whose log start offset is ahead of its checkpoint. Call {@link #begin} afterward. */
+    /** Registers a partition whose log start offset is ahead of its checkpoint. Call {@link #maybeWrite} afterward. */
     void add(HostedPartition partition) {
-        moved.add(partition);
+        dirty.add(partition);
     }
 
     /** Starts a write if there are changes. Each partition publishes its new offset when the write completes. */
-    void begin() {
-        if (underWay || failed || moved.isEmpty()) {
+    void maybeWrite() {
+        if (inFlight || failed || dirty.isEmpty()) {
             return;
         }
-        List<HostedPartition> written = List.copyOf(moved);
-        moved.clear();
-        underWay = true;
-        flusher.run(written.get(0).log()::recordLogStarts).onComplete(done -> onWritten(written, done));
+        List<HostedPartition> written = List.copyOf(dirty);
+        dirty.clear();
+        inFlight = true;
+        flusher.run(written.get(0).log()::checkpointLogStarts).onComplete(done -> onWritten(written, done));
     }
 
     private void onWritten(List<HostedPartition> written, AsyncResult<Void> done) {
-        underWay = false;
+        inFlight = false;
         // Also after a failure: deleting the segments below the new offsets may be the only way to free disk space.
-        written.forEach(partition -> partition.command(PartitionWriter::onStartMoved));
+        written.forEach(partition -> partition.command(PartitionWriter::onLogStartAdvanced));
         if (done.succeeded()) {
-            begin();
+            maybeWrite();
         } else if (!(done.cause() instanceof RejectedExecutionException)) {
             log.warn(
                     "Failed to checkpoint the log start offsets of {}, will retry: {}",
                     Amounts.count(written.size(), "partition"),
                     done.cause().toString());
-            moved.addAll(written);
+            dirty.addAll(written);
             failed = true;
         }
     }
@@ -62,6 +62,6 @@ final class LogStartCheckpointer {
     /** Retries a failed write, in case the disk has recovered. */
     void retry() {
         failed = false;
-        begin();
+        maybeWrite();
     }
 }

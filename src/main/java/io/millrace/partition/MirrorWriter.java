@@ -4,12 +4,12 @@ import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.metrics.Traffic;
+import io.millrace.log.PartitionLog;
+import io.millrace.partition.replica.FetchPoint;
+import io.millrace.partition.replica.FollowerState;
 import io.millrace.partition.role.FollowerWriter;
 import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.partition.role.ReplicaState;
-import io.millrace.partition.replica.FetchPoint;
-import io.millrace.partition.replica.FollowerState;
-import io.millrace.log.PartitionLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -31,22 +31,22 @@ final class MirrorWriter {
     private final PartitionLog log;
     private final Traffic traffic;
     private final ReplicaState state;
-    private final FollowerWriter following;
+    private final FollowerWriter followerWriter;
 
-    MirrorWriter(HostedPartition partition, ReplicaState state, FollowerWriter following) {
+    MirrorWriter(HostedPartition partition, ReplicaState state, FollowerWriter followerWriter) {
         this.log = partition.log();
         this.traffic = partition.traffic();
         this.state = state;
-        this.following = following;
+        this.followerWriter = followerWriter;
     }
 
     /**
      * Returns the log end to send in the next fetch from the source, or empty if this broker is not mirroring the
      * partition.
      */
-    Optional<FetchPoint> point() {
+    Optional<FetchPoint> fetchPoint() {
         return state.mirroring()
-                ? Optional.of(asFollower(state.highWatermark()).fetchPoint(following.lastEpoch()))
+                ? Optional.of(asFollower(state.highWatermark()).fetchPoint(followerWriter.lastEpoch()))
                 : Optional.empty();
     }
 
@@ -57,16 +57,16 @@ final class MirrorWriter {
         }
         FollowerState asFollower = asFollower(state.highWatermark());
         if (answer instanceof LeaderFetchResult.Diverging diverging
-                && diverging.point().equals(asFollower.fetchPoint(following.lastEpoch()))) {
-            long cut = following.cutAt(asFollower, diverging);
-            Optional<OperationError> unkept = keepTail(cut);
+                && diverging.point().equals(asFollower.fetchPoint(followerWriter.lastEpoch()))) {
+            long cut = followerWriter.truncationOffset(asFollower, diverging);
+            Optional<OperationError> unkept = saveDivergentTail(cut);
             if (unkept.isPresent()) {
                 return new Outcome.Refused<>(unkept.get());
             }
             asFollower = asFollower(cut);
         }
         long endBefore = log.logEnd().offset();
-        Outcome<Boolean> applied = following.apply(asFollower, withinOurs(answer));
+        Outcome<Boolean> applied = followerWriter.apply(asFollower, withLocalHighWatermark(answer));
         long added = log.logEnd().offset() - endBefore;
         if (answer instanceof LeaderFetchResult.Records && added > 0) {
             traffic.appended(added, answer.sizeBytes());
@@ -82,13 +82,13 @@ final class MirrorWriter {
      * Saves the records that the source never had to a file before they are truncated, because only this cluster has
      * them.
      */
-    private Optional<OperationError> keepTail(long cut) {
+    private Optional<OperationError> saveDivergentTail(long cut) {
         long end = log.logEnd().offset();
         if (cut >= end) {
             return Optional.empty();
         }
         try {
-            Path kept = log.keepFrom(Math.max(cut, log.logStartOffset()), UNMIRRORED);
+            Path kept = log.backUpFrom(Math.max(cut, log.logStartOffset()), UNMIRRORED);
             LOG.warn(
                     "{}: offsets {} to {} diverge from the source cluster; saved them to {} and truncating the log",
                     log.topicPartition(),
@@ -101,7 +101,7 @@ final class MirrorWriter {
                     OperationError.Reason.STORAGE_ERROR,
                     log.topicPartition() + " diverges from the source cluster at offset " + cut
                             + ", and the diverging records could not be saved to a file: "
-                            + EmbeddedMessage.ended(failed.getMessage())));
+                            + EmbeddedMessage.asSentence(failed.getMessage())));
         }
     }
 
@@ -112,7 +112,7 @@ final class MirrorWriter {
     }
 
     /** Drops the source's high watermark: records are committed here only once this cluster's replicas have them. */
-    private static LeaderFetchResult withinOurs(LeaderFetchResult answer) {
+    private static LeaderFetchResult withLocalHighWatermark(LeaderFetchResult answer) {
         return answer instanceof LeaderFetchResult.Records records
                 ? new LeaderFetchResult.Records(records.point(), 0, records.logStartOffset(), records.records())
                 : answer;

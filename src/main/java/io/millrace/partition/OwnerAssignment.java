@@ -13,7 +13,7 @@ final class OwnerAssignment {
 
     private @Nullable PartitionOwner movingTo;
 
-    boolean to(PartitionOwner candidate) {
+    boolean isOwnedBy(PartitionOwner candidate) {
         return owner == candidate;
     }
 
@@ -29,7 +29,7 @@ final class OwnerAssignment {
         movingTo = target == owner ? null : target;
     }
 
-    boolean moving() {
+    boolean isMoving() {
         return movingTo != null;
     }
 

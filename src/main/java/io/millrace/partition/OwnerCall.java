@@ -17,7 +17,7 @@ final class OwnerCall<T> implements PartitionCommand, Completion {
     private final Function<PartitionWriter, T> work;
     private final int sizeBytes;
     private final Promise<T> promise = Promise.promise();
-    private Future<T> answer = Future.failedFuture("the owner has not run this call yet");
+    private Future<T> result = Future.failedFuture("the owner has not run this call yet");
 
     /** Creates a call that carries {@code sizeBytes} of records. */
     OwnerCall(Context context, int sizeBytes, Function<PartitionWriter, T> work) {
@@ -33,9 +33,9 @@ final class OwnerCall<T> implements PartitionCommand, Completion {
     @Override
     public void run(PartitionWriter writer) {
         try {
-            answer = Future.succeededFuture(work.apply(writer));
+            result = Future.succeededFuture(work.apply(writer));
         } catch (RuntimeException | VirtualMachineError broken) {
-            answer = Future.failedFuture(broken);
+            result = Future.failedFuture(broken);
             writer.goOffline(broken);
         }
         writer.deliver(this);
@@ -53,6 +53,6 @@ final class OwnerCall<T> implements PartitionCommand, Completion {
 
     @Override
     public void deliver() {
-        answer.onComplete(promise);
+        result.onComplete(promise);
     }
 }

@@ -2,11 +2,11 @@ package io.millrace.partition;
 
 import io.millrace.common.Clock;
 import io.millrace.common.Invariants;
+import io.millrace.log.AppendOutcome;
 import io.millrace.partition.flush.Flusher;
 import io.millrace.partition.flush.GroupCommit;
 import io.millrace.partition.waiting.Completions;
 import io.millrace.partition.waiting.ExpiryTimer;
-import io.millrace.log.AppendOutcome;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -33,14 +33,14 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p>{@link #ready} and {@link #wake} are thread-safe because the ready queue is concurrent. Everything else is confined to the
  * context of this owner's verticle. At most one flush group is in flight.
  */
-final class PartitionOwner implements PendingAppends.Settler {
+final class PartitionOwner implements PendingAppends.Completer {
     /** A duty cycle ends after this many bytes, so that a long queue does not delay responses and flushes. */
-    private static final long TURN_BYTES_MAX = 4L << 20;
+    private static final long MAX_CYCLE_BYTES = 4L << 20;
 
     private static final int RETENTION_PARTITIONS_PER_TASK = 16;
 
     /** The most files to check per pass. With more partitions, it takes several passes to cover them all. */
-    private static final int LOOKS_MAX = 2_000;
+    private static final int MAX_FILE_CHECKS = 2_000;
 
     private final Context context;
     private final Clock clock;
@@ -48,7 +48,7 @@ final class PartitionOwner implements PendingAppends.Settler {
     private final long lagMaxMs;
 
     private final ConcurrentLinkedQueue<HostedPartition> ready = new ConcurrentLinkedQueue<>();
-    private final AtomicBoolean turnScheduled = new AtomicBoolean();
+    private final AtomicBoolean cycleScheduled = new AtomicBoolean();
     private final AtomicInteger ownedCount = new AtomicInteger();
 
     private final Set<PartitionWriter> owned = new HashSet<>();
@@ -56,10 +56,10 @@ final class PartitionOwner implements PendingAppends.Settler {
     private final Completions completions = new Completions();
     private final ExpiryTimer expiry;
     private final GroupCommit<PartitionWriter> commit;
-    private final LogStartCheckpointer starts;
+    private final LogStartCheckpointer logStartCheckpointer;
 
-    private int looksLeft;
-    private boolean retentionUnderWay;
+    private int fileChecksLeft;
+    private boolean retentionInProgress;
     private boolean stopping;
     private final AtomicLong progress = new AtomicLong();
 
@@ -70,7 +70,7 @@ final class PartitionOwner implements PendingAppends.Settler {
         this.lagMaxMs = lagMaxMs;
         this.expiry = new ExpiryTimer(vertx, clock, this::expirePending);
         this.commit = new GroupCommit<>(vertx, clock, flusher, this::onCommitted);
-        this.starts = new LogStartCheckpointer(flusher);
+        this.logStartCheckpointer = new LogStartCheckpointer(flusher);
     }
 
     /** How many partitions are attached; any thread. */
@@ -104,8 +104,8 @@ final class PartitionOwner implements PendingAppends.Settler {
         return lagMaxMs;
     }
 
-    LogStartCheckpointer starts() {
-        return starts;
+    LogStartCheckpointer logStartCheckpointer() {
+        return logStartCheckpointer;
     }
 
     Completions completions() {
@@ -113,8 +113,8 @@ final class PartitionOwner implements PendingAppends.Settler {
     }
 
     @Override
-    public void settle(AppendBatch batch, int slot, AppendOutcome outcome) {
-        if (batch.settle(slot, outcome)) {
+    public void complete(AppendBatch batch, int slot, AppendOutcome outcome) {
+        if (batch.complete(slot, outcome)) {
             completions.add(batch);
         }
     }
@@ -130,48 +130,48 @@ final class PartitionOwner implements PendingAppends.Settler {
 
     /** Schedules a duty cycle, unless one is already scheduled or nothing is queued. Any thread. */
     void wake() {
-        if (!ready.isEmpty() && turnScheduled.compareAndSet(false, true)) {
-            context.runOnContext(ignored -> turn());
+        if (!ready.isEmpty() && cycleScheduled.compareAndSet(false, true)) {
+            context.runOnContext(ignored -> runDutyCycle());
         }
     }
 
-    private void turn() {
+    private void runDutyCycle() {
         if (stopping) {
             return;
         }
         try {
-            takeTurn();
+            doWork();
         } finally {
-            turnScheduled.set(false); // Even after a bug, this owner's other partitions must continue.
+            cycleScheduled.set(false); // Even after a bug, this owner's other partitions must continue.
             wake();
         }
     }
 
-    private void takeTurn() {
+    private void doWork() {
         drain();
         long nowNanos = clock.nowNanos();
         for (HostedPartition drained : touched) {
             finish(drained, nowNanos);
         }
         touched.clear();
-        completions.send();
+        completions.dispatch();
         commit.start();
-        starts.begin();
+        logStartCheckpointer.maybeWrite();
     }
 
     private void drain() {
         long bytes = 0;
         HostedPartition partition = ready.poll();
         while (partition != null) {
-            bytes += take(partition, TURN_BYTES_MAX - bytes);
-            partition = bytes < TURN_BYTES_MAX ? ready.poll() : null;
+            bytes += drainPartition(partition, MAX_CYCLE_BYTES - bytes);
+            partition = bytes < MAX_CYCLE_BYTES ? ready.poll() : null;
         }
     }
 
-    private long take(HostedPartition partition, long maxBytes) {
+    private long drainPartition(HostedPartition partition, long maxBytes) {
         Invariants.check(partition.owner() == this, "a partition was queued on an instance that does not own it");
         PartitionWriter writer = partition.writer();
-        if (!writer.assignment().to(this)) {
+        if (!writer.assignment().isOwnedBy(this)) {
             writer.assignment().attach(this);
             owned.add(writer);
             ownedCount.set(owned.size());
@@ -186,8 +186,8 @@ final class PartitionOwner implements PendingAppends.Settler {
     private void finish(HostedPartition partition, long nowNanos) {
         PartitionWriter writer = partition.writer();
         writer.publishProgress();
-        if (writer.assignment().moving()) {
-            if (!writer.flush().underWay()) {
+        if (writer.assignment().isMoving()) {
+            if (!writer.flushState().inFlight()) {
                 handOver(writer); // Otherwise it moves when that flush ends. Until then it stays dequeued and its
                 // commands wait.
             }
@@ -198,7 +198,7 @@ final class PartitionOwner implements PendingAppends.Settler {
         } else if (writer.flushDue(nowNanos)) {
             commit.queue(writer);
         }
-        partition.rest();
+        partition.releaseAfterDrain();
     }
 
     private void handOver(PartitionWriter writer) {
@@ -207,7 +207,7 @@ final class PartitionOwner implements PendingAppends.Settler {
     }
 
     private void forget(PartitionWriter writer) {
-        commit.forget(writer);
+        commit.remove(writer);
         owned.remove(writer);
         ownedCount.set(owned.size());
     }
@@ -217,13 +217,13 @@ final class PartitionOwner implements PendingAppends.Settler {
     private void onCommitted(List<PartitionWriter> members) {
         long nowNanos = clock.nowNanos();
         for (PartitionWriter writer : members) {
-            if (writer.assignment().moving()) {
+            if (writer.assignment().isMoving()) {
                 handOver(writer);
-            } else if (!writer.retired() && !writer.flush().failed() && writer.flushDue(nowNanos)) {
+            } else if (!writer.retired() && !writer.flushState().failed() && writer.flushDue(nowNanos)) {
                 commit.queue(writer);
             }
         }
-        completions.send();
+        completions.dispatch();
         wake();
     }
 
@@ -234,7 +234,9 @@ final class PartitionOwner implements PendingAppends.Settler {
         }
         long nowNanos = clock.nowNanos();
         for (PartitionWriter writer : owned) {
-            if (!writer.flush().underWay() && writer.flush().mayRetry(nowNanos) && writer.flushDue(nowNanos)) {
+            if (!writer.flushState().inFlight()
+                    && writer.flushState().mayRetry(nowNanos)
+                    && writer.flushDue(nowNanos)) {
                 commit.queue(writer);
             }
         }
@@ -247,33 +249,33 @@ final class PartitionOwner implements PendingAppends.Settler {
         for (PartitionWriter writer : owned) {
             writer.expire(nowNanos).ifPresent(expiry::arm);
         }
-        completions.send();
+        completions.dispatch();
     }
 
     /** Lets leaders check for lagging followers. */
-    void onReplicaTime() {
-        if (commit.movesOn()) {
+    void onReplicaTick() {
+        if (commit.isProgressing()) {
             progress.incrementAndGet();
         }
         if (!stopping) {
-            looksLeft = LOOKS_MAX;
-            owned.forEach(PartitionWriter::onReplicaTime);
-            completions.send();
-            starts.retry();
+            fileChecksLeft = MAX_FILE_CHECKS;
+            owned.forEach(PartitionWriter::onReplicaTick);
+            completions.dispatch();
+            logStartCheckpointer.retry();
         }
     }
 
     /** Returns whether a partition may check this many files now without delaying the others for long. */
-    boolean mayLookFor(int fileCount) {
-        boolean may = looksLeft > 0;
-        looksLeft = may ? looksLeft - fileCount : looksLeft;
+    boolean tryAcquireFileChecks(int fileCount) {
+        boolean may = fileChecksLeft > 0;
+        fileChecksLeft = may ? fileChecksLeft - fileCount : fileChecksLeft;
         return may;
     }
 
     /** Applies retention to every partition, a few at a time between duty cycles. */
     void applyRetention() {
-        if (!retentionUnderWay && !stopping) {
-            retentionUnderWay = true;
+        if (!retentionInProgress && !stopping) {
+            retentionInProgress = true;
             applyRetention(new ArrayDeque<>(owned));
         }
     }
@@ -281,14 +283,14 @@ final class PartitionOwner implements PendingAppends.Settler {
     private void applyRetention(ArrayDeque<PartitionWriter> left) {
         for (int i = 0; i < RETENTION_PARTITIONS_PER_TASK && !left.isEmpty(); i++) {
             PartitionWriter writer = left.removeFirst();
-            if (writer.assignment().to(this)) {
+            if (writer.assignment().isOwnedBy(this)) {
                 writer.applyRetention();
                 writer.publishProgress();
             }
         }
-        completions.send();
+        completions.dispatch();
         if (left.isEmpty() || stopping) {
-            retentionUnderWay = false;
+            retentionInProgress = false;
         } else {
             context.runOnContext(ignored -> applyRetention(left));
         }
@@ -309,13 +311,13 @@ final class PartitionOwner implements PendingAppends.Settler {
      */
     Future<Void> stop() {
         stopping = true;
-        turnScheduled.set(true); // From here on, only this method runs duty cycles.
+        cycleScheduled.set(true); // From here on, only this method runs duty cycles.
         while (!ready.isEmpty()) {
-            takeTurn();
+            doWork();
         }
         return commit.stop().onComplete(ended -> {
             owned.forEach(PartitionWriter::shutDown);
-            completions.send();
+            completions.dispatch();
             expiry.cancel();
         });
     }

@@ -1,21 +1,20 @@
 package io.millrace.partition;
 
+import io.millrace.common.OperationError;
 import io.millrace.common.PartitionId;
-
+import io.millrace.common.TopicId;
+import io.millrace.common.TopicPartition;
+import io.millrace.common.config.TopicConfig;
+import io.millrace.log.PartitionLog;
+import io.millrace.log.directory.LogManager;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.runtime.ImageListener;
-import io.millrace.common.OperationError;
-import io.millrace.common.TopicId;
-import io.millrace.common.TopicPartition;
-import io.millrace.common.config.TopicConfig;
 import io.millrace.partition.role.PartitionLeadership;
 import io.millrace.partition.waiting.BlockingPool;
-import io.millrace.log.PartitionLog;
-import io.millrace.log.directory.LogManager;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -47,7 +46,7 @@ public final class PartitionReconciler implements ImageListener {
 
     private final int nodeId;
     private final LogManager logs;
-    private final HostedPartitions directory;
+    private final HostedPartitions hostedPartitions;
     private final PartitionVerticles verticles;
     private final BiFunction<ClusterImage, TopicRegistration, TopicConfig> configs;
     private final Vertx vertx;
@@ -56,17 +55,17 @@ public final class PartitionReconciler implements ImageListener {
     private final long retryTimerId;
 
     /** Logs that failed to open and will be retried. An entry is dropped when its topic is deleted. */
-    private final Map<TopicPartition, Opening> failed = new LinkedHashMap<>();
+    private final Map<TopicPartition, PendingOpen> failed = new LinkedHashMap<>();
 
     private Future<Void> lastImage = Future.succeededFuture();
 
     /** The tiered ranges in the last image, read by the workers that open logs. */
-    private volatile Map<PartitionId, RemoteLogRange> tiers = Map.of();
+    private volatile Map<PartitionId, RemoteLogRange> remoteRanges = Map.of();
 
-    private record Opening(
-            TopicPartition topicPartition, TopicId topicId, TopicConfig config, PartitionLeadership term) {}
+    private record PendingOpen(
+            TopicPartition topicPartition, TopicId topicId, TopicConfig config, PartitionLeadership leadership) {}
 
-    private record Opened(List<HostedPartition> hosted, List<Opening> failed) {}
+    private record OpenResult(List<HostedPartition> hosted, List<PendingOpen> failed) {}
 
     /**
      * Creates an instance that has not applied an image yet.
@@ -77,13 +76,13 @@ public final class PartitionReconciler implements ImageListener {
             Vertx vertx,
             int nodeId,
             LogManager logs,
-            HostedPartitions directory,
+            HostedPartitions hostedPartitions,
             PartitionVerticles verticles,
             BiFunction<ClusterImage, TopicRegistration, TopicConfig> configs) {
         this.vertx = vertx;
         this.nodeId = nodeId;
         this.logs = logs;
-        this.directory = directory;
+        this.hostedPartitions = hostedPartitions;
         this.verticles = verticles;
         this.configs = configs;
         this.control = vertx.getOrCreateContext();
@@ -93,7 +92,7 @@ public final class PartitionReconciler implements ImageListener {
 
     @Override
     public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
-        return onControl(() -> actOn(previous, current));
+        return onControl(() -> reconcile(previous, current));
     }
 
     /** Completes once no image is being applied and no file is being opened or deleted. Later images fail. */
@@ -110,11 +109,11 @@ public final class PartitionReconciler implements ImageListener {
         }));
     }
 
-    private Future<Void> actOn(ClusterImage previous, ClusterImage current) {
-        followTiers(current.tiers());
+    private Future<Void> reconcile(ClusterImage previous, ClusterImage current) {
+        applyRemoteRanges(current.tiers());
         ImageDiff diff = ImageDiff.between(previous, current);
         failed.values().removeIf(opening -> diff.removed().contains(opening.topicId()));
-        List<Opening> openings = new ArrayList<>();
+        List<PendingOpen> openings = new ArrayList<>();
         List<Future<Boolean>> changes = new ArrayList<>();
         List<HostedPartition> leaving = new ArrayList<>();
         for (TopicRegistration topic : diff.changed()) {
@@ -123,13 +122,13 @@ public final class PartitionReconciler implements ImageListener {
             TopicConfig config = configs.apply(current, topic);
             Optional<String> mirrorOf = current.mirrors().sourceOf(topic.id()).map(MirrorLink::address);
             for (PartitionRegistration registration : ImageDiff.onNode(topic, nodeId)) {
-                Optional<HostedPartition> hosted = directory.find(topic.id(), registration.partition());
+                Optional<HostedPartition> hosted = hostedPartitions.find(topic.id(), registration.partition());
                 PartitionLeadership partitionLeadership = new PartitionLeadership(nodeId, registration, mirrorOf);
                 if (hosted.isPresent()) {
                     changes.add(hosted.get().updateConfig(control, config));
-                    changes.add(hosted.get().begin(control, partitionLeadership));
+                    changes.add(hosted.get().applyLeadership(control, partitionLeadership));
                 } else {
-                    openings.add(new Opening(
+                    openings.add(new PendingOpen(
                             new TopicPartition(topic.name(), registration.partition()),
                             topic.id(),
                             config,
@@ -145,21 +144,21 @@ public final class PartitionReconciler implements ImageListener {
     }
 
     /** Applies the tiered ranges. Must precede the leader epochs that depend on them. */
-    private void followTiers(Map<PartitionId, RemoteLogRange> now) {
-        if (now != tiers) {
-            tiers = now;
-            directory.all().forEach(hosted -> hosted.tier(tier(hosted)));
+    private void applyRemoteRanges(Map<PartitionId, RemoteLogRange> now) {
+        if (now != remoteRanges) {
+            remoteRanges = now;
+            hostedPartitions.all().forEach(hosted -> hosted.remoteRange(remoteRange(hosted)));
         }
     }
 
-    private Optional<RemoteLogRange> tier(HostedPartition hosted) {
-        return Optional.ofNullable(tiers.get(
+    private Optional<RemoteLogRange> remoteRange(HostedPartition hosted) {
+        return Optional.ofNullable(remoteRanges.get(
                 new PartitionId(hosted.topicId(), hosted.topicPartition().partition())));
     }
 
     /** Returns the hosted partitions of a topic that have been reassigned to other brokers. */
     private List<HostedPartition> leaving(TopicRegistration topic) {
-        return directory.ofTopic(topic.id()).stream()
+        return hostedPartitions.ofTopic(topic.id()).stream()
                 .filter(hosted ->
                         ImageDiff.leftNode(topic, hosted.topicPartition().partition(), nodeId))
                 .toList();
@@ -170,15 +169,15 @@ public final class PartitionReconciler implements ImageListener {
     private Future<Void> removeTopics(List<TopicId> topicIds) {
         List<HostedPartition> removed = new ArrayList<>();
         for (TopicId topicId : topicIds) {
-            removed.addAll(directory.ofTopic(topicId));
-            directory.remove(topicId);
+            removed.addAll(hostedPartitions.ofTopic(topicId));
+            hostedPartitions.remove(topicId);
         }
         return remove(removed, OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION, " was deleted");
     }
 
     private Future<Void> removeReplicas(List<HostedPartition> leaving) {
-        leaving.forEach(hosted ->
-                directory.remove(hosted.topicId(), hosted.topicPartition().partition()));
+        leaving.forEach(hosted -> hostedPartitions.remove(
+                hosted.topicId(), hosted.topicPartition().partition()));
         return remove(leaving, OperationError.Reason.NOT_LEADER, " no longer has a replica on this broker");
     }
 
@@ -201,7 +200,7 @@ public final class PartitionReconciler implements ImageListener {
         IOException first = null;
         for (HostedPartition hosted : removed) {
             try {
-                verticles.hostingWork().run(() -> logs.delete(hosted.topicPartition()));
+                verticles.unownedIo().run(() -> logs.delete(hosted.topicPartition()));
             } catch (IOException failure) {
                 log.error(
                         "{}: failed to delete {} ({}). Remove the directory manually while the broker is stopped",
@@ -211,7 +210,7 @@ public final class PartitionReconciler implements ImageListener {
                 first = first == null ? failure : first;
             }
         }
-        verticles.hostingWork().run(logs::settleDeletions);
+        verticles.unownedIo().run(logs::fsyncDeletions);
         if (first != null) {
             throw first;
         }
@@ -219,29 +218,29 @@ public final class PartitionReconciler implements ImageListener {
 
     // ---- opening
 
-    private Future<Void> openAll(List<Opening> openings) {
+    private Future<Void> openAll(List<PendingOpen> openings) {
         if (openings.isEmpty()) {
             return Future.succeededFuture();
         }
         int share = Math.max(1, (openings.size() + FILE_THREADS - 1) / FILE_THREADS);
-        List<Future<Opened>> shares = new ArrayList<>(FILE_THREADS);
+        List<Future<OpenResult>> shares = new ArrayList<>(FILE_THREADS);
         for (int from = 0; from < openings.size(); from += share) {
-            List<Opening> part = openings.subList(from, Math.min(openings.size(), from + share));
+            List<PendingOpen> part = openings.subList(from, Math.min(openings.size(), from + share));
             shares.add(files.run(() -> open(part)));
         }
         return Future.join(shares)
-                .compose(all -> Future.join(all.<Opened>list().stream()
+                .compose(all -> Future.join(all.<OpenResult>list().stream()
                                 .map(this::handToOwners)
                                 .toList())
                         .mapEmpty());
     }
 
-    private Opened open(List<Opening> openings) {
+    private OpenResult open(List<PendingOpen> openings) {
         List<HostedPartition> hosted = new ArrayList<>(openings.size());
-        List<Opening> notOpened = new ArrayList<>();
-        for (Opening opening : openings) {
+        List<PendingOpen> notOpened = new ArrayList<>();
+        for (PendingOpen opening : openings) {
             try {
-                hosted.add(verticles.hostingWork().get(() -> open(opening)));
+                hosted.add(verticles.unownedIo().get(() -> open(opening)));
             } catch (IOException | RuntimeException failure) {
                 log.error(
                         "{}: failed to open the log, retrying every {} s: {}",
@@ -251,10 +250,10 @@ public final class PartitionReconciler implements ImageListener {
                 notOpened.add(opening);
             }
         }
-        return new Opened(hosted, notOpened);
+        return new OpenResult(hosted, notOpened);
     }
 
-    private HostedPartition open(Opening opening) throws IOException {
+    private HostedPartition open(PendingOpen opening) throws IOException {
         TopicPartition topicPartition = opening.topicPartition();
         Optional<PartitionLog> existing = logs.log(topicPartition);
         if (existing.isPresent() && !existing.get().topicId().equals(opening.topicId())) {
@@ -268,26 +267,27 @@ public final class PartitionReconciler implements ImageListener {
         PartitionLog opened = logs.create(topicPartition, opening.topicId(), opening.config());
         opened.updateConfig(opening.config());
         Optional<RemoteLogRange> tier =
-                Optional.ofNullable(tiers.get(new PartitionId(opening.topicId(), topicPartition.partition())));
-        if (opening.term().leading() && !opening.term().mirroring()) {
-            TieredLogAlignment.continueFrom(opened, tier);
-            opened.beginLeaderEpoch(opening.term().leaderEpoch());
+                Optional.ofNullable(remoteRanges.get(new PartitionId(opening.topicId(), topicPartition.partition())));
+        if (opening.leadership().isLeader() && !opening.leadership().mirroring()) {
+            TieredLogAlignment.alignWithRemote(opened, tier);
+            opened.beginLeaderEpoch(opening.leadership().leaderEpoch());
         }
         PartitionOwner owner = verticles.ownerOf(opening.topicId(), topicPartition.partition());
-        return new HostedPartition(opened, verticles.budget(), owner, opening.term());
+        return new HostedPartition(opened, verticles.budget(), owner, opening.leadership());
     }
 
-    private Future<Void> handToOwners(Opened opened) {
+    private Future<Void> handToOwners(OpenResult opened) {
         opened.failed().forEach(opening -> {
             failed.put(opening.topicPartition(), opening);
-            verticles.giveWay(opening.topicId(), opening.topicPartition().partition());
+            verticles.resignLeadership(
+                    opening.topicId(), opening.topicPartition().partition());
         });
         Map<TopicId, List<HostedPartition>> byTopic = new LinkedHashMap<>();
         for (HostedPartition hosted : opened.hosted()) {
             byTopic.computeIfAbsent(hosted.topicId(), id -> new ArrayList<>()).add(hosted);
         }
-        opened.hosted().forEach(hosted -> hosted.tier(tier(hosted)));
-        byTopic.forEach(directory::add);
+        opened.hosted().forEach(hosted -> hosted.remoteRange(remoteRange(hosted)));
+        byTopic.forEach(hostedPartitions::add);
         List<Future<Boolean>> attached =
                 opened.hosted().stream().map(hosted -> hosted.attach(control)).toList();
         return Future.join(attached).mapEmpty();
@@ -298,7 +298,7 @@ public final class PartitionReconciler implements ImageListener {
             return;
         }
         lastImage = lastImage.transform(before -> {
-            List<Opening> again = List.copyOf(failed.values());
+            List<PendingOpen> again = List.copyOf(failed.values());
             failed.clear();
             return openAll(again);
         });

@@ -43,7 +43,7 @@ final class PartitionVerticle extends VerticleBase {
         PartitionOwner started =
                 new PartitionOwner(vertx, context, clock, flusher, ports, config.replicaLagTimeMaxMs());
         every(FLUSH_CHECK_MS, started::flushByTime);
-        every(REPLICA_CHECK_MS, started::onReplicaTime);
+        every(REPLICA_CHECK_MS, started::onReplicaTick);
         every(config.housekeeping().retentionCheckIntervalMs(), started::applyRetention);
         every(config.housekeeping().producerCheckIntervalMs(), started::expireProducers);
         owner.complete(started);

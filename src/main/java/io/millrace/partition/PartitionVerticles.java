@@ -1,13 +1,12 @@
 package io.millrace.partition;
 
-import io.millrace.common.PartitionId;
-
 import io.millrace.common.Clock;
 import io.millrace.common.OperationError;
+import io.millrace.common.PartitionId;
 import io.millrace.common.TopicId;
-import io.millrace.common.text.Amounts;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.metrics.FlushMeter;
+import io.millrace.common.text.Amounts;
 import io.millrace.partition.flush.Flusher;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Context;
@@ -47,10 +46,10 @@ public final class PartitionVerticles {
     private final ContextInternal control;
     private final BrokerConfig config;
     private final Clock clock;
-    private final HostedPartitions directory;
+    private final HostedPartitions hostedPartitions;
     private final ReplicaPorts ports;
     private final BlockingPool flushPool;
-    private final DiskStallWatchdog hangs;
+    private final DiskStallWatchdog stallWatchdog;
     private final FlushMeter flushes = new FlushMeter();
     private final QueueBudget budget = new QueueBudget(QUEUED_COMMANDS_MAX, QUEUED_BYTES_MAX);
     private volatile Owners owners = new Owners(List.of(), 0);
@@ -78,9 +77,9 @@ public final class PartitionVerticles {
             Vertx vertx,
             BrokerConfig config,
             Clock clock,
-            HostedPartitions directory,
+            HostedPartitions hostedPartitions,
             Function<String, Context> threads) {
-        this(vertx, config, clock, directory, ReplicaPorts.alone(), threads);
+        this(vertx, config, clock, hostedPartitions, ReplicaPorts.standalone(), threads);
     }
 
     /**
@@ -92,17 +91,17 @@ public final class PartitionVerticles {
             Vertx vertx,
             BrokerConfig config,
             Clock clock,
-            HostedPartitions directory,
+            HostedPartitions hostedPartitions,
             ReplicaPorts ports,
             Function<String, Context> threads) {
         this.threads = threads;
         this.control = (ContextInternal) vertx.getOrCreateContext();
         this.config = config;
         this.clock = clock;
-        this.directory = directory;
+        this.hostedPartitions = hostedPartitions;
         this.ports = ports;
         this.flushPool = new BlockingPool(vertx, "millrace-flush", FLUSH_THREADS);
-        this.hangs = new DiskStallWatchdog(vertx, this, directory, config.replicaLagTimeMaxMs());
+        this.stallWatchdog = new DiskStallWatchdog(vertx, this, hostedPartitions, config.replicaLagTimeMaxMs());
     }
 
     /** Name of the thread of an owner, counted from 0. */
@@ -112,7 +111,7 @@ public final class PartitionVerticles {
 
     /** Deploys the configured number of owners. */
     public Future<Void> start() {
-        threads.apply("millrace-disk-watch").runOnContext(ignored -> hangs.start());
+        threads.apply("millrace-disk-watch").runOnContext(ignored -> stallWatchdog.start());
         return deployUpTo(config.partitionInstances()).onSuccess(deployed -> activate(config.partitionInstances()));
     }
 
@@ -120,13 +119,13 @@ public final class PartitionVerticles {
      * Registers a listener that is called twice a second while a disk is stalled, on a thread that never blocks on disk
      * I/O.
      */
-    public void whileDiskHangs(Runnable listener) {
-        hangs.whileHanging(listener);
+    public void onDiskStall(Runnable listener) {
+        stallWatchdog.onStall(listener);
     }
 
     /** Returns the tracker for I/O on logs that have no owner. */
-    FileIoTracker hostingWork() {
-        return hangs.hosting();
+    FileIoTracker unownedIo() {
+        return stallWatchdog.unownedIo();
     }
 
     /** Returns all owners, including those without partitions. */
@@ -135,7 +134,7 @@ public final class PartitionVerticles {
     }
 
     /** Yields a partition that this broker cannot open to its other replicas, if there are any. */
-    void giveWay(TopicId topicId, int partition) {
+    void resignLeadership(TopicId topicId, int partition) {
         ports.withdrawals()
                 .withdraw(topicId, partition)
                 .onFailure(undecided -> log.warn(
@@ -147,7 +146,7 @@ public final class PartitionVerticles {
     }
 
     /** Yields several partitions at once. */
-    void giveWay(Set<PartitionId> partitions) {
+    void resignLeadership(Set<PartitionId> partitions) {
         ports.withdrawals()
                 .withdrawAll(partitions)
                 .onFailure(undecided -> log.warn(
@@ -168,7 +167,7 @@ public final class PartitionVerticles {
     }
 
     /** How many partitions each owner has, in the order of the owners. */
-    public List<Integer> partitionsOfOwners() {
+    public List<Integer> partitionsPerOwner() {
         return owners.all().stream()
                 .limit(owners.active())
                 .map(PartitionOwner::ownedCount)
@@ -176,8 +175,8 @@ public final class PartitionVerticles {
     }
 
     /** Returns how many hosted partitions would change owner if there were {@code count} owners. */
-    public int movingAt(int count) {
-        return (int) directory.all().stream()
+    public int partitionsMovedAt(int count) {
+        return (int) hostedPartitions.all().stream()
                 .filter(hosted -> {
                     int partition = hosted.topicPartition().partition();
                     return OwnerHash.slot(hosted.topicId(), partition, count)
@@ -220,7 +219,7 @@ public final class PartitionVerticles {
      */
     public Future<Void> stop() {
         return onControl(() -> {
-            hangs.stop();
+            stallWatchdog.stop();
             lastChange = lastChange
                     .transform(ended ->
                             Future.join(deployments.stream().map(this::undeploy).toList()))
@@ -229,9 +228,9 @@ public final class PartitionVerticles {
         });
     }
 
-    /** See {@link ReplicaPorts#separation}. */
-    public Supplier<Optional<OperationError>> separation() {
-        return ports.separation();
+    /** See {@link ReplicaPorts#isolationError}. */
+    public Supplier<Optional<OperationError>> isolationError() {
+        return ports.isolationError();
     }
 
     /** Wakes the owners to process what was queued with {@link HostedPartition#append}. */
@@ -279,7 +278,7 @@ public final class PartitionVerticles {
         Promise<Void> done = control.promise();
         deployment.context().runOnContext(ignored -> {
             try {
-                step.take(deployment.verticle(), deployment.context())
+                step.apply(deployment.verticle(), deployment.context())
                         .<Void>mapEmpty()
                         .onComplete(done);
             } catch (Exception failure) {
@@ -292,12 +291,12 @@ public final class PartitionVerticles {
     /** Deploys or undeploys. */
     @FunctionalInterface
     private interface Step {
-        Future<?> take(PartitionVerticle verticle, Context context) throws Exception;
+        Future<?> apply(PartitionVerticle verticle, Context context) throws Exception;
     }
 
     /** A partition that is being opened concurrently may go to its previous owner, which can serve it equally well. */
     private Future<Void> rebalance() {
-        List<Future<Boolean>> moves = directory.all().stream()
+        List<Future<Boolean>> moves = hostedPartitions.all().stream()
                 .filter(hosted -> hosted.owner()
                         != ownerOf(hosted.topicId(), hosted.topicPartition().partition()))
                 .map(hosted -> hosted.moveTo(

@@ -1,14 +1,21 @@
 package io.millrace.partition;
 
-import io.millrace.metadata.controller.IsrOutcome;
-import io.millrace.metadata.controller.IsrProposal;
 import io.millrace.common.ActiveProducer;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.TopicConfig;
+import io.millrace.log.FlushTicket;
+import io.millrace.log.PartitionLog;
+import io.millrace.log.compaction.CleaningPlan;
+import io.millrace.log.compaction.LogCleaner;
+import io.millrace.log.directory.FutureReplica;
+import io.millrace.log.directory.LogMoves;
+import io.millrace.metadata.controller.IsrOutcome;
+import io.millrace.metadata.controller.IsrProposal;
 import io.millrace.partition.flush.FlushMember;
 import io.millrace.partition.flush.FlushState;
 import io.millrace.partition.flush.StorageHealth;
+import io.millrace.partition.replica.FetchPoint;
 import io.millrace.partition.role.FollowerWriter;
 import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.partition.role.PartitionLeadership;
@@ -16,13 +23,6 @@ import io.millrace.partition.role.ReplicaRole;
 import io.millrace.partition.role.ReplicaState;
 import io.millrace.partition.waiting.Completion;
 import io.millrace.partition.waiting.PartitionSnapshot;
-import io.millrace.partition.replica.FetchPoint;
-import io.millrace.log.FlushTicket;
-import io.millrace.log.PartitionLog;
-import io.millrace.log.compaction.CleaningPlan;
-import io.millrace.log.compaction.LogCleaner;
-import io.millrace.log.directory.FutureReplica;
-import io.millrace.log.directory.LogMoves;
 import io.vertx.core.Promise;
 import java.io.IOException;
 import java.util.List;
@@ -47,15 +47,15 @@ final class PartitionWriter implements FlushMember {
     private final PartitionLog partitionLog;
     private final OwnerAssignment assignment = new OwnerAssignment();
     private final ReplicaState state;
-    private final FlushState flush;
+    private final FlushState flushState;
     private final StorageHealth health;
     private final IsrWithdrawal withdrawal;
-    private final LogCleanup upkeep;
+    private final LogCleanup cleanup;
     private final LeaderAppends appends;
     private final RecordDeletions deletions;
     private final FollowerTracking followers;
-    private final FollowerWriter following;
-    private final MirrorWriter mirroring;
+    private final FollowerWriter followerWriter;
+    private final MirrorWriter mirrorWriter;
     private final CorruptReplicaRepair repair;
     private final ProgressPublisher publisher;
 
@@ -63,26 +63,26 @@ final class PartitionWriter implements FlushMember {
         this.partition = partition;
         this.partitionLog = partition.log();
         this.state = new ReplicaState(partitionLog, partitionLeadership, nowMs);
-        this.flush = new FlushState(partitionLog);
+        this.flushState = new FlushState(partitionLog);
         this.health = new StorageHealth(partitionLog);
         this.withdrawal = new IsrWithdrawal(partition, health);
-        this.upkeep = new LogCleanup(partitionLog, health);
-        this.appends = new LeaderAppends(partition, state, assignment, flush, health, this::goOffline);
-        this.deletions = new RecordDeletions(partitionLog, state, assignment, upkeep);
+        this.cleanup = new LogCleanup(partitionLog, health);
+        this.appends = new LeaderAppends(partition, state, assignment, flushState, health, this::goOffline);
+        this.deletions = new RecordDeletions(partitionLog, state, assignment, cleanup);
         this.followers = new FollowerTracking(partition, state, assignment, appends);
-        this.following = new FollowerWriter(partitionLog, flush, health);
-        this.mirroring = new MirrorWriter(partition, state, following);
-        this.repair = new CorruptReplicaRepair(partitionLog, state, withdrawal, following);
-        this.publisher = new ProgressPublisher(partition, state, assignment, following);
+        this.followerWriter = new FollowerWriter(partitionLog, flushState, health);
+        this.mirrorWriter = new MirrorWriter(partition, state, followerWriter);
+        this.repair = new CorruptReplicaRepair(partitionLog, state, withdrawal, followerWriter);
+        this.publisher = new ProgressPublisher(partition, state, assignment, followerWriter);
     }
 
     /** Describes the disk failure, if any. Any thread. */
-    Optional<String> diskTrouble() {
-        return health.failing();
+    Optional<String> diskError() {
+        return health.diskError();
     }
 
-    PartitionSnapshot firstSnapshot() throws IOException {
-        return publisher.first();
+    PartitionSnapshot initialSnapshot() throws IOException {
+        return publisher.initialSnapshot();
     }
 
     HostedPartition partition() {
@@ -94,13 +94,13 @@ final class PartitionWriter implements FlushMember {
     }
 
     @Override
-    public FlushState flush() {
-        return flush;
+    public FlushState flushState() {
+        return flushState;
     }
 
     @Override
-    public boolean moving() {
-        return assignment.moving();
+    public boolean isMoving() {
+        return assignment.isMoving();
     }
 
     // ---- appends and maintenance
@@ -109,24 +109,24 @@ final class PartitionWriter implements FlushMember {
         appends.append(append);
     }
 
-    void verified(VerificationRequest verification, Optional<OperationError> refusal) {
-        appends.verified(verification, refusal);
+    void onVerified(VerificationRequest verification, Optional<OperationError> refusal) {
+        appends.onVerified(verification, refusal);
     }
 
     /** Returns the active producers, including those learned by replication. */
     Outcome<List<ActiveProducer>> activeProducers() {
-        Optional<OperationError> down = state.closed().filter(closed -> state.down());
+        Optional<OperationError> down = state.clientError().filter(closed -> state.down());
         return down.isPresent() ? new Outcome.Refused<>(down.get()) : Outcome.done(partitionLog.activeProducers());
     }
 
     Optional<List<Integer>> possibleSuccessors(int leaderEpoch) {
-        return state.open() && state.leaderEpoch() == leaderEpoch
-                ? Optional.of(state.leader().possibleSuccessors())
+        return state.isServing() && state.leaderEpoch() == leaderEpoch
+                ? Optional.of(state.leader().electableFollowers())
                 : Optional.empty();
     }
 
     boolean deleteRecords(long beforeOffset, int timeoutMs, Promise<Outcome<Long>> answer) {
-        Optional<OperationError> mirror = state.notForProducers();
+        Optional<OperationError> mirror = state.mirrorWriteError();
         if (mirror.isPresent()) {
             return answer.tryComplete(new Outcome.Refused<>(mirror.get()));
         }
@@ -136,7 +136,8 @@ final class PartitionWriter implements FlushMember {
 
     void applyRetention() {
         if (!state.down()) {
-            upkeep.applyRetention(state.highWatermark(), partition.tier(), partition.storeHold(), partition.table());
+            cleanup.applyRetention(
+                    state.highWatermark(), partition.remoteRange(), partition.tieredHold(), partition.tableWatermark());
         }
     }
 
@@ -144,8 +145,8 @@ final class PartitionWriter implements FlushMember {
      * Called when the log start offset has advanced. If the disk is low on space, deletes the segments below it without
      * waiting for the next retention check.
      */
-    void onStartMoved() {
-        if (partitionLog.diskRunsShort()) {
+    void onLogStartAdvanced() {
+        if (partitionLog.isLowOnDiskSpace()) {
             applyRetention();
         }
         publishProgress();
@@ -161,18 +162,18 @@ final class PartitionWriter implements FlushMember {
         if (state.down()) {
             return Optional.empty();
         }
-        if (state.role() instanceof ReplicaRole.Leading) {
-            partitionLog.noteHeldByAll(state.leader().heldByAll());
+        if (state.role() instanceof ReplicaRole.Leader) {
+            partitionLog.setFullyReplicatedOffset(state.leader().fullyReplicatedOffset());
         }
-        return upkeep.planCompaction(checkpoint, partition.snapshot().lastStable(), nowMs);
+        return cleanup.planCompaction(checkpoint, partition.snapshot().lastStable(), nowMs);
     }
 
     boolean installCompacted(LogCleaner.Cleaned cleaned) {
-        return !state.retired() && upkeep.installCompacted(cleaned);
+        return !state.retired() && cleanup.installCompacted(cleaned);
     }
 
     /** Switches to a future replica in another log directory. The result is false if too much remains to be copied. */
-    Outcome<Boolean> relocate(LogMoves moves, FutureReplica copy) {
+    Outcome<Boolean> promoteFutureReplica(LogMoves moves, FutureReplica copy) {
         if (state.retired()) {
             return Outcome.refused(
                     OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION,
@@ -181,7 +182,7 @@ final class PartitionWriter implements FlushMember {
         try {
             return Outcome.done(moves.finish(copy));
         } catch (IOException failure) {
-            return new Outcome.Refused<>(health.refusal("could not move to " + copy.target(), failure));
+            return new Outcome.Refused<>(health.storageError("could not move to " + copy.target(), failure));
         } catch (RuntimeException broken) {
             return new Outcome.Refused<>(goOffline(broken));
         }
@@ -195,16 +196,16 @@ final class PartitionWriter implements FlushMember {
     // ---- leader epochs
 
     /** Starts a new leader epoch, or applies a newer registration within the current one. Ignores stale updates. */
-    boolean begin(PartitionLeadership partitionLeadership) {
+    boolean applyLeadership(PartitionLeadership partitionLeadership) {
         if (state.down() || partitionLeadership.leaderEpoch() < state.leaderEpoch()) {
             return false;
         }
         if (partitionLeadership.leaderEpoch() == state.leaderEpoch()) {
-            return adopt(partitionLeadership);
+            return updateLeadership(partitionLeadership);
         }
         try {
-            if (partitionLeadership.leading() && !partitionLeadership.mirroring()) {
-                TieredLogAlignment.continueFrom(partitionLog, partition.tier());
+            if (partitionLeadership.isLeader() && !partitionLeadership.mirroring()) {
+                TieredLogAlignment.alignWithRemote(partitionLog, partition.remoteRange());
                 partitionLog.beginLeaderEpoch(partitionLeadership.leaderEpoch());
             }
         } catch (IOException failure) {
@@ -220,30 +221,30 @@ final class PartitionWriter implements FlushMember {
                 state.leaderEpoch(),
                 partitionLog.logEnd().offset(),
                 state.highWatermark());
-        state.begin(partitionLeadership, assignment.owner().nowMs());
-        if (partitionLeadership.leading()) {
-            repair.onLeading();
+        state.beginEpoch(partitionLeadership, assignment.owner().nowMs());
+        if (partitionLeadership.isLeader()) {
+            repair.onBecomeLeader();
         }
-        state.closed().ifPresent(reason -> {
-            appends.sendAway(reason);
+        state.clientError().ifPresent(reason -> {
+            appends.failRetriable(reason);
             deletions.failAll(reason);
         });
-        publisher.publishTerm();
+        publisher.publishLeaderEpoch();
         return true;
     }
 
-    private boolean adopt(PartitionLeadership partitionLeadership) {
-        state.adopt(partitionLeadership);
-        if (!(state.role() instanceof ReplicaRole.Leading leading)) {
+    private boolean updateLeadership(PartitionLeadership partitionLeadership) {
+        state.updateLeadership(partitionLeadership);
+        if (!(state.role() instanceof ReplicaRole.Leader leading)) {
             return false;
         }
-        followers.adopt(leading.state(), partitionLeadership.registration());
+        followers.updateRegistration(leading.state(), partitionLeadership.registration());
         return true;
     }
 
     boolean retire(OperationError reason) {
         state.retire();
-        goDown(reason);
+        markDown(reason);
         return true;
     }
 
@@ -254,7 +255,7 @@ final class PartitionWriter implements FlushMember {
 
     void shutDown() {
         if (!state.down()) {
-            goDown(new OperationError(
+            markDown(new OperationError(
                     OperationError.Reason.SHUTTING_DOWN, "this broker is shutting down; retry shortly"));
         }
     }
@@ -266,12 +267,12 @@ final class PartitionWriter implements FlushMember {
                 partition.topicPartition() + " is offline after an internal error (" + broken
                         + "); restart this broker and report the stack trace from its log");
         log.error("{}: marking the partition offline", partition.topicPartition(), broken);
-        goDown(operationError);
+        markDown(operationError);
         return operationError;
     }
 
-    private void goDown(OperationError reason) {
-        state.goDown(reason);
+    private void markDown(OperationError reason) {
+        state.markDown(reason);
         appends.failAll(reason);
         deletions.failAll(reason);
         publisher.publishClosed(reason);
@@ -283,13 +284,13 @@ final class PartitionWriter implements FlushMember {
      * As a follower, applies the leader's fetch response. The result is false if it is for another leader epoch or log
      * end offset.
      */
-    Outcome<Boolean> follow(LeaderFetchResult answer) {
-        if (state.down() || !(state.role() instanceof ReplicaRole.Following follows)) {
+    Outcome<Boolean> applyLeaderFetch(LeaderFetchResult answer) {
+        if (state.down() || !(state.role() instanceof ReplicaRole.Follower follows)) {
             return Outcome.done(false);
         }
-        Outcome<Boolean> applied = following.apply(follows.state(), answer);
+        Outcome<Boolean> applied = followerWriter.apply(follows.state(), answer);
         if (applied instanceof Outcome.Done<Boolean> done && done.value()) {
-            appends.onFollowed(answer);
+            appends.onLeaderFetchApplied(answer);
         }
         return applied;
     }
@@ -298,16 +299,16 @@ final class PartitionWriter implements FlushMember {
      * As the leader of a mirror partition, returns the log end to fetch from at the source. Empty if this broker is not
      * mirroring it.
      */
-    Optional<FetchPoint> mirrorPoint() {
-        return mirroring.point();
+    Optional<FetchPoint> mirrorFetchPoint() {
+        return mirrorWriter.fetchPoint();
     }
 
     /**
      * As the leader of a mirror partition, applies the source's fetch response. The result is false if it is for
      * another leader epoch or log end offset.
      */
-    Outcome<Boolean> mirror(LeaderFetchResult answer) {
-        return mirroring.apply(answer, assignment.owner().nowMs());
+    Outcome<Boolean> applyMirrorFetch(LeaderFetchResult answer) {
+        return mirrorWriter.apply(answer, assignment.owner().nowMs());
     }
 
     /** As the leader, records a follower's log start offset and that it has everything before {@code acknowledged}. */
@@ -317,36 +318,36 @@ final class PartitionWriter implements FlushMember {
 
     /** As the leader, handles a follower's broker leaving the cluster. */
     void onFollowerLost(int followerId) {
-        followers.onLost(followerId);
+        followers.onFollowerLost(followerId);
     }
 
     /**
      * Periodically checks whether the disk has recovered and the log is still busy. A leader also checks for lagging
      * and unresponsive followers.
      */
-    void onReplicaTime() {
-        if (!state.down() && health.healed(assignment.owner().nowMs())) {
+    void onReplicaTick() {
+        if (!state.down() && health.probeRecovery(assignment.owner().nowMs())) {
             publishProgress();
         }
-        appends.failSeparated();
-        if (state.open() || (!state.down() && state.term().inSync())) {
-            withdrawal.look(assignment.owner());
+        appends.failIfIsolated();
+        if (state.isServing() || (!state.down() && state.leadership().inSync())) {
+            withdrawal.check(assignment.owner());
         }
-        if (!state.down() && repair.onTime(assignment.owner())) {
-            appends.onCut(partitionLog.logEnd().offset());
+        if (!state.down() && repair.onTick(assignment.owner())) {
+            appends.onTruncated(partitionLog.logEnd().offset());
             publishProgress();
         }
-        if (followers.onTime()) {
+        if (followers.onTick()) {
             publishProgress();
         }
-        followers.propose();
+        followers.maybeProposeIsr();
         if (!state.down()) {
-            upkeep.giveSpaceBack();
+            cleanup.releasePreallocation();
         }
     }
 
     void onWithdrawn() {
-        withdrawal.onAnswered();
+        withdrawal.onResponse();
     }
 
     void onIsrOutcome(IsrProposal proposal, Optional<IsrOutcome> outcome) {
@@ -361,7 +362,7 @@ final class PartitionWriter implements FlushMember {
             return;
         }
         try {
-            if (state.role() instanceof ReplicaRole.Leading leading
+            if (state.role() instanceof ReplicaRole.Leader leading
                     && leading.state()
                             .onLocalProgress(
                                     publisher.acknowledgedEnd(),
@@ -371,7 +372,7 @@ final class PartitionWriter implements FlushMember {
             }
             publisher.publish();
             if (partitionLog.durableLogStart() < partitionLog.logStartOffset()) {
-                assignment.owner().starts().add(partition);
+                assignment.owner().logStartCheckpointer().add(partition);
             }
             deletions.onProgress();
         } catch (IOException failure) {
@@ -385,9 +386,9 @@ final class PartitionWriter implements FlushMember {
     @Override
     public Optional<FlushTicket> beginFlush() {
         try {
-            return Optional.of(flush.begin());
+            return Optional.of(flushState.begin());
         } catch (RuntimeException broken) {
-            flush.abandon();
+            flushState.abandon();
             goOffline(broken);
             return Optional.empty();
         }
@@ -395,43 +396,43 @@ final class PartitionWriter implements FlushMember {
 
     @Override
     public void onFlushed(FlushTicket ticket, @Nullable Exception failure, long nowNanos) {
-        if (failure == null || !partitionLog.concerns(ticket)) {
-            flush.onFlushed();
-            health.forced();
+        if (failure == null || !partitionLog.isCurrent(ticket)) {
+            flushState.onFlushed();
+            health.onFsyncSuccess();
             if (!state.retired()) {
                 partitionLog.onFlushed(ticket);
                 publishProgress();
             }
             return;
         }
-        flush.onFailed(nowNanos);
-        if (state.open()) {
-            appends.failAll(health.forceFailed(failure));
+        flushState.onFailed(nowNanos);
+        if (state.isServing()) {
+            appends.failAll(health.fsyncFailed(failure));
         }
     }
 
     @Override
-    public boolean replicated() {
-        return !state.term().alone();
+    public boolean isReplicated() {
+        return !state.leadership().isSoleReplica();
     }
 
     /** Returns whether a producer, a consumer or the leader is waiting for unflushed data. */
     @Override
     public boolean flushAwaited() {
-        return appends.waiting()
-                || flush.wanted()
-                || partition.fetches().any()
-                || ((state.role() instanceof ReplicaRole.Following || state.mirroring())
+        return appends.hasPending()
+                || flushState.flushRequested()
+                || partition.pendingFetches().hasWaiters()
+                || ((state.role() instanceof ReplicaRole.Follower || state.mirroring())
                         && partitionLog.config().flushBeforeAck());
     }
 
     boolean flushDue(long nowNanos) {
-        return flush.due(nowNanos, flushAwaited());
+        return flushState.isDue(nowNanos, flushAwaited());
     }
 
     /** Returns whether there are deadlines for which {@link #expire} must be called. */
     boolean hasDeadlines() {
-        return appends.waiting() || deletions.waiting();
+        return appends.hasPending() || deletions.waiting();
     }
 
     /** Times out the expired appends and deletions and returns the earliest remaining deadline. */

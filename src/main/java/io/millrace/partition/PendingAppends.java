@@ -18,11 +18,11 @@ final class PendingAppends {
     private final ArrayDeque<Entry> entries = new ArrayDeque<>();
 
     /** Receives completed slots. */
-    interface Settler {
-        void settle(AppendBatch batch, int slot, AppendOutcome outcome);
+    interface Completer {
+        void complete(AppendBatch batch, int slot, AppendOutcome outcome);
     }
 
-    private record Entry(AppendBatch batch, int slot, long requiredOffset, boolean repeatable, AppendOutcome outcome) {}
+    private record Entry(AppendBatch batch, int slot, long requiredOffset, boolean retriable, AppendOutcome outcome) {}
 
     boolean isEmpty() {
         return entries.isEmpty();
@@ -39,11 +39,11 @@ final class PendingAppends {
     }
 
     /** Completes all appends that {@code highWatermark} has reached, mapping their results with {@code answer}. */
-    void onHighWatermark(long highWatermark, UnaryOperator<AppendOutcome> answer, Settler settler) {
+    void onHighWatermark(long highWatermark, UnaryOperator<AppendOutcome> answer, Completer settler) {
         Entry first = entries.peekFirst();
         while (first != null && first.requiredOffset() <= highWatermark) {
             entries.removeFirst();
-            settler.settle(first.batch(), first.slot(), answer.apply(first.outcome()));
+            settler.complete(first.batch(), first.slot(), answer.apply(first.outcome()));
             first = entries.peekFirst();
         }
     }
@@ -53,7 +53,7 @@ final class PendingAppends {
      *
      * @return the earliest remaining deadline
      */
-    OptionalLong expire(long nowNanos, UnaryOperator<AppendOutcome> late, Settler settler) {
+    OptionalLong expire(long nowNanos, UnaryOperator<AppendOutcome> late, Completer settler) {
         OptionalLong earliest = OptionalLong.empty();
         Iterator<Entry> iterator = entries.iterator();
         while (iterator.hasNext()) {
@@ -61,7 +61,7 @@ final class PendingAppends {
             long deadlineNanos = entry.batch().deadlineNanos();
             if (deadlineNanos - nowNanos <= 0) {
                 iterator.remove();
-                settler.settle(entry.batch(), entry.slot(), late.apply(entry.outcome()));
+                settler.complete(entry.batch(), entry.slot(), late.apply(entry.outcome()));
             } else if (earliest.isEmpty() || deadlineNanos - earliest.getAsLong() < 0) {
                 earliest = OptionalLong.of(deadlineNanos);
             }
@@ -70,29 +70,29 @@ final class PendingAppends {
     }
 
     /** Completes the appends that are safe to retry with {@code answer}. */
-    void failRepeatable(AppendOutcome answer, Settler settler) {
-        failIf(Entry::repeatable, answer, settler);
+    void failRetriable(AppendOutcome answer, Completer settler) {
+        failIf(Entry::retriable, answer, settler);
     }
 
     /** Completes the appends that are no longer in the log with {@code answer}. */
-    void failAbove(long logEnd, AppendOutcome answer, Settler settler) {
+    void failAbove(long logEnd, AppendOutcome answer, Completer settler) {
         failIf(entry -> entry.requiredOffset() > logEnd, answer, settler);
     }
 
-    private void failIf(Predicate<Entry> condition, AppendOutcome answer, Settler settler) {
+    private void failIf(Predicate<Entry> condition, AppendOutcome answer, Completer settler) {
         entries.removeIf(entry -> {
             boolean fails = condition.test(entry);
             if (fails) {
-                settler.settle(entry.batch(), entry.slot(), answer);
+                settler.complete(entry.batch(), entry.slot(), answer);
             }
             return fails;
         });
     }
 
     /** Completes all appends with {@code answer}, because the high watermark will not reach them soon. */
-    void failAll(AppendOutcome answer, Settler settler) {
+    void failAll(AppendOutcome answer, Completer settler) {
         for (Entry entry = entries.pollFirst(); entry != null; entry = entries.pollFirst()) {
-            settler.settle(entry.batch(), entry.slot(), answer);
+            settler.complete(entry.batch(), entry.slot(), answer);
         }
     }
 }

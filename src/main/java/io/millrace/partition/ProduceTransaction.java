@@ -3,7 +3,7 @@ package io.millrace.partition;
 /**
  * The transaction that the appends of one request belong to. Immutable.
  *
- * @param adds whether writing to a partition adds it to the transaction (transaction version 2, KIP-890)
+ * @param addsPartitions whether writing to a partition adds it to the transaction (transaction version 2, KIP-890)
  * @param verifier queries the transaction coordinator
  */
-public record ProduceTransaction(String transactionalId, boolean adds, TransactionVerifier verifier) {}
+public record ProduceTransaction(String transactionalId, boolean addsPartitions, TransactionVerifier verifier) {}

@@ -1,13 +1,13 @@
 package io.millrace.partition;
 
 import io.millrace.common.OperationError;
+import io.millrace.log.LogPosition;
+import io.millrace.log.PartitionLog;
 import io.millrace.partition.role.FollowerPosition;
 import io.millrace.partition.role.FollowerWriter;
 import io.millrace.partition.role.ReplicaRole;
 import io.millrace.partition.role.ReplicaState;
 import io.millrace.partition.waiting.PartitionSnapshot;
-import io.millrace.log.LogPosition;
-import io.millrace.log.PartitionLog;
 import java.io.IOException;
 
 /**
@@ -22,18 +22,18 @@ final class ProgressPublisher {
     private final PartitionLog log;
     private final ReplicaState state;
     private final OwnerAssignment assignment;
-    private final FollowerWriter following;
+    private final FollowerWriter followerWriter;
 
     ProgressPublisher(
-            HostedPartition partition, ReplicaState state, OwnerAssignment assignment, FollowerWriter following) {
+            HostedPartition partition, ReplicaState state, OwnerAssignment assignment, FollowerWriter followerWriter) {
         this.partition = partition;
         this.log = partition.log();
         this.state = state;
         this.assignment = assignment;
-        this.following = following;
+        this.followerWriter = followerWriter;
     }
 
-    PartitionSnapshot first() throws IOException {
+    PartitionSnapshot initialSnapshot() throws IOException {
         log.onHighWatermark(state.highWatermark());
         LogPosition flushed = log.flushedEnd();
         return snapshotAt(
@@ -53,7 +53,7 @@ final class ProgressPublisher {
                 highWatermark,
                 lastStable,
                 log.logEnd(),
-                state.closed());
+                state.clientError());
     }
 
     /** Publishes the current log offsets and high watermark, and wakes waiting fetches. */
@@ -63,8 +63,8 @@ final class ProgressPublisher {
         PartitionSnapshot after = snapshotAt(position(state.highWatermark(), before, log.flushedEnd(), log.logEnd()));
         if (!after.equals(before)) {
             partition.publish(after);
-            log.noteHighWatermark(after.highWatermark().offset());
-            partition.fetches().wake(before, after, assignment.owner().completions());
+            log.setHighWatermark(after.highWatermark().offset());
+            partition.pendingFetches().wake(before, after, assignment.owner().completions());
         }
         publishFollowerPosition();
     }
@@ -87,18 +87,18 @@ final class ProgressPublisher {
     }
 
     /** Publishes a new leader epoch. Every waiting fetch must read again. */
-    void publishTerm() {
-        log.noteHeldByAll(0); // Until the replicas have reported in the new epoch.
-        publishDisturbing(snapshotAt(partition.snapshot().highWatermark()));
+    void publishLeaderEpoch() {
+        log.setFullyReplicatedOffset(0); // Until the replicas have reported in the new epoch.
+        publishAndWakeAll(snapshotAt(partition.snapshot().highWatermark()));
     }
 
     void publishClosed(OperationError reason) {
-        publishDisturbing(partition.snapshot().closedBecause(reason));
+        publishAndWakeAll(partition.snapshot().withError(reason));
     }
 
-    private void publishDisturbing(PartitionSnapshot next) {
+    private void publishAndWakeAll(PartitionSnapshot next) {
         partition.publish(next);
-        partition.fetches().disturb(assignment.owner().completions());
+        partition.pendingFetches().wakeAll(assignment.owner().completions());
         publishFollowerPosition();
     }
 
@@ -106,18 +106,18 @@ final class ProgressPublisher {
         FollowerPosition now = followerPosition();
         if (!now.equals(partition.followerPosition())) {
             partition.publish(now);
-            assignment.owner().ports().followers().moved(partition);
+            assignment.owner().ports().followers().onPositionChanged(partition);
         }
     }
 
     private FollowerPosition followerPosition() {
-        if (state.down() || !(state.role() instanceof ReplicaRole.Following follows)) {
+        if (state.down() || !(state.role() instanceof ReplicaRole.Follower follows)) {
             return FollowerPosition.NONE;
         }
         return new FollowerPosition(
                 follows.leader(),
-                follows.state().fetchPoint(following.lastEpoch()),
-                following.vouches() ? acknowledgedEnd() : FollowerPosition.NOTHING,
+                follows.state().fetchPoint(followerWriter.lastEpoch()),
+                followerWriter.canAcknowledge() ? acknowledgedEnd() : FollowerPosition.NO_ACK,
                 state.highWatermark(),
                 log.durableLogStart());
     }

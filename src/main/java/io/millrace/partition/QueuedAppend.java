@@ -1,7 +1,7 @@
 package io.millrace.partition;
 
-import io.millrace.log.record.RecordBatch;
 import io.millrace.log.producer.AppendOrigin;
+import io.millrace.log.record.RecordBatch;
 import java.nio.ByteBuffer;
 
 /**
@@ -29,12 +29,12 @@ record QueuedAppend(
      * Returns whether the sender can retry without creating duplicates. Coordinators check for themselves, and
      * producers are deduplicated by ID.
      */
-    boolean isRepeatable() {
-        return !origin.ofProducer() || RecordBatch.hasProducerId(records, start());
+    boolean isSafeToRetry() {
+        return !origin.isFromProducer() || RecordBatch.hasProducerId(records, start());
     }
 
     /** Returns a copy whose transaction is marked as verified. */
-    QueuedAppend verified() {
+    QueuedAppend asVerified() {
         return new QueuedAppend(batch, slot, records, sizeBytes, budget, AppendOrigin.VERIFIED_CLIENT, leaderEpoch);
     }
 

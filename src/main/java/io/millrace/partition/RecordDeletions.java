@@ -3,8 +3,8 @@ package io.millrace.partition;
 import io.millrace.common.Clock;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.partition.role.ReplicaState;
 import io.millrace.log.PartitionLog;
+import io.millrace.partition.role.ReplicaState;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -22,16 +22,16 @@ final class RecordDeletions {
     private final PartitionLog log;
     private final ReplicaState state;
     private final OwnerAssignment assignment;
-    private final LogCleanup upkeep;
+    private final LogCleanup cleanup;
     private final List<Deletion> waiting = new ArrayList<>();
 
-    private record Deletion(long firstKept, long deadlineNanos, Promise<Outcome<Long>> answer) {}
+    private record Deletion(long logStartOffset, long deadlineNanos, Promise<Outcome<Long>> result) {}
 
-    RecordDeletions(PartitionLog log, ReplicaState state, OwnerAssignment assignment, LogCleanup upkeep) {
+    RecordDeletions(PartitionLog log, ReplicaState state, OwnerAssignment assignment, LogCleanup cleanup) {
         this.log = log;
         this.state = state;
         this.assignment = assignment;
-        this.upkeep = upkeep;
+        this.cleanup = cleanup;
     }
 
     /**
@@ -39,9 +39,9 @@ final class RecordDeletions {
      * afterward.
      */
     void delete(long beforeOffset, int timeoutMs, Promise<Outcome<Long>> answer) {
-        Outcome<Long> firstKept = state.closed().isPresent()
-                ? new Outcome.Refused<>(state.closed().get())
-                : upkeep.deleteRecords(beforeOffset, state.highWatermark());
+        Outcome<Long> firstKept = state.clientError().isPresent()
+                ? new Outcome.Refused<>(state.clientError().get())
+                : cleanup.deleteRecords(beforeOffset, state.highWatermark());
         if (!(firstKept instanceof Outcome.Done<Long> done)) {
             answer.complete(firstKept);
             return;
@@ -58,14 +58,14 @@ final class RecordDeletions {
 
     /** Completes the deletions that all replicas have applied, with the lowest log start offset among them. */
     void onProgress() {
-        if (waiting.isEmpty() || !state.open()) {
+        if (waiting.isEmpty() || !state.isServing()) {
             return;
         }
         long lowWatermark = state.leader().lowWatermark(log.durableLogStart());
         waiting.removeIf(deletion -> {
-            boolean followed = deletion.firstKept() <= lowWatermark;
+            boolean followed = deletion.logStartOffset() <= lowWatermark;
             if (followed) {
-                deletion.answer().complete(Outcome.done(lowWatermark));
+                deletion.result().complete(Outcome.done(lowWatermark));
             }
             return followed;
         });
@@ -79,7 +79,7 @@ final class RecordDeletions {
             Deletion deletion = iterator.next();
             if (deletion.deadlineNanos() - nowNanos <= 0) {
                 iterator.remove();
-                deletion.answer().complete(timedOut(deletion));
+                deletion.result().complete(timedOut(deletion));
             } else if (earliest.isEmpty() || deletion.deadlineNanos() - earliest.getAsLong() < 0) {
                 earliest = OptionalLong.of(deletion.deadlineNanos());
             }
@@ -90,14 +90,14 @@ final class RecordDeletions {
     private Outcome<Long> timedOut(Deletion deletion) {
         return Outcome.refused(
                 OperationError.Reason.TIMED_OUT,
-                log.topicPartition() + ": the records before offset " + deletion.firstKept()
+                log.topicPartition() + ": the records before offset " + deletion.logStartOffset()
                         + " were deleted on the leader, but the request timed out before all in-sync replicas had"
                         + " deleted them. They can reappear after a leader change, so retry the deletion");
     }
 
     /** Fails all pending deletions, because this broker is no longer the leader. */
     void failAll(OperationError reason) {
-        waiting.forEach(deletion -> deletion.answer().complete(new Outcome.Refused<>(reason)));
+        waiting.forEach(deletion -> deletion.result().complete(new Outcome.Refused<>(reason)));
         waiting.clear();
     }
 }

@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class RejectedBatchTracker {
     /** Errors after which producers retry the same batch. */
-    private static final Set<Reason> PASSING = EnumSet.of(
+    private static final Set<Reason> RETRIABLE = EnumSet.of(
             Reason.NOT_LEADER,
             Reason.LEADER_NOT_AVAILABLE,
             Reason.SEPARATED,
@@ -32,21 +32,21 @@ final class RejectedBatchTracker {
             Reason.DISK_FULL,
             Reason.THROTTLED);
 
-    private static final int MOST_PRODUCERS = 1_000;
+    private static final int MAX_PRODUCERS = 1_000;
 
     /**
      * More than any client has in flight. A producer that has abandoned its first batch gets the real error after this
      * many.
      */
-    private static final int MOST_BEHIND = 8;
+    private static final int MAX_LATER_BATCHES = 8;
 
-    private final Map<Long, First> firsts = new ConcurrentHashMap<>();
+    private final Map<Long, RejectedBatch> firstRejected = new ConcurrentHashMap<>();
 
     /**
-     * @param behind how many later batches were rejected because of this one, since the last rejection for another
+     * @param laterBatches how many later batches were rejected because of this one, since the last rejection for another
      *     reason
      */
-    private record First(short epoch, int sequence, AtomicInteger behind) {
+    private record RejectedBatch(short epoch, int sequence, AtomicInteger laterBatches) {
         boolean isBefore(RecordBatch batch) {
             int distance = RecordBatch.subtractSequence(batch.baseSequence(), sequence);
             return batch.producerEpoch() == epoch && distance > 0 && distance < Integer.MAX_VALUE / 2;
@@ -54,27 +54,30 @@ final class RejectedBatchTracker {
     }
 
     /** Records that the batch at {@code start} was rejected before it was written. */
-    void refused(ByteBuffer records, int start, OperationError operationError) {
-        if (!PASSING.contains(operationError.reason()) || !isOfProducer(records, start)) {
+    void onRejected(ByteBuffer records, int start, OperationError operationError) {
+        if (!RETRIABLE.contains(operationError.reason()) || !hasProducerId(records, start)) {
             return;
         }
         RecordBatch batch = new RecordBatch().wrap(records, start);
-        First first = firsts.get(batch.producerId());
+        RejectedBatch first = firstRejected.get(batch.producerId());
         if (first != null && first.isBefore(batch)) {
-            first.behind().set(0);
+            first.laterBatches().set(0);
             return;
         }
-        if (first == null && firsts.size() >= MOST_PRODUCERS) {
-            firsts.clear(); // Most have moved to another leader. The others are recorded again on their next retry.
+        if (first == null && firstRejected.size() >= MAX_PRODUCERS) {
+            firstRejected
+                    .clear(); // Most have moved to another leader. The others are recorded again on their next retry.
         }
-        firsts.put(batch.producerId(), new First(batch.producerEpoch(), batch.baseSequence(), new AtomicInteger()));
+        firstRejected.put(
+                batch.producerId(),
+                new RejectedBatch(batch.producerEpoch(), batch.baseSequence(), new AtomicInteger()));
     }
 
     /** Records that the batch is in the log, whether newly appended or a duplicate. */
-    void taken(ByteBuffer records, int start) {
-        if (!firsts.isEmpty() && isOfProducer(records, start)) {
+    void onAppended(ByteBuffer records, int start) {
+        if (!firstRejected.isEmpty() && hasProducerId(records, start)) {
             RecordBatch batch = new RecordBatch().wrap(records, start);
-            firsts.computeIfPresent(
+            firstRejected.computeIfPresent(
                     batch.producerId(),
                     (producer, first) ->
                             first.sequence() == batch.baseSequence() || first.isBefore(batch) ? null : first);
@@ -82,16 +85,16 @@ final class RejectedBatchTracker {
     }
 
     /** Returns whether a batch is out of order because an earlier one was rejected. */
-    boolean explains(ByteBuffer records, int start) {
-        if (firsts.isEmpty() || !isOfProducer(records, start)) {
+    boolean followsRejectedBatch(ByteBuffer records, int start) {
+        if (firstRejected.isEmpty() || !hasProducerId(records, start)) {
             return false;
         }
         RecordBatch batch = new RecordBatch().wrap(records, start);
-        First first = firsts.get(batch.producerId());
-        return first != null && first.isBefore(batch) && first.behind().incrementAndGet() <= MOST_BEHIND;
+        RejectedBatch first = firstRejected.get(batch.producerId());
+        return first != null && first.isBefore(batch) && first.laterBatches().incrementAndGet() <= MAX_LATER_BATCHES;
     }
 
-    private static boolean isOfProducer(ByteBuffer records, int start) {
+    private static boolean hasProducerId(ByteBuffer records, int start) {
         return records.limit() - start >= RecordBatch.HEADER_BYTES && RecordBatch.hasProducerId(records, start);
     }
 }

@@ -1,9 +1,9 @@
 package io.millrace.partition;
 
+import io.millrace.common.OperationError;
 import io.millrace.metadata.controller.IsrOutcome;
 import io.millrace.metadata.runtime.IsrChanges;
 import io.millrace.metadata.runtime.IsrWithdrawals;
-import io.millrace.common.OperationError;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -13,18 +13,18 @@ import java.util.function.Supplier;
  *
  * @param followers is notified of follower state, so that it can fetch for the followers
  * @param withdrawals removes a replica with a failing disk from the ISR
- * @param separation returns an error while this broker cannot commit because it is isolated from the quorum; normally
+ * @param isolationError returns an error while this broker cannot commit because it is isolated from the quorum; normally
  *     empty; called on any thread for every append
  */
 public record ReplicaPorts(
         IsrChanges isrChanges,
         FollowerListener followers,
         IsrWithdrawals withdrawals,
-        Supplier<Optional<OperationError>> separation) {
+        Supplier<Optional<OperationError>> isolationError) {
     /** Returns the ports of a standalone broker, which never fetches or changes an ISR. */
-    public static ReplicaPorts alone() {
+    public static ReplicaPorts standalone() {
         return new ReplicaPorts(
-                proposal -> Future.succeededFuture(new IsrOutcome.Refused(new OperationError(
+                proposal -> Future.succeededFuture(new IsrOutcome.Rejected(new OperationError(
                         OperationError.Reason.INVALID_REQUEST, "a standalone broker does not change the ISR"))),
                 partition -> {},
                 (topicId, partition) -> Future.succeededFuture(),

@@ -1,6 +1,6 @@
 package io.millrace.partition;
 
-import io.millrace.log.RetentionHold.Span;
+import io.millrace.log.RetentionHold.OffsetRange;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
  */
 public final class TableRetentionHold {
     /** When each segment expired, by base offset. */
-    private final TreeMap<Long, Long> overSinceMs = new TreeMap<>();
+    private final TreeMap<Long, Long> expiredAtMs = new TreeMap<>();
 
     /**
      * Returns how many of the expired segments may be deleted.
@@ -19,13 +19,15 @@ public final class TableRetentionHold {
      * @param freeBelow segments that end at or before this offset are in the table or in tiered storage, or were
      *     removed by DeleteRecords
      */
-    public int release(List<Span> expired, long freeBelow, long holdMs, long nowMs) {
-        overSinceMs.keySet().retainAll(expired.stream().map(Span::baseOffset).collect(Collectors.toSet()));
-        expired.forEach(segment -> overSinceMs.putIfAbsent(segment.baseOffset(), nowMs));
+    public int deletableCount(List<OffsetRange> expired, long freeBelow, long holdMs, long nowMs) {
+        expiredAtMs
+                .keySet()
+                .retainAll(expired.stream().map(OffsetRange::baseOffset).collect(Collectors.toSet()));
+        expired.forEach(segment -> expiredAtMs.putIfAbsent(segment.baseOffset(), nowMs));
         int count = 0;
-        for (Span segment : expired) {
+        for (OffsetRange segment : expired) {
             if (segment.endOffset() > freeBelow
-                    && nowMs - overSinceMs.getOrDefault(segment.baseOffset(), nowMs) < holdMs) {
+                    && nowMs - expiredAtMs.getOrDefault(segment.baseOffset(), nowMs) < holdMs) {
                 return count;
             }
             count++;

@@ -1,10 +1,10 @@
 package io.millrace.partition;
 
-import io.millrace.metadata.RemoteLogRange;
 import io.millrace.common.Outcome;
+import io.millrace.log.PartitionLog;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordSlice;
-import io.millrace.log.PartitionLog;
+import io.millrace.metadata.RemoteLogRange;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -21,20 +21,20 @@ final class TieredLogAlignment {
 
     private TieredLogAlignment() {}
 
-    static void continueFrom(PartitionLog partitionLog, Optional<RemoteLogRange> tier) throws IOException {
+    static void alignWithRemote(PartitionLog partitionLog, Optional<RemoteLogRange> tier) throws IOException {
         if (tier.isEmpty() || tier.get().endOffset() == 0) {
             return;
         }
         RemoteLogRange mark = tier.get();
         long end = partitionLog.logEnd().offset();
-        boolean parts = mark.endOffset() <= end && parts(partitionLog, mark);
+        boolean parts = mark.endOffset() <= end && diverges(partitionLog, mark);
         boolean empty = mark.isEmpty() && end > partitionLog.logStartOffset();
         if (empty || (mark.endOffset() <= end && !parts)) {
             return;
         }
         String kept = parts && mark.endOffset() < end
                 ? "; the local records after that offset were saved to "
-                        + partitionLog.keepFrom(mark.endOffset(), "replaced")
+                        + partitionLog.backUpFrom(mark.endOffset(), "replaced")
                 : "";
         long next = Math.max(mark.endOffset(), mark.startOffset());
         log.warn(
@@ -44,14 +44,14 @@ final class TieredLogAlignment {
                 end,
                 mark.endOffset(),
                 kept);
-        partitionLog.restartAt(next);
+        partitionLog.truncateFullyAndStartAt(next);
     }
 
     /**
      * Returns whether the local log diverges from tiered storage at the last uploaded record. A mismatch in the epoch
      * cache is confirmed against the batch itself.
      */
-    private static boolean parts(PartitionLog partitionLog, RemoteLogRange mark) throws IOException {
+    private static boolean diverges(PartitionLog partitionLog, RemoteLogRange mark) throws IOException {
         long last = mark.endOffset() - 1;
         if (last < partitionLog.logStartOffset() || partitionLog.epochOf(last).equals(Optional.of(mark.lastEpoch()))) {
             return false;

@@ -1,7 +1,7 @@
 package io.millrace.partition;
 
+import io.millrace.log.RetentionHold.OffsetRange;
 import io.millrace.metadata.RemoteLogRange;
-import io.millrace.log.RetentionHold.Span;
 import java.util.List;
 
 /**
@@ -12,28 +12,28 @@ import java.util.List;
  * verifier sets what it has found.
  */
 public final class TieredRetentionHold {
-    private volatile long wantedEnd;
-    private volatile long seenEnd;
+    private volatile long requestedEnd;
+    private volatile long verifiedEnd;
 
     /** Returns how many locally expired segments may be deleted now, and requests verification of the others. */
-    int release(List<Span> expired, RemoteLogRange mark) {
-        wantedEnd = expired.isEmpty() ? 0 : expired.get(expired.size() - 1).endOffset();
-        long safeEnd = Math.max(seenEnd, mark.startOffset());
+    int deletableCount(List<OffsetRange> expired, RemoteLogRange mark) {
+        requestedEnd = expired.isEmpty() ? 0 : expired.get(expired.size() - 1).endOffset();
+        long safeEnd = Math.max(verifiedEnd, mark.startOffset());
         return (int)
                 expired.stream().takeWhile(span -> span.endOffset() <= safeEnd).count();
     }
 
     /** Returns the end offset of the segments that can be deleted once their uploads are verified. */
-    public long wantedEnd() {
-        return wantedEnd;
+    public long requestedEnd() {
+        return requestedEnd;
     }
 
     /** Returns the end offset of the verified uploads. */
-    public long seenEnd() {
-        return seenEnd;
+    public long verifiedEnd() {
+        return verifiedEnd;
     }
 
-    void seen(long endOffset) {
-        seenEnd = endOffset;
+    void markVerified(long endOffset) {
+        verifiedEnd = endOffset;
     }
 }

@@ -1,8 +1,8 @@
 package io.millrace.partition;
 
 import io.millrace.common.OperationError;
-import io.millrace.log.record.RecordBatch;
 import io.millrace.log.PartitionLog;
+import io.millrace.log.record.RecordBatch;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -53,7 +53,7 @@ final class TransactionVerificationQueue {
     }
 
     /** The decision for an append. */
-    enum Passage {
+    enum Admission {
         /** The append may proceed. */
         OPEN,
         /** The append is queued until its transaction is verified. */
@@ -63,25 +63,25 @@ final class TransactionVerificationQueue {
     }
 
     /** Decides whether an append may proceed, given the log's producer state. */
-    Passage admit(QueuedAppend append, ProduceTransaction transaction) {
+    Admission admit(QueuedAppend append, ProduceTransaction transaction) {
         if (!isTransactional(append)) {
-            return Passage.OPEN;
+            return Admission.OPEN;
         }
         Producer producer = new Producer(batch.producerId(), batch.producerEpoch());
         Queue queue = waiting.get(producer);
         if (queue == null) {
             if (log.inTransaction(producer.id(), producer.epoch())) {
-                return Passage.OPEN;
+                return Admission.OPEN;
             }
             if (!mayBeFirst(producer, batch.baseSequence(), transaction)) {
-                return Passage.OUT_OF_ORDER;
+                return Admission.OUT_OF_ORDER;
             }
             queue = new Queue(transaction);
             waiting.put(producer, queue);
-            ask(producer, queue);
+            requestVerification(producer, queue);
         }
         queue.appends.add(append);
-        return Passage.WAITS;
+        return Admission.WAITS;
     }
 
     private boolean isTransactional(QueuedAppend append) {
@@ -97,7 +97,7 @@ final class TransactionVerificationQueue {
         if (isKnown(producer)) {
             return true;
         }
-        if (transaction.adds()) {
+        if (transaction.addsPartitions()) {
             return sequence == 0;
         }
         int first = Math.min(sequence, firstSequences.getOrDefault(producer, Integer.MAX_VALUE));
@@ -111,14 +111,14 @@ final class TransactionVerificationQueue {
     /** A producer whose state cannot be read is treated as new, which admits less; its append then reports the storage error. */
     private boolean isKnown(Producer producer) {
         try {
-            return log.knowsProducer(producer.id());
+            return log.hasProducer(producer.id());
         } catch (IOException unreadable) {
             LOG.debug("{}: cannot read the state of producer {}", log.topicPartition(), producer.id(), unreadable);
             return false;
         }
     }
 
-    private void ask(Producer producer, Queue queue) {
+    private void requestVerification(Producer producer, Queue queue) {
         queue.attempt = ++attempts;
         queue.outdated = false;
         queue.transaction
@@ -132,14 +132,14 @@ final class TransactionVerificationQueue {
      *
      * @return the appends that stop waiting, in order; empty if the result is stale
      */
-    List<QueuedAppend> onAnswer(VerificationRequest verification, Optional<OperationError> refusal) {
+    List<QueuedAppend> onVerified(VerificationRequest verification, Optional<OperationError> refusal) {
         Producer producer = new Producer(verification.producerId(), verification.producerEpoch());
         Queue queue = waiting.get(producer);
         if (queue == null || queue.attempt != verification.attempt()) {
             return List.of();
         }
         if (queue.outdated && refusal.isEmpty()) {
-            ask(producer, queue);
+            requestVerification(producer, queue);
             return List.of();
         }
         waiting.remove(producer);
@@ -151,7 +151,7 @@ final class TransactionVerificationQueue {
 
     /** Called after an append. A marker invalidates the in-flight verifications for its producer. */
     void onAppended(QueuedAppend append) {
-        if (waiting.isEmpty() || append.origin().ofProducer()) {
+        if (waiting.isEmpty() || append.origin().isFromProducer()) {
             return;
         }
         long producerId = batch.wrap(append.records(), append.start()).producerId();

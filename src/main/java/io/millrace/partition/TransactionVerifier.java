@@ -5,7 +5,7 @@ package io.millrace.partition;
  * thread-safe.
  *
  * <p>Called on an owner's thread, so it must not block. Each request eventually gets exactly one result through {@link
- * HostedPartition#verified}.
+ * HostedPartition#onVerified}.
  */
 public interface TransactionVerifier {
     void verify(HostedPartition partition, VerificationRequest verification);

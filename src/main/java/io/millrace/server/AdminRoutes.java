@@ -3,6 +3,13 @@ package io.millrace.server;
 import io.millrace.common.Clock;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.SecurityProtocol;
+import io.millrace.common.metrics.Traffic.Counts;
+import io.millrace.feature.mirror.http.MirrorResource;
+import io.millrace.feature.mirror.runtime.MirrorHealthChecks;
+import io.millrace.feature.tiering.http.DeletedTopicResource;
+import io.millrace.feature.tiering.http.StoredTopicResource;
+import io.millrace.feature.tiering.runtime.MissingRemoteStorageAlert;
+import io.millrace.feature.tiering.runtime.Tiering;
 import io.millrace.http.HealthCheck;
 import io.millrace.http.RouteTable;
 import io.millrace.http.admin.AdminBrokerResource;
@@ -27,29 +34,22 @@ import io.millrace.http.alert.AlertAggregator;
 import io.millrace.http.alert.AlertNotifier;
 import io.millrace.http.alert.AlertResource;
 import io.millrace.http.alert.LocalAlertDetector;
-import io.millrace.http.proxy.TopicViews;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.group.GroupMonitorResource;
 import io.millrace.http.group.StreamsGroupResource;
-import io.millrace.feature.mirror.http.MirrorResource;
-import io.millrace.http.user.SecurityRoutes;
+import io.millrace.http.proxy.TopicViews;
 import io.millrace.http.quota.QuotaResource;
-import io.millrace.feature.tiering.http.DeletedTopicResource;
-import io.millrace.feature.tiering.http.StoredTopicResource;
-import io.millrace.common.metrics.Traffic.Counts;
-import io.millrace.feature.mirror.runtime.MirrorHealthChecks;
-import io.millrace.server.port.UnauthenticatedPorts;
-import io.millrace.security.access.AclAuthorizer;
+import io.millrace.http.user.SecurityRoutes;
 import io.millrace.metadata.access.AccessService;
+import io.millrace.metadata.service.QuotaService;
+import io.millrace.metadata.service.UserService;
 import io.millrace.monitoring.BrokerDiagnostics;
 import io.millrace.monitoring.NodeTotals;
 import io.millrace.monitoring.UnavailablePartitions;
-import io.millrace.metadata.service.QuotaService;
-import io.millrace.metadata.service.UserService;
-import io.millrace.feature.tiering.runtime.MissingRemoteStorageAlert;
-import io.millrace.feature.tiering.runtime.Tiering;
+import io.millrace.security.access.AclAuthorizer;
+import io.millrace.server.port.UnauthenticatedPorts;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -69,17 +69,21 @@ final class AdminRoutes {
     /** The services for read requests. */
     private final NodeServices services;
     /** The services for mutating requests. */
-    private final NodeServices changing;
+    private final NodeServices mutatingServices;
 
-    private final BrokerDiagnostics insight;
+    private final BrokerDiagnostics diagnostics;
 
     AdminRoutes(
-            BrokerConfig config, Clock clock, NodeServices services, NodeServices changing, BrokerDiagnostics insight) {
+            BrokerConfig config,
+            Clock clock,
+            NodeServices services,
+            NodeServices mutatingServices,
+            BrokerDiagnostics diagnostics) {
         this.config = config;
         this.clock = clock;
         this.services = services;
-        this.changing = changing;
-        this.insight = insight;
+        this.mutatingServices = mutatingServices;
+        this.diagnostics = diagnostics;
     }
 
     /** Adds the routes and returns a supplier of the current cluster and broker state. */
@@ -88,87 +92,94 @@ final class AdminRoutes {
             RouteTable.Builder routes,
             RoutedOffsets offsets,
             ForwardedRequests forwarded,
-            ScatterGather nodes,
+            ScatterGather addBrokerRoutes,
             Supplier<List<HealthCheck>> health,
             BooleanSupplier serves) {
-        TopicStats topicStats = new TopicStats(services.cluster(), insight, nodes);
+        TopicStats topicStats = new TopicStats(services.cluster(), diagnostics, addBrokerRoutes);
         TopicUsage use = new TopicUsage(
-                services.cluster(), insight, services.insight(), services.data().producers(), nodes, clock::nowMs);
-        AdminBrokerResource brokers = admin(routes, offsets, forwarded, nodes, topicStats, use);
-        nodes(routes, forwarded, nodes, use);
-        new HistoryResource(topicStats, insight, services.cluster(), forwarded, nodes, config.nodeId())
+                services.cluster(),
+                diagnostics,
+                services.insight(),
+                services.data().producers(),
+                addBrokerRoutes,
+                clock::nowMs);
+        AdminBrokerResource brokers = admin(routes, offsets, forwarded, addBrokerRoutes, topicStats, use);
+        addBrokerRoutes(routes, forwarded, addBrokerRoutes, use);
+        new HistoryResource(topicStats, diagnostics, services.cluster(), forwarded, addBrokerRoutes, config.nodeId())
                 .addTo(routes, vertx);
         new ClusterHealthResource(
                         services.logDirs(),
-                        insight.history(),
-                        services.disks().reserve(),
+                        diagnostics.history(),
+                        services.disks().lowSpaceState(),
                         health,
-                        nodes,
+                        addBrokerRoutes,
                         config.nodeId())
                 .addTo(routes);
-        new ConsoleAddresses(config.http(), nodes, config.nodeId()).addTo(routes);
-        alerts(vertx, routes, nodes, health, serves);
+        new ConsoleAddresses(config.http(), addBrokerRoutes, config.nodeId()).addTo(routes);
+        addAlertRoutes(vertx, routes, addBrokerRoutes, health, serves);
         new QuotaResource(
                         services.quotas(),
-                        new QuotaService(changing.metadata(), services.cluster()),
-                        nodes,
+                        new QuotaService(mutatingServices.metadata(), services.cluster()),
+                        addBrokerRoutes,
                         clock,
                         config.nodeId())
                 .addTo(routes);
         Optional<String> readOnly =
-                config.http().readOnly() ? Optional.of(ReadOnlyServices.SENTENCE) : Optional.empty();
+                config.http().readOnly() ? Optional.of(ReadOnlyServices.ERROR_MESSAGE) : Optional.empty();
         ScatterGather patient = new ScatterGather(forwarded, services.cluster(), MIRROR_TIMEOUT_MS);
-        new MirrorResource(services.mirrors(), services.cluster(), nodes, patient, readOnly).addTo(routes);
-        people(vertx, routes);
-        return state(brokers, insight.totals());
+        new MirrorResource(services.mirrors(), services.cluster(), addBrokerRoutes, patient, readOnly).addTo(routes);
+        addSecurityRoutes(vertx, routes);
+        return state(brokers, diagnostics.totals());
     }
 
     private AdminBrokerResource admin(
             RouteTable.Builder routes,
             RoutedOffsets offsets,
             ForwardedRequests forwarded,
-            ScatterGather nodes,
+            ScatterGather addBrokerRoutes,
             TopicStats figures,
             TopicUsage use) {
-        NodeServices tentative = services.tentative();
+        NodeServices tentative = services.dryRun();
         RetentionEffects effects = new RetentionEffects(
                 services.cluster(),
                 services.configs(),
-                insight.replicas(),
-                services.tiering().map(Tiering::losses),
-                nodes);
+                diagnostics.replicas(),
+                services.tiering().map(Tiering::retentionEstimator),
+                addBrokerRoutes);
         new AdminTopicResource(
                         services.cluster(),
-                        insight.quorum(),
-                        changing.topics(),
+                        diagnostics.quorum(),
+                        mutatingServices.topics(),
                         tentative.topics(),
-                        changing.configs(),
+                        mutatingServices.configs(),
                         figures,
                         use,
                         effects)
                 .addTo(routes);
-        new DeletedTopicResource(services.cluster(), changing.topics(), tentative.topics(), services.tiering())
+        new DeletedTopicResource(services.cluster(), mutatingServices.topics(), tentative.topics(), services.tiering())
                 .addTo(routes);
         new StoredTopicResource(
                         services.cluster(),
                         services.configs(),
-                        services.tiering().map(Tiering::standing),
-                        nodes,
+                        services.tiering().map(Tiering::uploadStatus),
+                        addBrokerRoutes,
                         config.nodeId())
                 .addTo(routes);
-        new AdminReassignmentResource(services.cluster(), changing.partitions(), tentative.partitions()).addTo(routes);
-        new RebalanceResource(services.cluster(), insight.replicas(), nodes).addTo(routes);
+        new AdminReassignmentResource(services.cluster(), mutatingServices.partitions(), tentative.partitions())
+                .addTo(routes);
+        new RebalanceResource(services.cluster(), diagnostics.replicas(), addBrokerRoutes).addTo(routes);
         GroupDescriptions descriptions = new GroupDescriptions(services.groups(), services.cluster());
-        GroupOffsetReset reset = new GroupOffsetReset(changing.groups(), descriptions, offsets, services.cluster());
+        GroupOffsetReset reset =
+                new GroupOffsetReset(mutatingServices.groups(), descriptions, offsets, services.cluster());
         new AdminGroupResource(
-                        changing.groups(),
+                        mutatingServices.groups(),
                         services.coordinators(),
                         forwarded,
                         services.cluster(),
-                        nodes,
+                        addBrokerRoutes,
                         services.insight(),
                         () -> UnavailablePartitions.of(
-                                services.cluster().image(), insight.quorum().get()),
+                                services.cluster().image(), diagnostics.quorum().get()),
                         descriptions,
                         reset)
                 .addTo(routes);
@@ -176,8 +187,8 @@ final class AdminRoutes {
         new StreamsGroupResource(services.groups(), services.coordinators(), forwarded).addTo(routes);
         AdminBrokerResource brokers = new AdminBrokerResource(
                 services.cluster(),
-                insight.quorum(),
-                changing.configs(),
+                diagnostics.quorum(),
+                mutatingServices.configs(),
                 services.logDirs(),
                 forwarded,
                 effects,
@@ -187,29 +198,38 @@ final class AdminRoutes {
     }
 
     /** Routes through which brokers report on themselves and their partitions. */
-    private void nodes(RouteTable.Builder routes, ForwardedRequests forwarded, ScatterGather nodes, TopicUsage use) {
+    private void addBrokerRoutes(
+            RouteTable.Builder routes, ForwardedRequests forwarded, ScatterGather addBrokerRoutes, TopicUsage use) {
         int nodeId = config.nodeId();
-        new AdminNodeResource(services.cluster(), changing.configs(), insight.instances(), forwarded, nodeId)
+        new AdminNodeResource(
+                        services.cluster(), mutatingServices.configs(), diagnostics.instances(), forwarded, nodeId)
                 .addTo(routes);
-        new ReplicaResource(new TopicViews(services.cluster()), insight, forwarded, nodes, services.doubt(), nodeId)
+        new ReplicaResource(
+                        new TopicViews(services.cluster()),
+                        diagnostics,
+                        forwarded,
+                        addBrokerRoutes,
+                        services.doubt(),
+                        nodeId)
                 .addTo(routes);
-        new TimelineResource(new TopicViews(services.cluster()), insight.times(), nodes).addTo(routes);
-        new TopicPurge(services.cluster(), changing.data().offsets(), nodes, use, nodeId).addTo(routes);
+        new TimelineResource(new TopicViews(services.cluster()), diagnostics.times(), addBrokerRoutes).addTo(routes);
+        new TopicPurge(services.cluster(), mutatingServices.data().offsets(), addBrokerRoutes, use, nodeId)
+                .addTo(routes);
         new AdminTransactionResource(
-                        changing.transactions(),
+                        mutatingServices.transactions(),
                         services.transactionOwners(),
                         services.coordinators(),
                         forwarded,
-                        nodes,
+                        addBrokerRoutes,
                         clock,
                         nodeId)
                 .addTo(routes);
     }
 
-    private void alerts(
+    private void addAlertRoutes(
             Vertx vertx,
             RouteTable.Builder routes,
-            ScatterGather nodes,
+            ScatterGather addBrokerRoutes,
             Supplier<List<HealthCheck>> health,
             BooleanSupplier serves) {
         LocalAlertDetector here = new LocalAlertDetector(
@@ -217,42 +237,48 @@ final class AdminRoutes {
                 new MirrorHealthChecks(
                         services.mirrors()::links,
                         services.configs().effective().alerts().afterMs()),
-                () -> services.tables().findings(clock.nowMs()),
+                () -> services.tables().alerts(clock.nowMs()),
                 services.logDirs(),
-                insight,
-                services.disks().reserve(),
+                diagnostics,
+                services.disks().lowSpaceState(),
                 lastingMs -> services.tiering()
-                        .map(tiering -> tiering.complaints(lastingMs))
-                        .orElseGet(() -> MissingRemoteStorageAlert.complaints(
+                        .map(tiering -> tiering.alertMessages(lastingMs))
+                        .orElseGet(() -> MissingRemoteStorageAlert.alertMessages(
                                 services.cluster().image(), config.nodeId())),
                 health,
                 clock,
                 clock::nowMs,
                 config.nodeId());
         AlertAggregator board = new AlertAggregator(
-                services.cluster(), insight.quorum(), here, services.configs(), nodes, clock, clock::nowMs);
+                services.cluster(),
+                diagnostics.quorum(),
+                here,
+                services.configs(),
+                addBrokerRoutes,
+                clock,
+                clock::nowMs);
         long intervalMs = config.groups().alerts().checkIntervalMs();
         board.start(vertx, intervalMs);
         BooleanSupplier isOurs = () -> serves.getAsBoolean()
-                && insight.quorum().get().isReporter(services.cluster().image(), config.nodeId());
+                && diagnostics.quorum().get().isReporter(services.cluster().image(), config.nodeId());
         AlertNotifier delivery = new AlertNotifier(
                 vertx, board, services.configs(), services.cluster(), clock, clock::nowMs, isOurs, intervalMs);
         delivery.start();
-        new AlertResource(board, delivery, changing.configs(), clock::nowMs).addTo(routes);
+        new AlertResource(board, delivery, mutatingServices.configs(), clock::nowMs).addTo(routes);
     }
 
     /** Routes for users and permissions. */
-    private void people(Vertx vertx, RouteTable.Builder routes) {
+    private void addSecurityRoutes(Vertx vertx, RouteTable.Builder routes) {
         AclAuthorizer control = services.access();
         new SecurityRoutes(
                         vertx,
-                        new UserService(changing.metadata(), services.cluster()),
-                        new AccessService(changing.metadata(), services.cluster(), control),
+                        new UserService(mutatingServices.metadata(), services.cluster()),
+                        new AccessService(mutatingServices.metadata(), services.cluster(), control),
                         control,
-                        UnauthenticatedPorts.withoutLogin(config),
+                        UnauthenticatedPorts.unauthenticated(config),
                         config.listeners().stream()
                                 .map(config::protocol)
-                                .filter(SecurityProtocol::hasLogin)
+                                .filter(SecurityProtocol::usesSasl)
                                 .max(Comparator.comparing(SecurityProtocol::isEncrypted))
                                 .map(Enum::name))
                 .addTo(routes);
@@ -260,7 +286,7 @@ final class AdminRoutes {
 
     private JsonArray otherClusters() {
         JsonArray clusters = new JsonArray();
-        services.configs().effective().otherConsoles().forEach(named -> {
+        services.configs().effective().otherConsoleUrls().forEach(named -> {
             int equals = named.indexOf('=');
             clusters.add(
                     new JsonObject().put("name", named.substring(0, equals)).put("url", named.substring(equals + 1)));

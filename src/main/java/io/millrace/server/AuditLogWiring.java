@@ -1,5 +1,14 @@
 package io.millrace.server;
 
+import io.millrace.common.config.AuditConfig;
+import io.millrace.http.cluster.RoutedAppends;
+import io.millrace.metadata.service.InternalTopicService;
+import io.millrace.monitoring.audit.AuditDelivery;
+import io.millrace.monitoring.audit.FileDelivery;
+import io.millrace.monitoring.audit.TopicDelivery;
+import io.millrace.security.access.Caller;
+import io.millrace.security.access.Operation;
+import io.millrace.security.access.ResourceKind;
 import io.millrace.security.audit.Activity;
 import io.millrace.security.audit.AuditAction;
 import io.millrace.security.audit.AuditKind;
@@ -8,42 +17,33 @@ import io.millrace.security.audit.AuditOutcome;
 import io.millrace.security.audit.AuditedApi;
 import io.millrace.security.audit.AuditedCaller;
 import io.millrace.security.audit.EventFile;
-import io.millrace.common.config.AuditConfig;
-import io.millrace.http.cluster.RoutedAppends;
-import io.millrace.security.access.Caller;
-import io.millrace.security.access.Operation;
-import io.millrace.security.access.ResourceKind;
-import io.millrace.monitoring.audit.AuditDelivery;
-import io.millrace.monitoring.audit.FileDelivery;
-import io.millrace.monitoring.audit.TopicDelivery;
-import io.millrace.metadata.service.InternalTopicService;
 import java.util.Optional;
 
 /** Wires the audit log of a broker. Used only during broker startup. */
 final class AuditLogWiring {
-    private static final AuditedApi START = ofNode(Activity.NODE_STARTED, "start");
-    private static final AuditedApi STOP = ofNode(Activity.NODE_STOPPED, "stop");
+    private static final AuditedApi START = brokerEvent(Activity.NODE_STARTED, "start");
+    private static final AuditedApi STOP = brokerEvent(Activity.NODE_STOPPED, "stop");
 
     private final BrokerContext node;
-    private final AuditLog trail;
+    private final AuditLog auditLog;
 
-    AuditLogWiring(BrokerContext node, AuditLog trail) {
+    AuditLogWiring(BrokerContext node, AuditLog auditLog) {
         this.node = node;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
-    private static AuditedApi ofNode(Activity activity, String name) {
+    private static AuditedApi brokerEvent(Activity activity, String name) {
         return new AuditedApi(AuditKind.ADMIN, activity, name, Operation.ALL, ResourceKind.CLUSTER, "node");
     }
 
     /** Starts writing audit events. The last event records the broker's shutdown. */
     void start(RoutedAppends appends, InternalTopicService topics) {
         appends.serve().await(); // Other brokers may write their audit log to the topic even if this one does not.
-        if (!trail.isOn()) {
+        if (!auditLog.isEnabled()) {
             return;
         }
         AuditConfig config = node.config().audit();
-        Optional<TopicDelivery> toTopic = trail.toTopic()
+        Optional<TopicDelivery> toTopic = auditLog.topicQueue()
                 .map(events -> new TopicDelivery(
                         events,
                         topics,
@@ -51,25 +51,25 @@ final class AuditLogWiring {
                         appends::append,
                         node.nodeId(),
                         node.clock()));
-        Optional<FileDelivery> toFile = trail.toFile()
+        Optional<FileDelivery> toFile = auditLog.fileQueue()
                 .map(events -> new FileDelivery(
                         events,
                         new EventFile(config.file().orElseThrow(), config.maxFileBytes(), config.maxFiles()),
                         node.clock()));
-        AuditDelivery delivery = new AuditDelivery(node.vertx(), trail, toTopic, toFile);
+        AuditDelivery delivery = new AuditDelivery(node.vertx(), auditLog, toTopic, toFile);
         delivery.start();
         node.steps().done("the audit log", () -> {
-            note(trail, STOP, node.nodeId());
+            recordEvent(auditLog, STOP, node.nodeId());
             delivery.stop().await();
         });
     }
 
-    static void noteStart(AuditLog trail, int nodeId) {
-        note(trail, START, nodeId);
+    static void recordStart(AuditLog auditLog, int nodeId) {
+        recordEvent(auditLog, START, nodeId);
     }
 
-    private static void note(AuditLog trail, AuditedApi what, int nodeId) {
+    private static void recordEvent(AuditLog auditLog, AuditedApi what, int nodeId) {
         AuditedCaller node = new AuditedCaller(new Caller("Node:" + nodeId, "127.0.0.1"), "", false, "");
-        trail.note(node, new AuditAction(what, Integer.toString(nodeId), AuditOutcome.DONE), "");
+        auditLog.record(node, new AuditAction(what, Integer.toString(nodeId), AuditOutcome.SUCCESS), "");
     }
 }

@@ -1,8 +1,8 @@
 package io.millrace.server;
 
 import io.millrace.common.Clock;
-import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.memory.HeapBudget;
 import io.vertx.core.Vertx;
 import java.util.random.RandomGenerator;
 
@@ -18,10 +18,10 @@ record BrokerContext(
         Clock clock,
         RandomGenerator random,
         StartupSteps steps,
-        BrokerResources foundation,
+        BrokerResources resources,
         HeapBudget heap) {
     Vertx vertx() {
-        return foundation.vertx();
+        return resources.vertx();
     }
 
     int nodeId() {

@@ -1,15 +1,15 @@
 package io.millrace.server;
 
+import io.millrace.common.metrics.Exposition;
+import io.millrace.common.metrics.MetricsSource;
+import io.millrace.feature.iceberg.runtime.TableMetrics;
+import io.millrace.feature.mirror.runtime.MirrorMetrics;
+import io.millrace.feature.tiering.runtime.TieredStorageMetrics;
+import io.millrace.kafka.net.KafkaEndpoint;
+import io.millrace.log.directory.LogManager;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.MinInsyncReplicas;
-import io.millrace.common.metrics.Exposition;
-import io.millrace.common.metrics.MetricsSource;
-import io.millrace.feature.mirror.runtime.MirrorMetrics;
-import io.millrace.kafka.net.KafkaEndpoint;
-import io.millrace.partition.HostedPartitions;
-import io.millrace.partition.PartitionVerticles;
-import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.monitoring.BrokerDiagnostics;
 import io.millrace.monitoring.FlushMetrics;
 import io.millrace.monitoring.GroupMetrics;
@@ -27,10 +27,10 @@ import io.millrace.monitoring.ReplicaMetrics;
 import io.millrace.monitoring.RequestMetrics;
 import io.millrace.monitoring.TrafficMetrics;
 import io.millrace.monitoring.UnavailablePartitions;
-import io.millrace.log.directory.LogManager;
-import io.millrace.feature.iceberg.runtime.TableMetrics;
 import io.millrace.monitoring.prometheus.EventLoopLag;
-import io.millrace.feature.tiering.runtime.TieredStorageMetrics;
+import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.PartitionVerticles;
+import io.millrace.partition.waiting.BlockingPool;
 import java.util.List;
 
 /** Wires the metrics of a broker. Used only during broker startup. */
@@ -48,8 +48,8 @@ final class BrokerMetrics {
         this.node = node;
         this.metadata = metadata;
         this.cluster = metadata.controller();
-        this.directory = partitions.open().directory();
-        this.coldReads = partitions.open().coldReads();
+        this.directory = partitions.openPartitions().directory();
+        this.coldReads = partitions.openPartitions().coldReads();
         this.partitions = partitions.owners();
         this.minInsyncReplicas = new MinInsyncReplicas(node.config(), cluster);
         this.replicas =
@@ -60,21 +60,21 @@ final class BrokerMetrics {
         ClusterImage image = cluster.image();
         return QuorumStatus.of(
                 image,
-                node.foundation()
+                node.resources()
                         .cluster()
                         .map(part -> part.membership().members().keySet())
                         .orElse(image.brokers().keySet()));
     }
 
     /** Counts ISR changes, starting with the first image. */
-    void follow() {
-        metadata.tell(replicas);
+    void subscribe() {
+        metadata.subscribe(replicas);
     }
 
-    List<MetricsSource> sources(KafkaEndpoint endpoint, NodeServices services, BrokerDiagnostics insight) {
-        LogManager logs = node.foundation().logs();
+    List<MetricsSource> sources(KafkaEndpoint endpoint, NodeServices services, BrokerDiagnostics startDiagnostics) {
+        LogManager logs = node.resources().logs();
         EventLoopLag lag = new EventLoopLag(node.clock());
-        lag.watch(node.vertx(), node.config().networkInstances());
+        lag.startProbes(node.vertx(), node.config().networkInstances());
         int series = node.config().http().metricsPartitions();
         return List.of(
                 new GroupMetrics(
@@ -83,17 +83,17 @@ final class BrokerMetrics {
                         series * 20,
                         series * 20),
                 new MirrorMetrics(services.mirrors(), series * 20),
-                new TableMetrics(services.tables()::standings, series * 20),
-                services.letters().meters(),
+                new TableMetrics(services.tables()::statuses, series * 20),
+                services.letters().metrics(),
                 services.letters().acknowledgements(),
-                new PartitionQueueMetrics(insight.instances()),
+                new PartitionQueueMetrics(startDiagnostics.instances()),
                 new TrafficMetrics(directory, series),
                 replicas,
                 new PartitionMetrics(
                         cluster, this::quorum, directory, minInsyncReplicas::applyAsInt, node.nodeId(), series * 20),
                 new FlushMetrics(partitions.flushes()),
                 new RequestMetrics(endpoint.requests(), endpoint::connectionCount, endpoint::requestBytes),
-                KafkaListeners.memoryFigures(endpoint),
+                KafkaListeners.memoryMetrics(endpoint),
                 out -> offlineDirectories(out, logs),
                 services.clients(),
                 services.disks(),
@@ -111,14 +111,9 @@ final class BrokerMetrics {
     }
 
     /** Creates the monitoring view of this broker and starts recording its history. */
-    BrokerDiagnostics insight(KafkaEndpoint endpoint) {
+    BrokerDiagnostics startDiagnostics(KafkaEndpoint endpoint) {
         NodeHistory history = new NodeHistory(
-                node.clock(),
-                directory,
-                node.foundation().logs(),
-                coldReads,
-                endpoint.requests(),
-                partitions.flushes());
+                node.clock(), directory, node.resources().logs(), coldReads, endpoint.requests(), partitions.flushes());
         Runnable end = history.start(node.vertx());
         node.steps().done("the metrics history", end::run);
         return new BrokerDiagnostics(

@@ -1,10 +1,10 @@
 package io.millrace.server;
 
+import io.millrace.cluster.tls.MemberSockets;
+import io.millrace.log.directory.LogManager;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterStore;
 import io.millrace.metadata.Membership;
-import io.millrace.cluster.tls.MemberSockets;
-import io.millrace.log.directory.LogManager;
 import io.vertx.core.Vertx;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  *
  * @param cluster this broker's cluster membership; empty on a standalone broker
  */
-record BrokerResources(Vertx vertx, ClusterStore store, LogManager logs, Optional<ClusterPart> cluster) {
+record BrokerResources(Vertx vertx, ClusterStore store, LogManager logs, Optional<ClusterResources> cluster) {
     /**
      * The resources of a clustered broker.
      *
@@ -23,7 +23,7 @@ record BrokerResources(Vertx vertx, ClusterStore store, LogManager logs, Optiona
      * @param sockets TLS for inter-broker sockets; empty if they use plaintext
      * @param leave see {@link ClusterLink#leave}
      */
-    record ClusterPart(
+    record ClusterResources(
             BrokerRegistration registration,
             Membership membership,
             String host,

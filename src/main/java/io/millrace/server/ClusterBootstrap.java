@@ -1,6 +1,15 @@
 package io.millrace.server;
 
 import io.millrace.cli.terminal.DisplayFormat;
+import io.millrace.common.Clock;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.memory.HeapBudget;
+import io.millrace.log.PartitionLog;
+import io.millrace.log.directory.DirectoryContents;
+import io.millrace.log.directory.LogManager;
+import io.millrace.log.directory.StorageException;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.ClusterStore;
@@ -10,18 +19,9 @@ import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.BrokerDecisions;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.RegisterBroker;
-import io.millrace.metadata.controller.RegisterBroker.PreviousStop;
-import io.millrace.common.Clock;
-import io.millrace.common.Outcome;
-import io.millrace.common.TopicId;
-import io.millrace.common.memory.HeapBudget;
-import io.millrace.common.config.BrokerConfig;
+import io.millrace.metadata.controller.RegisterBroker.PreviousShutdown;
 import io.millrace.server.address.ClusterAddress;
 import io.millrace.server.address.Endpoints;
-import io.millrace.log.PartitionLog;
-import io.millrace.log.directory.DirectoryContents;
-import io.millrace.log.directory.LogManager;
-import io.millrace.log.directory.StorageException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +62,7 @@ final class ClusterBootstrap {
      * @throws IOException with a user-facing message, if the directories belong to another cluster or broker, or there
      *     is no majority
      */
-    BrokerResources found(ClusterAddress own, StartupSteps steps) throws IOException {
+    BrokerResources bootstrap(ClusterAddress own, StartupSteps steps) throws IOException {
         BrokerRegistration registration = register(own.name());
         LogManager logs = LogManager.open(
                 config,
@@ -73,29 +73,29 @@ final class ClusterBootstrap {
         steps.done("the logs", logs::close);
         removeStrays(logs);
         IncompleteReplicas damaged = new IncompleteReplicas(config.nodeId(), logs);
-        commits.commit(damaged::withdraw);
-        damaged.cut(store.state());
+        commits.commit(damaged::leaveIsr);
+        damaged.truncate(store.state());
         return new BrokerResources(
                 link.vertx(),
                 store,
                 logs,
-                Optional.of(new BrokerResources.ClusterPart(
+                Optional.of(new BrokerResources.ClusterResources(
                         registration, link.membership(), own.host(), link.sockets(), link.leave())));
     }
 
     private BrokerRegistration register(String ownHost) throws IOException {
-        DirectoryContents contents = DirectoryContents.look(config.logDirs(), config.nodeId());
+        DirectoryContents contents = DirectoryContents.inspect(config.logDirs(), config.nodeId());
         String freshId = TopicId.random(random).toString();
         BrokerDecisions decisions = new BrokerDecisions(config);
         List<String> lost = new ArrayList<>();
         Outcome<BrokerRegistration> outcome = commits.commit(state -> {
-            RegisterBroker start = start(state, contents, freshId, ownHost);
+            RegisterBroker start = registerCommand(state, contents, freshId, ownHost);
             lost.clear();
-            lost.addAll(BrokerDecisions.lostBy(state, start));
+            lost.addAll(BrokerDecisions.partitionsLostBy(state, start));
             return decisions.register(state, start);
         });
         if (outcome instanceof Outcome.Refused<BrokerRegistration> refused) {
-            throw new StorageException(refused.refusal().message());
+            throw new StorageException(refused.error().message());
         }
         BrokerRegistration registered = ((Outcome.Done<BrokerRegistration>) outcome).value();
         log.info(
@@ -113,16 +113,17 @@ final class ClusterBootstrap {
         return registered;
     }
 
-    private RegisterBroker start(ClusterState state, DirectoryContents contents, String freshId, String ownHost) {
+    private RegisterBroker registerCommand(
+            ClusterState state, DirectoryContents contents, String freshId, String ownHost) {
         String forNewOnes = state.image().clusterId().isEmpty() ? freshId : "";
-        PreviousStop previousStop = contents.clusterId().isEmpty()
-                ? PreviousStop.NONE
-                : contents.stoppedCleanly() ? PreviousStop.CLEAN : PreviousStop.CRASHED;
+        PreviousShutdown previousStop = contents.clusterId().isEmpty()
+                ? PreviousShutdown.NONE
+                : contents.stoppedCleanly() ? PreviousShutdown.CLEAN : PreviousShutdown.CRASHED;
         return new RegisterBroker(
                 config.nodeId(),
                 link.incarnation(),
                 contents.clusterId().orElse(forNewOnes),
-                Endpoints.amongOthers(config, ownHost),
+                Endpoints.clustered(config, ownHost),
                 config.rack(),
                 previousStop);
     }
@@ -134,28 +135,30 @@ final class ClusterBootstrap {
                 remove(logs, state, found);
             }
         }
-        logs.settleDeletions();
+        logs.fsyncDeletions();
         commits.commit(now -> new Decision<>(cleared(now), true));
     }
 
-    private void remove(LogManager logs, ClusterState state, PartitionLog found) throws IOException {
-        Optional<TopicRegistration> topic = state.image().topic(found.topicId());
-        boolean givenAway = topic.isPresent() && !isHere(topic.get(), found);
-        if (givenAway || state.deletedTopics().containsKey(found.topicId())) {
-            log.info("Removed {}, which was deleted or reassigned while this broker was down", found.topicPartition());
-            logs.delete(found.topicPartition());
+    private void remove(LogManager logs, ClusterState state, PartitionLog bootstrap) throws IOException {
+        Optional<TopicRegistration> topic = state.image().topic(bootstrap.topicId());
+        boolean givenAway = topic.isPresent() && !isAssignedHere(topic.get(), bootstrap);
+        if (givenAway || state.deletedTopics().containsKey(bootstrap.topicId())) {
+            log.info(
+                    "Removed {}, which was deleted or reassigned while this broker was down",
+                    bootstrap.topicPartition());
+            logs.delete(bootstrap.topicPartition());
         } else if (topic.isEmpty()) {
             log.warn(
                     "Ignoring {} in {}: its topic ID {} has never existed in this cluster. The files are left"
                             + " unchanged",
-                    found.topicPartition(),
-                    found.directory(),
-                    found.topicId());
+                    bootstrap.topicPartition(),
+                    bootstrap.directory(),
+                    bootstrap.topicId());
         }
     }
 
-    private boolean isHere(TopicRegistration topic, PartitionLog found) {
-        int partition = found.topicPartition().partition();
+    private boolean isAssignedHere(TopicRegistration topic, PartitionLog bootstrap) {
+        int partition = bootstrap.topicPartition().partition();
         return partition < topic.partitions().size()
                 && topic.partitions().get(partition).replicas().contains(config.nodeId());
     }

@@ -1,8 +1,8 @@
 package io.millrace.server;
 
+import io.millrace.cluster.tls.MemberSockets;
 import io.millrace.metadata.ClusterStore;
 import io.millrace.metadata.Membership;
-import io.millrace.cluster.tls.MemberSockets;
 import io.vertx.core.Vertx;
 import java.util.Optional;
 import java.util.UUID;

@@ -1,6 +1,6 @@
 package io.millrace.server;
 
-import io.millrace.server.BrokerResources.ClusterPart;
+import io.millrace.server.BrokerResources.ClusterResources;
 import io.millrace.server.member.BrokerLifecycle;
 import io.millrace.server.member.MajorityMonitor;
 import io.millrace.server.member.MetadataStallWatchdog;
@@ -14,35 +14,35 @@ import io.millrace.server.member.StaleAclGuard;
 final class ClusterMember {
     private final BrokerContext node;
     private final NodeMetadata metadata;
-    private final ClusterPart part;
+    private final ClusterResources clusterResources;
     private final MajorityMonitor majority;
     private final Replication replication;
     private final NodePartitions partitions;
     private final BrokerLifecycle lifecycle;
 
-    ClusterMember(BrokerContext node, NodeMetadata metadata, OpenPartitions open, ClusterPart part) {
+    ClusterMember(BrokerContext node, NodeMetadata metadata, OpenPartitions open, ClusterResources clusterResources) {
         this.node = node;
         this.metadata = metadata;
-        this.part = part;
+        this.clusterResources = clusterResources;
         ProcessPauseDetector processPauseDetector = new ProcessPauseDetector(node.clock());
-        processPauseDetector.watch(node.vertx());
-        this.majority = new MajorityMonitor(part.membership(), metadata.controller(), processPauseDetector);
-        metadata.tell(majority);
-        this.replication = new Replication(node, metadata.controller(), open, part, majority);
+        processPauseDetector.start(node.vertx());
+        this.majority = new MajorityMonitor(clusterResources.membership(), metadata.controller(), processPauseDetector);
+        metadata.subscribe(majority);
+        this.replication = new Replication(node, metadata.controller(), open, clusterResources, majority);
         StaleAclGuard rights = new StaleAclGuard(
                 node.vertx(),
                 node.clock(),
-                part.membership(),
+                clusterResources.membership(),
                 metadata.controller(),
                 majority,
                 metadata.controller(),
-                node.config().accessControlled());
-        rights.watch();
+                node.config().aclsEnabled());
+        rights.start();
         this.partitions = new NodePartitions(node, metadata, open, replication.partitions(), rights);
-        MetadataStallWatchdog heldUp =
-                new MetadataStallWatchdog(part.membership(), metadata.controller(), node.clock(), part.leave());
-        replication.partitions().whileDiskHangs(heldUp::diskHangs);
-        this.lifecycle = new BrokerLifecycle(part.registration());
+        MetadataStallWatchdog heldUp = new MetadataStallWatchdog(
+                clusterResources.membership(), metadata.controller(), node.clock(), clusterResources.leave());
+        replication.partitions().onDiskStall(heldUp::onDiskStall);
+        this.lifecycle = new BrokerLifecycle(clusterResources.registration());
     }
 
     /** Creates the broker's partitions with replication. */
@@ -52,22 +52,22 @@ final class ClusterMember {
 
     /** Starts fetching from leaders and serving followers. */
     void startReplication() {
-        replication.start(part.membership());
+        replication.start(clusterResources.membership());
     }
 
     /** Subscribes to metadata images to track this broker's own state. */
-    void follow() {
-        metadata.tell(lifecycle);
+    void subscribe() {
+        metadata.subscribe(lifecycle);
     }
 
     /** Makes replication stop before everything started so far. */
-    void endReplicationFirst() {
+    void stopReplicationFirst() {
         node.steps().done("replication", replication::stop);
     }
 
     /** Blocks until this broker may lead partitions. */
-    void enter() {
-        lifecycle.enter(node.vertx(), metadata.controller());
-        node.steps().done("partition leadership", () -> lifecycle.leave(metadata.controller(), majority));
+    void awaitActive() {
+        lifecycle.awaitActive(node.vertx(), metadata.controller());
+        node.steps().done("partition leadership", () -> lifecycle.controlledShutdown(metadata.controller(), majority));
     }
 }

@@ -1,11 +1,11 @@
 package io.millrace.server;
 
-import io.millrace.metadata.runtime.ControllerVerticle;
-import io.millrace.partition.HostedPartitions;
 import io.millrace.cluster.rpc.PeerCalls;
-import io.millrace.partition.epoch.LeaderEpochConfirmation;
 import io.millrace.coordinator.transaction.service.BlockProducerIds;
 import io.millrace.coordinator.transaction.service.TransactionMarkers;
+import io.millrace.metadata.runtime.ControllerVerticle;
+import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.epoch.LeaderEpochConfirmation;
 
 /**
  * Wires a broker's share, group and transaction coordinators. The last two depend on each other: the group coordinator
@@ -16,7 +16,7 @@ final class Coordinators {
     private final BrokerContext node;
     private final NodeMetadata metadata;
     private final BlockProducerIds producerIds;
-    private final LeaderEpochConfirmation terms;
+    private final LeaderEpochConfirmation epochConfirmation;
     private final TransactionCoordination transactions;
     private final ShareCoordination shares;
     private final GroupCoordination groups;
@@ -30,9 +30,9 @@ final class Coordinators {
         ControllerVerticle cluster = metadata.controller();
         this.producerIds = new BlockProducerIds(
                 cluster, metadata.decisions(), () -> cluster.image().mirrors().firstProducerId());
-        PeerCalls peers = Peers.of(node.foundation(), node.nodeId());
-        this.terms = new LeaderEpochConfirmation(node.clock(), cluster, cluster, directory, peers);
-        ShardHosts hosts = new ShardHosts(node, directory, terms);
+        PeerCalls peers = Peers.of(node.resources(), node.nodeId());
+        this.epochConfirmation = new LeaderEpochConfirmation(node.clock(), cluster, cluster, directory, peers);
+        ShardHosts hosts = new ShardHosts(node, directory, epochConfirmation);
         this.transactions = new TransactionCoordination(node, hosts, cluster, peers, producerIds);
         this.shares = new ShareCoordination(node, hosts, cluster);
         this.groups = new GroupCoordination(node, hosts, transactions.verification(), shares);
@@ -42,7 +42,7 @@ final class Coordinators {
     }
 
     void start() {
-        terms.serve().await();
+        epochConfirmation.serve().await();
         shares.start().await();
         groups.start().await();
         transactions.start(markers).await();
@@ -51,16 +51,16 @@ final class Coordinators {
     }
 
     /** Subscribes the coordinators to metadata images, after partition hosting. */
-    void follow() {
-        shares.listeners().forEach(metadata::tell);
-        groups.listeners().forEach(metadata::tell);
-        metadata.tell(transactions.listener());
-        metadata.tell(schemas.listener());
-        metadata.tell(tables.listener());
+    void subscribe() {
+        shares.listeners().forEach(metadata::subscribe);
+        groups.listeners().forEach(metadata::subscribe);
+        metadata.subscribe(transactions.listener());
+        metadata.subscribe(schemas.listener());
+        metadata.subscribe(tables.listener());
     }
 
     /** Makes the coordinators stop before everything started so far. */
-    void endFirst() {
+    void stopFirst() {
         StartupSteps steps = node.steps();
         steps.done("the share coordinator", () -> shares.stop().await());
         steps.done("the group coordinator", () -> groups.stop().await());

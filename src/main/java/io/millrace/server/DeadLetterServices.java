@@ -1,22 +1,22 @@
 package io.millrace.server;
 
-import io.millrace.metadata.ClusterView;
+import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.coordinator.group.service.RaisedAlerts;
 import io.millrace.feature.queues.dlq.DeadLetterMetrics;
 import io.millrace.feature.queues.dlq.DeadLetterTopics;
 import io.millrace.feature.queues.dlq.DeadLetterWriter;
+import io.millrace.feature.queues.partition.AcknowledgementMetrics;
 import io.millrace.http.cluster.RoutedAppends;
-import io.millrace.cluster.rpc.PeerCalls;
-import io.millrace.partition.service.ProduceService;
-import io.millrace.coordinator.group.service.RaisedAlerts;
+import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.service.ConfigService;
 import io.millrace.metadata.service.TopicService;
-import io.millrace.feature.queues.partition.AcknowledgementMetrics;
+import io.millrace.partition.service.ProduceService;
 
 /** The components of a broker that write DLQ records and count share consumer acknowledgements. Immutable. */
 record DeadLetterServices(
         DeadLetterTopics topics,
-        DeadLetterWriter letters,
-        DeadLetterMetrics meters,
+        DeadLetterWriter writer,
+        DeadLetterMetrics metrics,
         RaisedAlerts alerts,
         AcknowledgementMetrics acknowledgements) {
     static DeadLetterServices open(
@@ -26,7 +26,7 @@ record DeadLetterServices(
             TopicService topics,
             ConfigService configs,
             ProduceService produce) {
-        RoutedAppends appends = RoutedAppends.ofNodes(produce, cluster, peers, node.nodeId());
+        RoutedAppends appends = RoutedAppends.forInternalWrites(produce, cluster, peers, node.nodeId());
         appends.serve().await();
         DeadLetterTopics places = new DeadLetterTopics(cluster, topics, configs);
         DeadLetterMetrics meters = new DeadLetterMetrics();

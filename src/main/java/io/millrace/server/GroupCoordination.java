@@ -1,22 +1,17 @@
 package io.millrace.server;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
-import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.common.Clock;
-import io.millrace.common.memory.HeapBudget;
-import io.millrace.common.memory.HeapUse;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.GroupConfig;
+import io.millrace.common.memory.HeapBudget;
+import io.millrace.common.memory.HeapUse;
 import io.millrace.coordinator.CoordinatorHeap;
 import io.millrace.coordinator.group.GroupCoordinator;
-import io.millrace.coordinator.group.event.GroupEvent;
-import io.millrace.coordinator.group.event.GroupEventCodec;
 import io.millrace.coordinator.group.common.GroupSettings;
 import io.millrace.coordinator.group.common.MigrationPolicy;
+import io.millrace.coordinator.group.event.GroupEvent;
+import io.millrace.coordinator.group.event.GroupEventCodec;
 import io.millrace.coordinator.group.monitor.AlertRules;
-import io.millrace.coordinator.runtime.CoordinatorHosting;
-import io.millrace.coordinator.runtime.CoordinatorKind;
 import io.millrace.coordinator.group.service.DeletedTopicOffsets;
 import io.millrace.coordinator.group.service.GroupMonitor;
 import io.millrace.coordinator.group.service.GroupService;
@@ -26,10 +21,15 @@ import io.millrace.coordinator.group.service.ImageStreamsSettings;
 import io.millrace.coordinator.group.service.ImageTopicCatalog;
 import io.millrace.coordinator.group.service.LogViews;
 import io.millrace.coordinator.group.service.RaisedAlerts;
+import io.millrace.coordinator.runtime.CoordinatorHosting;
+import io.millrace.coordinator.runtime.CoordinatorKind;
 import io.millrace.coordinator.transaction.service.GroupTransactionMarkers;
 import io.millrace.coordinator.transaction.service.OffsetTransactionEffects;
 import io.millrace.coordinator.transaction.service.TransactionMarkers;
 import io.millrace.coordinator.transaction.service.TransactionVerification;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.runtime.ImageListener;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
@@ -54,7 +54,7 @@ final class GroupCoordination {
         this.config = config.groups();
         this.timings = new ImageGroupTimings(config);
         this.streams = new ImageStreamsSettings(config);
-        GroupSettings settings = settings(this.config, config.shares().maxSize(), config.maxStreamsSize());
+        GroupSettings settings = settings(this.config, config.shares().maxSize(), config.streamsGroupMaxSize());
         CoordinatorHeap ofShards =
                 new CoordinatorHeap(heap.account(HeapUse.GROUPS), GroupCoordinator.RESERVED_PERCENT, node.clock());
         CoordinatorKind<GroupEvent> kind = new CoordinatorKind<>(
@@ -101,7 +101,7 @@ final class GroupCoordination {
     }
 
     /** Creates the group monitor without starting it. */
-    GroupMonitor watch(GroupService service, LogViews logs, RaisedAlerts raised) {
+    GroupMonitor createMonitor(GroupService service, LogViews logs, RaisedAlerts raised) {
         GroupConfig.Alerts alerts = config.alerts();
         AlertRules rules = new AlertRules(
                 alerts.lagRecords(),

@@ -1,25 +1,25 @@
 package io.millrace.server;
 
-import io.millrace.metadata.ClusterStore;
 import io.millrace.cluster.hazelcast.ClusterSettings;
 import io.millrace.cluster.hazelcast.HazelcastClusterStore;
 import io.millrace.cluster.hazelcast.HazelcastNode;
 import io.millrace.cluster.hazelcast.KnownPeersFile;
 import io.millrace.cluster.hazelcast.RegisterMode;
-import io.millrace.metadata.log.FileMetadataLog;
+import io.millrace.cluster.tls.MemberSockets;
+import io.millrace.cluster.tls.MemberTransport;
 import io.millrace.common.Clock;
 import io.millrace.common.ListenException;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.kafka.net.GuardedTransport;
-import io.millrace.cluster.tls.MemberSockets;
-import io.millrace.cluster.tls.MemberTransport;
 import io.millrace.kafka.net.memory.ConnectionCapacity;
-import io.millrace.server.address.ClusterAddress;
-import io.millrace.server.port.InterBrokerTls;
-import io.millrace.security.tls.SocketPurpose;
 import io.millrace.log.directory.DirectoryContents;
 import io.millrace.log.directory.RestoreDirectories;
+import io.millrace.metadata.ClusterStore;
+import io.millrace.metadata.log.FileMetadataLog;
 import io.millrace.monitoring.prometheus.Telemetry;
+import io.millrace.security.tls.SocketPurpose;
+import io.millrace.server.address.ClusterAddress;
+import io.millrace.server.port.InterBrokerTls;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -66,12 +66,12 @@ final class HazelcastLink {
             Consumer<String> onLost)
             throws IOException {
         RestoreDirectories.requireFinished(config.logDirs());
-        DirectoryContents.look(config.logDirs(), config.nodeId()); // Fail before the other brokers see this one.
+        DirectoryContents.inspect(config.logDirs(), config.nodeId()); // Fail before the other brokers see this one.
         Optional<InterBrokerTls> secured = InterBrokerTls.of(config, own, clock);
         FileMetadataLog journal = FileMetadataLog.open(config.logDirs().get(0));
         steps.done("the metadata log", journal::close);
         UUID incarnation = new UUID(random.nextLong(), random.nextLong());
-        KnownPeersFile met = KnownPeersFile.in(config.logDirs().get(0));
+        KnownPeersFile met = KnownPeersFile.load(config.logDirs().get(0));
         HazelcastNode node = HazelcastNode.start(
                 new ClusterSettings(
                         config.nodeId(),
@@ -81,12 +81,12 @@ final class HazelcastLink {
                         own.port(),
                         config.cluster().nodes(),
                         config.cluster().hazelcast(),
-                        secured.map(InterBrokerTls::members),
+                        secured.map(InterBrokerTls::memberTls),
                         RegisterMode.of(journal.tail()),
                         Optional.of(met)),
                 clock);
         steps.done("cluster membership", node::close);
-        node.restartWanted().onSuccess(onLost::accept);
+        node.restartRequested().onSuccess(onLost::accept);
         VertxOptions options = EventLoops.options(config);
         EventBusOptions eventBus = options.getEventBusOptions()
                 .setHost(own.host())
@@ -111,20 +111,20 @@ final class HazelcastLink {
                                         failure)
                                 : failure)));
         steps.done("the event loops", () -> close(vertx, node));
-        secured.ifPresent(known -> known.watch(vertx));
-        node.keepWithinReach(vertx);
+        secured.ifPresent(known -> known.startReloading(vertx));
+        node.keepReachable(vertx);
         beforeMetadata.accept(vertx);
         ClusterStore store =
                 HazelcastClusterStore.open(vertx, node, journal, config.nodeId(), clock, random, onWaiting);
         steps.done("the metadata store", store::close);
-        node.noteWhoIsMet(vertx, met, () -> store.state().image().brokers().keySet());
+        node.persistKnownPeers(vertx, met, () -> store.state().image().brokers().keySet());
         return new ClusterLink(
-                vertx, store, node.membership(), incarnation, sockets, why -> node.endAndRestart(vertx, why));
+                vertx, store, node.membership(), incarnation, sockets, why -> node.terminateAndRestart(vertx, why));
     }
 
     /** A broker that was dropped from its cluster cannot leave gracefully, but everything it runs must still stop. */
     private static void close(Vertx vertx, HazelcastNode node) {
         Future<Void> closed = vertx.close();
-        (node.restartWanted().isComplete() ? closed.otherwiseEmpty() : closed).await();
+        (node.restartRequested().isComplete() ? closed.otherwiseEmpty() : closed).await();
     }
 }

@@ -1,11 +1,11 @@
 package io.millrace.server;
 
-import io.millrace.metadata.BrokerRegistration;
 import io.millrace.cluster.hazelcast.HazelcastClusterStore;
 import io.millrace.common.Clock;
-import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.HttpConfig;
+import io.millrace.common.memory.HeapBudget;
+import io.millrace.common.metrics.MetricsSource;
 import io.millrace.http.HealthCheck;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.RouteTable;
@@ -16,16 +16,16 @@ import io.millrace.http.server.HttpAuthMechanisms;
 import io.millrace.http.server.HttpServerState;
 import io.millrace.http.server.HttpTls;
 import io.millrace.http.server.HttpVerticle;
-import io.millrace.common.metrics.MetricsSource;
 import io.millrace.kafka.net.TlsPort;
+import io.millrace.log.directory.LogManager.LogDirState;
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.service.UserService;
+import io.millrace.monitoring.BrokerDiagnostics;
+import io.millrace.monitoring.prometheus.Telemetry;
+import io.millrace.security.login.ListenerUserDirectory;
 import io.millrace.server.memory.HeapReport;
 import io.millrace.server.port.PortSecurity;
 import io.millrace.server.port.UnauthenticatedPorts;
-import io.millrace.security.login.ListenerUserDirectory;
-import io.millrace.monitoring.BrokerDiagnostics;
-import io.millrace.metadata.service.UserService;
-import io.millrace.log.directory.LogManager.LogDirState;
-import io.millrace.monitoring.prometheus.Telemetry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -53,7 +53,7 @@ final class HttpApi {
     private final PortSecurity security;
     private final HeapReport heapReport;
     private final Optional<HttpTls> tls;
-    private final HttpServerState gate = new HttpServerState();
+    private final HttpServerState serverState = new HttpServerState();
     private final HttpMemory memory;
     private final List<HttpVerticle> servers = new ArrayList<>();
     private final Optional<HttpVerticle> registry;
@@ -73,9 +73,9 @@ final class HttpApi {
         this.http = config.http();
         this.security = security;
         this.heapReport = heapReport;
-        this.tls = security.ofHttp(this::renew);
+        this.tls = security.httpTlsSetup(this::reloadTls);
         this.memory = new HttpMemory(http.maxBufferedBytes(), heap);
-        this.registry = http.ofRegistry().map(port -> new HttpVerticle(port, tls, gate, memory));
+        this.registry = http.forSchemaRegistry().map(port -> new HttpVerticle(port, tls, serverState, memory));
     }
 
     /** Starts listening, without blocking. */
@@ -83,8 +83,8 @@ final class HttpApi {
         if (!http.enabled()) {
             return;
         }
-        gate.close("the broker is starting");
-        Stream.generate(() -> new HttpVerticle(http, tls, gate, memory))
+        serverState.close("the broker is starting");
+        Stream.generate(() -> new HttpVerticle(http, tls, serverState, memory))
                 .limit(http.instances())
                 .forEach(servers::add);
         registry.ifPresent(servers::add);
@@ -102,8 +102,8 @@ final class HttpApi {
      * @param metadata supplies the reason why the cluster metadata is not available yet, as a sentence fragment; empty
      *     once it is
      */
-    void tellOfWaiting(Supplier<String> metadata) {
-        gate.close(() -> {
+    void reportWaitReason(Supplier<String> metadata) {
+        serverState.close(() -> {
             String obstacle = metadata.get();
             return obstacle.isEmpty()
                     ? "the broker is starting: loading logs"
@@ -111,9 +111,9 @@ final class HttpApi {
         });
     }
 
-    private void renew(HttpTls keys) {
+    private void reloadTls(HttpTls keys) {
         Stream.concat(Stream.of(servers.get(0)), registry.stream())
-                .forEach(server -> server.renew(keys)
+                .forEach(server -> server.reloadTls(keys)
                         .onFailure(failure -> log.error("HTTP: failed to apply the new TLS certificate", failure)));
     }
 
@@ -121,7 +121,7 @@ final class HttpApi {
      * Waits until each listener has started or failed. Otherwise a startup that fails early would stop the event loops
      * while listeners are still starting.
      */
-    void settle() {
+    void awaitListeners() {
         Future.join(listening).otherwiseEmpty().await(); // open() reports the failure, if startup gets that far.
     }
 
@@ -142,7 +142,7 @@ final class HttpApi {
         List<MetricsSource> sources = new ArrayList<>(figures);
         sources.add(heapReport);
         List<HealthCheck> openPorts =
-                UnauthenticatedPorts.checks(config); // Computed once, because it may need DNS lookups.
+                UnauthenticatedPorts.healthChecks(config); // Computed once, because it may need DNS lookups.
         Supplier<List<HealthCheck>> health = () -> health(base, services, openPorts);
         RouteTable routes = new HttpRoutes(config, clock, random, memory, services, insight)
                 .table(
@@ -150,30 +150,30 @@ final class HttpApi {
                         Peers.of(base, config.nodeId()),
                         metrics(base.vertx(), telemetry, sources, health),
                         health,
-                        gate::isOpen);
+                        serverState::isOpen);
         UserService accounts = new UserService(services.metadata(), services.cluster());
         HttpAuthMechanisms users = HttpAuthMechanisms.of(
                         new ListenerUserDirectory(accounts::users, security.passwords(config)),
-                        security.issuerOfHttp(),
-                        accounts::endSessions,
+                        security.httpIdentityProvider(),
+                        accounts::revokeSessions,
                         clock)
-                .with(security.signIn(), accounts::shareSecret);
+                .withSingleSignOn(security.signIn(), accounts::ensureSharedSecret);
         HttpAccess access = new HttpAccess(services.access(), http.metricsOpen() ? Set.of("/metrics") : Set.of());
-        gate.limit(services.quotas());
-        gate.note(services.trail());
-        gate.open(routes, health, users, access);
+        serverState.enableQuotas(services.quotas());
+        serverState.enableAudit(services.trail());
+        serverState.open(routes, health, users, access);
         return http.enabled() ? addresses() : List.of();
     }
 
     /** Returns the route table, or empty while requests are not being served. */
     Optional<RouteTable> routes() {
-        return gate.routes();
+        return serverState.routes();
     }
 
     private List<String> addresses() {
         List<String> addresses = new ArrayList<>();
         addresses.add((tls.isPresent() ? "https " : "http ") + http.host() + ":"
-                + servers.get(0).boundPort() + UnauthenticatedPorts.markOfHttp(config));
+                + servers.get(0).boundPort() + UnauthenticatedPorts.httpSecurityLabel(config));
         registry.ifPresent(server -> addresses.add("schema registry " + http.host() + ":" + server.boundPort()));
         return addresses;
     }
@@ -203,7 +203,7 @@ final class HttpApi {
                             directory.path() + " is offline: " + reason,
                             "a log directory is offline: see the broker log for details"))
                     .orElseGet(() -> {
-                        String state = " is online" + room(directory, services);
+                        String state = " is online" + diskSpaceStatus(directory, services);
                         return new HealthCheck("log dir", true, directory.path() + state, "a log directory" + state);
                     }));
         }
@@ -220,14 +220,14 @@ final class HttpApi {
                 "registration", active, "this broker is " + (own == null ? "not registered" : own.state())));
         checks.addAll(heapReport.checks());
         checks.addAll(openPorts);
-        checks.addAll(security.checks());
+        checks.addAll(security.healthChecks());
         return checks;
     }
 
     /** A broker that rejects produce requests is still ready, because it serves consumers. */
-    private static String room(LogDirState directory, NodeServices services) {
+    private static String diskSpaceStatus(LogDirState directory, NodeServices services) {
         return services.disks()
-                .reserve()
+                .lowSpaceState()
                 .of(directory.path())
                 .map(room -> "; " + room.describe())
                 .orElse("");
@@ -235,6 +235,6 @@ final class HttpApi {
 
     /** Stops serving requests and reports that the broker is shutting down. */
     void close() {
-        gate.close("the broker is shutting down");
+        serverState.close("the broker is shutting down");
     }
 }

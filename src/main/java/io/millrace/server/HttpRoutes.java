@@ -1,18 +1,25 @@
 package io.millrace.server;
 
 import io.millrace.cli.terminal.BuildVersion;
+import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.Clock;
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.feature.iceberg.http.CatalogResource;
+import io.millrace.feature.iceberg.http.FileResource;
+import io.millrace.feature.iceberg.http.TableKeys;
+import io.millrace.feature.iceberg.http.TableResource;
+import io.millrace.feature.iceberg.http.TableSchemaAccess;
+import io.millrace.feature.queues.http.dlq.DeadLetterRoutes;
+import io.millrace.feature.queues.http.share.ShareGroupResource;
+import io.millrace.feature.schemas.http.SchemaResource;
+import io.millrace.feature.search.query.RecordLookup;
+import io.millrace.feature.search.query.SearchResource;
 import io.millrace.http.HealthCheck;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.OpenApi;
 import io.millrace.http.RouteTable;
 import io.millrace.http.admin.ClusterStream;
 import io.millrace.http.admin.MetricsResource;
-import io.millrace.http.proxy.ProduceResource;
-import io.millrace.http.proxy.RecordResource;
-import io.millrace.http.proxy.TopicResource;
-import io.millrace.http.proxy.TopicViews;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.RoutedAppends;
 import io.millrace.http.cluster.RoutedOffsets;
@@ -24,24 +31,17 @@ import io.millrace.http.consumers.ConsumerHub;
 import io.millrace.http.consumers.ConsumerResource;
 import io.millrace.http.consumers.InternalConsumerClient;
 import io.millrace.http.decoding.RecordEncoder;
-import io.millrace.feature.iceberg.http.CatalogResource;
-import io.millrace.feature.iceberg.http.FileResource;
-import io.millrace.feature.iceberg.http.TableKeys;
-import io.millrace.feature.iceberg.http.TableResource;
-import io.millrace.feature.iceberg.http.TableSchemaAccess;
-import io.millrace.feature.queues.http.dlq.DeadLetterRoutes;
+import io.millrace.http.proxy.ProduceResource;
+import io.millrace.http.proxy.RecordResource;
+import io.millrace.http.proxy.TopicResource;
+import io.millrace.http.proxy.TopicViews;
 import io.millrace.http.records.RecordProducer;
-import io.millrace.feature.schemas.http.SchemaResource;
-import io.millrace.feature.search.query.RecordLookup;
-import io.millrace.feature.search.query.SearchResource;
-import io.millrace.feature.queues.http.share.ShareGroupResource;
 import io.millrace.http.stream.BulkResource;
 import io.millrace.http.stream.TopicStreamResource;
-import io.millrace.cluster.rpc.PeerCalls;
-import io.millrace.partition.service.ThrottledProduceService;
-import io.millrace.monitoring.BrokerDiagnostics;
 import io.millrace.metadata.service.TopicAutoCreation;
 import io.millrace.metadata.service.UserService;
+import io.millrace.monitoring.BrokerDiagnostics;
+import io.millrace.partition.service.ThrottledProduceService;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -66,9 +66,9 @@ final class HttpRoutes {
     /** The services for read requests. */
     private final NodeServices services;
     /** The services for mutating requests. They reject every change if the HTTP API is read-only. */
-    private final NodeServices changing;
+    private final NodeServices mutatingServices;
 
-    private final BrokerDiagnostics insight;
+    private final BrokerDiagnostics diagnostics;
 
     HttpRoutes(
             BrokerConfig config,
@@ -76,14 +76,14 @@ final class HttpRoutes {
             RandomGenerator random,
             HttpMemory memory,
             NodeServices services,
-            BrokerDiagnostics insight) {
-        this.insight = insight;
+            BrokerDiagnostics diagnostics) {
+        this.diagnostics = diagnostics;
         this.random = random;
         this.config = config;
         this.clock = clock;
         this.memory = memory;
         this.services = services;
-        this.changing = config.http().readOnly() ? services.readOnly() : services;
+        this.mutatingServices = config.http().readOnly() ? services.readOnly() : services;
     }
 
     RouteTable table(
@@ -94,7 +94,10 @@ final class HttpRoutes {
             BooleanSupplier serves) {
         int nodeId = config.nodeId();
         RoutedAppends appends = new RoutedAppends(
-                new ThrottledProduceService(changing.data().produce(), vertx), services.cluster(), peers, nodeId);
+                new ThrottledProduceService(mutatingServices.data().produce(), vertx),
+                services.cluster(),
+                peers,
+                nodeId);
         RoutedReads reads = new RoutedReads(services.data().fetch(), services.cluster(), peers, nodeId, clock);
         RoutedOffsets offsets = new RoutedOffsets(services.data().offsets(), services.cluster(), peers, nodeId);
         ForwardedRequests forwarded = new ForwardedRequests(peers, nodeId, services.access());
@@ -110,14 +113,14 @@ final class HttpRoutes {
                 BuildVersion.text());
         registry.addTo(routes);
         WorkerExecutor encoders = vertx.createSharedWorkerExecutor("millrace-encoding", 1);
-        programs(
+        addClientRoutes(
                 routes,
                 producer,
                 reads,
                 offsets,
                 new RecordEncoder(services.schemas().lookup(), registry::register, encoders));
         WorkerExecutor searchers = vertx.createSharedWorkerExecutor("millrace-search", SEARCH_THREADS);
-        search(vertx, routes, reads, offsets, producer, searchers);
+        addSearchRoutes(vertx, routes, reads, offsets, producer, searchers);
         ScatterGather nodes = new ScatterGather(forwarded, services.cluster(), NODE_TIMEOUT_MS);
         RoutedShares shares = new RoutedShares(
                 config.http().readOnly() ? ReadOnlyServices.shares(services.shares()) : services.shares(),
@@ -126,7 +129,7 @@ final class HttpRoutes {
                 nodeId);
         InternalConsumerClient calls = consumers(vertx, routes, reads, offsets, forwarded, nodes, shares);
         Optional<String> readOnly =
-                config.http().readOnly() ? Optional.of(ReadOnlyServices.SENTENCE) : Optional.empty();
+                config.http().readOnly() ? Optional.of(ReadOnlyServices.ERROR_MESSAGE) : Optional.empty();
         new ShareGroupResource(
                         services.shares(),
                         services.shareOffsets(),
@@ -136,15 +139,15 @@ final class HttpRoutes {
                         nodes,
                         readOnly)
                 .addTo(routes);
-        new DeadLetterRoutes(new DeadLetterRoutes.Ports(
+        new DeadLetterRoutes(new DeadLetterRoutes.Dependencies(
                         vertx,
                         clock,
                         searchers,
                         memory,
                         services.cluster(),
                         services.letters().topics(),
-                        services.letters().letters(),
-                        changing.groups(),
+                        services.letters().writer(),
+                        mutatingServices.groups(),
                         services.shareOffsets().states(),
                         services.coordinators(),
                         reads,
@@ -164,19 +167,19 @@ final class HttpRoutes {
                         services.schemas().lookup(),
                         memory)
                 .addTo(routes);
-        tables(vertx, routes, peers, reads, offsets, forwarded, nodes);
-        Supplier<JsonObject> state = new AdminRoutes(config, clock, services, changing, insight)
+        addTableRoutes(vertx, routes, peers, reads, offsets, forwarded, nodes);
+        Supplier<JsonObject> state = new AdminRoutes(config, clock, services, mutatingServices, diagnostics)
                 .addTo(vertx, routes, offsets, forwarded, nodes, health, serves);
         metrics.addTo(routes);
         new ClusterStream(vertx, state, serves).addTo(routes);
         new ConsoleRoutes(vertx).addTo(routes);
         Future.all(appends.serve(), reads.serve(), offsets.serve(), shares.serve(), forwarded.serve())
                 .await();
-        return OpenApi.describing(routes, BuildVersion.text());
+        return OpenApi.buildWithSpec(routes, BuildVersion.text());
     }
 
     /** Routes that expose topics as Apache Iceberg tables. */
-    private void tables(
+    private void addTableRoutes(
             Vertx vertx,
             RouteTable.Builder routes,
             PeerCalls peers,
@@ -184,11 +187,11 @@ final class HttpRoutes {
             RoutedOffsets offsets,
             ForwardedRequests forwarded,
             ScatterGather nodes) {
-        TableServices.Open tables =
+        TableServices.Components tables =
                 services.tables().open(peers, reads, offsets, services.schemas().lookup(), services.configs());
         UserService accounts = new UserService(services.metadata(), services.cluster());
-        Supplier<Future<String>> secret =
-                () -> accounts.shareSecret().map(shared -> accounts.users().secret());
+        Supplier<Future<String>> secret = () ->
+                accounts.ensureSharedSecret().map(shared -> accounts.users().secret());
         TableKeys keys = new TableKeys(secret, services.access(), services.doubt(), clock);
         TableSchemaAccess schemas = new TableSchemaAccess(services.schemas().lookup(), services.cluster());
         new CatalogResource(tables.tables(), services.cluster(), forwarded, nodes, keys, schemas).addTo(routes);
@@ -196,15 +199,17 @@ final class HttpRoutes {
         new FileResource(tables.tables(), tables.files(), forwarded, memory, keys, schemas).addTo(routes);
     }
 
-    private void programs(
+    private void addClientRoutes(
             RouteTable.Builder routes,
             RecordProducer producer,
             RoutedReads reads,
             RoutedOffsets offsets,
             RecordEncoder encoding) {
-        TopicAutoCreation named = new TopicAutoCreation(services.cluster(), changing.topics(), services.configs());
+        TopicAutoCreation named =
+                new TopicAutoCreation(services.cluster(), mutatingServices.topics(), services.configs());
         new BulkResource(named, producer, memory, config.http().maxBodyBytes()).addTo(routes);
-        new TopicResource(services.cluster(), changing.topics(), services.configs(), offsets, BuildVersion.text())
+        new TopicResource(
+                        services.cluster(), mutatingServices.topics(), services.configs(), offsets, BuildVersion.text())
                 .addTo(routes);
         new ProduceResource(named, producer, encoding).addTo(routes);
         new RecordResource(
@@ -216,7 +221,7 @@ final class HttpRoutes {
                 .addTo(routes);
     }
 
-    private void search(
+    private void addSearchRoutes(
             Vertx vertx,
             RouteTable.Builder routes,
             RoutedReads reads,
@@ -247,11 +252,11 @@ final class HttpRoutes {
             ScatterGather nodes,
             RoutedShares shares) {
         ConsumerHub hub = new ConsumerHub(
-                new ConsumerHub.Ports(
+                new ConsumerHub.Dependencies(
                         vertx,
                         clock,
                         random,
-                        changing.groups(),
+                        mutatingServices.groups(),
                         services.cluster(),
                         reads,
                         offsets,
@@ -266,6 +271,6 @@ final class HttpRoutes {
         ConsumerResource resource =
                 new ConsumerResource(hub, forwarded, services.coordinators(), services.groups(), services.cluster());
         resource.addTo(routes);
-        return resource.calls();
+        return resource.internalClient();
     }
 }

@@ -1,12 +1,12 @@
 package io.millrace.server;
 
+import io.millrace.common.TopicPartition;
+import io.millrace.log.PartitionLog;
+import io.millrace.log.directory.LogManager;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.IsrDecisions;
-import io.millrace.common.TopicPartition;
-import io.millrace.log.PartitionLog;
-import io.millrace.log.directory.LogManager;
 import java.io.IOException;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -29,11 +29,11 @@ final class IncompleteReplicas {
     }
 
     /** Removes this broker from the ISR of each partition whose local log is incomplete. */
-    Decision<Boolean> withdraw(ClusterState state) {
-        return IsrDecisions.withdraw(state, nodeId, this::isDamaged);
+    Decision<Boolean> leaveIsr(ClusterState state) {
+        return IsrDecisions.removeFromIsr(state, nodeId, this::isIncomplete);
     }
 
-    private boolean isDamaged(TopicRegistration topic, int partition) {
+    private boolean isIncomplete(TopicRegistration topic, int partition) {
         Optional<PartitionLog> found = logs.log(new TopicPartition(topic.name(), partition));
         return found.isEmpty()
                 || !found.get().topicId().equals(topic.id())
@@ -41,17 +41,17 @@ final class IncompleteReplicas {
     }
 
     /**
-     * Truncates the logs for which another broker has a complete replica. Call after {@link #withdraw} is committed.
+     * Truncates the logs for which another broker has a complete replica. Call after {@link #leaveIsr} is committed.
      */
-    void cut(ClusterState state) throws IOException {
+    void truncate(ClusterState state) throws IOException {
         for (PartitionLog damaged : logs.logs()) {
             if (damaged.firstMissing().isPresent()) {
-                cut(state, damaged, damaged.firstMissing().getAsLong());
+                truncate(state, damaged, damaged.firstMissing().getAsLong());
             }
         }
     }
 
-    private void cut(ClusterState state, PartitionLog damaged, long firstMissing) throws IOException {
+    private void truncate(ClusterState state, PartitionLog damaged, long firstMissing) throws IOException {
         int partition = damaged.topicPartition().partition();
         boolean othersHaveIt = state.image()
                 .topic(damaged.topicId())
@@ -74,7 +74,7 @@ final class IncompleteReplicas {
         if (firstMissing > damaged.logStartOffset()) {
             damaged.truncateTo(Math.min(firstMissing, damaged.logEnd().offset()));
         } else {
-            damaged.restartAt(firstMissing);
+            damaged.truncateFullyAndStartAt(firstMissing);
         }
     }
 }

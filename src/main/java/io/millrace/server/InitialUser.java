@@ -4,8 +4,8 @@ import io.millrace.cli.start.InitialCredentials;
 import io.millrace.common.Outcome;
 import io.millrace.common.Secret;
 import io.millrace.common.config.BrokerConfig;
-import io.millrace.security.own.GeneratedSecrets;
 import io.millrace.metadata.service.UserService;
+import io.millrace.security.own.GeneratedSecrets;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -15,23 +15,23 @@ final class InitialUser {
     private InitialUser() {}
 
     /** Creates the user. Returns empty if an earlier startup already completed this. */
-    static Optional<InitialCredentials> make(BrokerConfig config, NodeServices services) throws IOException {
+    static Optional<InitialCredentials> create(BrokerConfig config, NodeServices services) throws IOException {
         if (config.secretsDir().isEmpty()) {
             return Optional.empty();
         }
         GeneratedSecrets secrets = new GeneratedSecrets(config.secretsDir().get());
-        Optional<Secret> password = secrets.newPassword();
+        Optional<Secret> password = secrets.pendingPassword();
         if (password.isEmpty()) {
             return Optional.empty();
         }
         Outcome<List<Boolean>> made = new UserService(services.metadata(), services.cluster())
-                .alter(UserService.password(GeneratedSecrets.USER, password.get()))
+                .alter(UserService.passwordChanges(GeneratedSecrets.USER, password.get()))
                 .await();
         if (made instanceof Outcome.Refused<List<Boolean>> refused) {
             throw new IOException("Cannot create user " + GeneratedSecrets.USER + ": "
-                    + refused.refusal().message());
+                    + refused.error().message());
         }
-        return Optional.of(new InitialCredentials(GeneratedSecrets.USER, password.get(), secrets.login()));
+        return Optional.of(new InitialCredentials(GeneratedSecrets.USER, password.get(), secrets.clientConfigFile()));
     }
 
     /**
@@ -40,7 +40,7 @@ final class InitialUser {
      */
     static void finish(BrokerConfig config) throws IOException {
         if (config.secretsDir().isPresent()) {
-            new GeneratedSecrets(config.secretsDir().get()).forgetNewPassword();
+            new GeneratedSecrets(config.secretsDir().get()).discardPendingPassword();
         }
     }
 }

@@ -1,26 +1,26 @@
 package io.millrace.server;
 
-import io.millrace.server.adoption.KafkaLeaderEpochWriter;
-import io.millrace.server.adoption.KafkaMetadata;
-import io.millrace.server.adoption.KafkaMetadataImport;
-import io.millrace.server.adoption.KafkaMetadataLog;
+import io.millrace.common.TopicId;
+import io.millrace.common.TopicPartition;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.text.Amounts;
+import io.millrace.log.directory.DirectoryContents;
+import io.millrace.log.directory.KafkaRollbackRepair;
+import io.millrace.log.directory.StorageException;
+import io.millrace.log.record.CorruptRecordException;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.ClusterStore;
 import io.millrace.metadata.CommitOutcome;
 import io.millrace.metadata.ImportedKafkaMetadata;
-import io.millrace.metadata.MetadataChange.KafkaTakenOver;
+import io.millrace.metadata.MetadataChange.KafkaImported;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.log.StandaloneClusterStore;
-import io.millrace.common.TopicId;
-import io.millrace.common.TopicPartition;
-import io.millrace.common.text.Amounts;
-import io.millrace.common.config.BrokerConfig;
-import io.millrace.log.record.CorruptRecordException;
-import io.millrace.log.directory.DirectoryContents;
-import io.millrace.log.directory.KafkaRollbackRepair;
-import io.millrace.log.directory.StorageException;
+import io.millrace.server.adoption.KafkaLeaderEpochWriter;
+import io.millrace.server.adoption.KafkaMetadata;
+import io.millrace.server.adoption.KafkaMetadataImport;
+import io.millrace.server.adoption.KafkaMetadataLog;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
@@ -61,20 +61,20 @@ final class KafkaDirectories {
      * @throws StorageException with a user-facing message, if the directories are unsupported, in use, or belong to
      *     another broker
      */
-    static KafkaDirectories look(BrokerConfig config) throws IOException {
-        List<Path> places = places(config);
+    static KafkaDirectories scan(BrokerConfig config) throws IOException {
+        List<Path> places = candidateDirs(config);
         Optional<KafkaMetadataLog> found = Optional.empty();
         for (Path place : places) {
-            found = found.isPresent() ? found : KafkaMetadataLog.in(place);
+            found = found.isPresent() ? found : KafkaMetadataLog.find(place);
         }
         if (found.isEmpty() || StandaloneClusterStore.exists(config.logDirs().get(0))) {
             return new KafkaDirectories(config, found, Optional.empty());
         }
         requireOurs(config);
-        return new KafkaDirectories(config, found, Optional.of(readWhole(found.get(), config.nodeId())));
+        return new KafkaDirectories(config, found, Optional.of(readComplete(found.get(), config.nodeId())));
     }
 
-    private static List<Path> places(BrokerConfig config) {
+    private static List<Path> candidateDirs(BrokerConfig config) {
         List<Path> places = new ArrayList<>(config.logDirs());
         config.metadataLogDir().ifPresent(own -> places.add(0, own));
         return places;
@@ -82,14 +82,14 @@ final class KafkaDirectories {
 
     /** A running Kafka would keep writing, and another broker's directories must not be imported. */
     private static void requireOurs(BrokerConfig config) throws IOException {
-        DirectoryContents.look(places(config), config.nodeId());
-        DirectoryContents.requireUnused(places(config));
+        DirectoryContents.inspect(candidateDirs(config), config.nodeId());
+        DirectoryContents.requireUnused(candidateDirs(config));
     }
 
     /** A broker of a multi-broker cluster holds only some partitions. The others would appear to exist but be empty. */
-    private static KafkaMetadata readWhole(KafkaMetadataLog log, int nodeId) throws IOException {
+    private static KafkaMetadata readComplete(KafkaMetadataLog log, int nodeId) throws IOException {
         KafkaMetadata metadata = read(log);
-        List<TopicPartition> elsewhere = metadata.notOn(nodeId);
+        List<TopicPartition> elsewhere = metadata.partitionsNotOn(nodeId);
         if (!elsewhere.isEmpty()) {
             throw new StorageException(
                     ("Cannot import Kafka broker %d from %s: it was part of a multi-broker cluster, and %d"
@@ -116,19 +116,20 @@ final class KafkaDirectories {
     }
 
     /** Commits the Kafka metadata that has not been imported yet. Returns false if there is none. */
-    boolean takeOver(ClusterStore store) throws IOException {
+    boolean importMetadata(ClusterStore store) throws IOException {
         ClusterState state = store.state();
-        if (metadataLog.isEmpty() || state.legacy().covers(metadataLog.get().state())) {
+        if (metadataLog.isEmpty() || state.imported().covers(metadataLog.get().fingerprint())) {
             return false;
         }
         requireOurs(config);
-        KafkaMetadata theirs = metadata.isPresent() ? metadata.get() : readWhole(metadataLog.get(), config.nodeId());
+        KafkaMetadata theirs = metadata.isPresent() ? metadata.get() : readComplete(metadataLog.get(), config.nodeId());
         boolean again = !state.image().clusterId().isEmpty();
-        if (again || !DirectoryContents.look(config.logDirs(), config.nodeId()).stoppedCleanly()) {
-            KafkaRollbackRepair.forgetEpochs(config.logDirs());
+        if (again
+                || !DirectoryContents.inspect(config.logDirs(), config.nodeId()).stoppedCleanly()) {
+            KafkaRollbackRepair.deleteEpochCheckpoints(config.logDirs());
         }
         if (again) {
-            bringBackStrays(state);
+            restoreStrays(state);
         }
         Decision<ImportedKafkaMetadata> decision = KafkaMetadataImport.decide(state, theirs, config.nodeId());
         if (!(store.commit(decision.changes(), state.image().version()) instanceof CommitOutcome.Committed)) {
@@ -138,10 +139,10 @@ final class KafkaDirectories {
                 "Imported Kafka's metadata from {}: {} and all configs",
                 metadataLog.get().directory(),
                 Amounts.count(theirs.topics().size(), "topic"));
-        List<String> idle = UnusedKafkaMetadata.names(
+        List<String> idle = UnusedKafkaMetadata.describe(
                 decision.reply().records(),
                 decision.changes(),
-                config.accessControlled(),
+                config.aclsEnabled(),
                 !config.delegationTokens().secretKey().isEmpty());
         if (!idle.isEmpty()) {
             log.warn("Preserved Kafka metadata that has no effect in Millrace: {}", String.join("; ", idle));
@@ -153,18 +154,19 @@ final class KafkaDirectories {
      * Writes the leader epochs started since {@code before} to Kafka's metadata log, so that a rollback to Kafka works.
      * The expected state of that log is committed first; otherwise the next startup would conclude that Kafka had run.
      */
-    void tellOfTerms(ClusterStore store, ClusterImage before) throws IOException {
+    void writeLeaderEpochs(ClusterStore store, ClusterImage before) throws IOException {
         ClusterState state = store.state();
-        if (metadataLog.isEmpty() || state.legacy().equals(ImportedKafkaMetadata.NONE)) {
+        if (metadataLog.isEmpty() || state.imported().equals(ImportedKafkaMetadata.NONE)) {
             return;
         }
         try {
             Optional<KafkaLeaderEpochWriter> terms = KafkaLeaderEpochWriter.between(
-                    metadataLog.get(), KafkaMetadataImport.topics(state.legacy()), before, state.image());
+                    metadataLog.get(), KafkaMetadataImport.topics(state.imported()), before, state.image());
             if (terms.isPresent()) {
-                ImportedKafkaMetadata next = state.legacy()
-                        .alsoOf(metadataLog.get().state(), terms.get().stateAfter());
-                store.commit(List.of(new KafkaTakenOver(next)), state.image().version());
+                ImportedKafkaMetadata next = state.imported()
+                        .alsoCovering(
+                                metadataLog.get().fingerprint(), terms.get().stateAfter());
+                store.commit(List.of(new KafkaImported(next)), state.image().version());
                 terms.get().write();
             }
         } catch (CorruptRecordException | FileSystemException unusable) {
@@ -176,10 +178,10 @@ final class KafkaDirectories {
     }
 
     /** If Kafka ran on the directories again, it set aside as strays the logs created here since the last import. */
-    private void bringBackStrays(ClusterState state) throws IOException {
+    private void restoreStrays(ClusterState state) throws IOException {
         Map<TopicId, String> topics = state.image().topicsById().values().stream()
                 .collect(Collectors.toMap(TopicRegistration::id, TopicRegistration::name));
-        List<Path> back = KafkaRollbackRepair.bringBack(config.logDirs(), topics);
+        List<Path> back = KafkaRollbackRepair.restoreStrays(config.logDirs(), topics);
         if (!back.isEmpty()) {
             log.info("Restored logs that Kafka had marked as stray because it did not know their topics: {}", back);
         }

@@ -41,7 +41,7 @@ final class KafkaListeners {
         this.security = security;
         this.endpoint = KafkaEndpoint.of(
                 node.config(),
-                security.gates(node.config()),
+                security.listenerSecurity(node.config()),
                 metadata::config,
                 services.apis(node.heap(), node.clock(), node.random()),
                 services.quotas(),
@@ -85,13 +85,13 @@ final class KafkaListeners {
             String id = vertx.deployVerticle(server).await();
             node.steps().done("a Kafka listener", () -> vertx.undeploy(id).await());
         }
-        security.watch(vertx, metadata::config);
+        security.startReloading(vertx, metadata::config);
         security.warning().ifPresent(warning -> log.warn("This broker is {}", warning));
         return addresses(servers.get(0).boundPorts());
     }
 
     /** Metrics for request and response memory, and for connections that are waiting for it or were rejected. */
-    static MetricsSource memoryFigures(KafkaEndpoint endpoint) {
+    static MetricsSource memoryMetrics(KafkaEndpoint endpoint) {
         NetworkMemory memory = endpoint.memory();
         return out -> {
             out.gauge("millrace_response_bytes", "Bytes held by responses that clients have not yet read")
@@ -115,7 +115,7 @@ final class KafkaListeners {
         for (int i = 0; i < ports.size(); i++) {
             Listener listener = node.config().listeners().get(i);
             addresses.add("kafka " + listener.host() + ":" + ports.get(i)
-                    + UnauthenticatedPorts.mark(node.config(), listener));
+                    + UnauthenticatedPorts.securityLabel(node.config(), listener));
         }
         return addresses;
     }

@@ -1,5 +1,11 @@
 package io.millrace.server;
 
+import io.millrace.common.Outcome;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.TopicConfig;
+import io.millrace.log.PartitionLog;
+import io.millrace.log.directory.LogManager;
+import io.millrace.log.directory.StorageException;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterStore;
@@ -10,13 +16,7 @@ import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.LogAdoption;
 import io.millrace.metadata.controller.LogAdoption.FoundLog;
 import io.millrace.metadata.controller.StandaloneStartup;
-import io.millrace.common.Outcome;
-import io.millrace.common.config.BrokerConfig;
-import io.millrace.common.config.TopicConfig;
 import io.millrace.server.address.Endpoints;
-import io.millrace.log.PartitionLog;
-import io.millrace.log.directory.LogManager;
-import io.millrace.log.directory.StorageException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -64,12 +64,12 @@ final class MetadataStartup {
         Outcome<Decision<List<String>>> outcome =
                 StandaloneStartup.decide(store.state(), logs.clusterId(), inOrder, registration(), found, random);
         if (outcome instanceof Outcome.Refused<Decision<List<String>>> refused) {
-            throw new StorageException(refused.refusal().message());
+            throw new StorageException(refused.error().message());
         }
         Decision<List<String>> decision = ((Outcome.Done<Decision<List<String>>>) outcome).value();
         commit(decision);
         if (!tookOver) {
-            tellOfDeleted(logs);
+            logDeletedTopics(logs);
         }
         if (!decision.reply().isEmpty()) {
             log.warn(
@@ -82,7 +82,7 @@ final class MetadataStartup {
     }
 
     /** These logs may have been left behind by Kafka, so removing them is left to the operator. */
-    private void tellOfDeleted(LogManager logs) {
+    private void logDeletedTopics(LogManager logs) {
         List<Path> left = logs.logs().stream()
                 .filter(found -> store.state().deletedTopics().containsKey(found.topicId()))
                 .map(PartitionLog::directory)
@@ -124,6 +124,6 @@ final class MetadataStartup {
     }
 
     private BrokerRegistration registration() {
-        return new BrokerRegistration(config.nodeId(), Endpoints.alone(config), config.rack());
+        return new BrokerRegistration(config.nodeId(), Endpoints.standalone(config), config.rack());
     }
 }

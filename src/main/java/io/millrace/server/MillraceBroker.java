@@ -1,31 +1,31 @@
 package io.millrace.server;
 
-import io.millrace.security.audit.AuditLog;
 import io.millrace.cli.start.InitialCredentials;
 import io.millrace.cli.start.RunningNode;
 import io.millrace.cli.terminal.BuildVersion;
-import io.millrace.metadata.CommitUnknownException;
 import io.millrace.cluster.hazelcast.HazelcastNode;
-import io.millrace.metadata.log.NewerVersionException;
 import io.millrace.common.Clock;
-import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.config.BrokerConfig;
-import io.millrace.http.RouteTable;
 import io.millrace.common.logging.LogFormat;
 import io.millrace.common.logging.LogSettings;
+import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.metrics.MetricsSource;
+import io.millrace.feature.iceberg.runtime.DeletedTopics;
+import io.millrace.http.RouteTable;
 import io.millrace.kafka.net.GuardedTransport;
 import io.millrace.kafka.net.KafkaEndpoint;
 import io.millrace.kafka.net.memory.ConnectionCapacity;
+import io.millrace.metadata.CommitUnknownException;
+import io.millrace.metadata.log.NewerVersionException;
+import io.millrace.monitoring.BrokerDiagnostics;
+import io.millrace.monitoring.prometheus.Telemetry;
+import io.millrace.partition.housekeeping.Housekeeping;
+import io.millrace.security.audit.AuditLog;
 import io.millrace.server.address.ClusterAddress;
 import io.millrace.server.address.ClusterAddressSelector;
 import io.millrace.server.memory.HeapMonitor;
 import io.millrace.server.port.PortSecurity;
 import io.millrace.server.port.UnauthenticatedPorts;
-import io.millrace.partition.housekeeping.Housekeeping;
-import io.millrace.monitoring.BrokerDiagnostics;
-import io.millrace.feature.iceberg.runtime.DeletedTopics;
-import io.millrace.monitoring.prometheus.Telemetry;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -54,13 +54,13 @@ public final class MillraceBroker implements RunningNode {
     private final SecureRandom random = new SecureRandom();
     private final StartupSteps steps = new StartupSteps();
     private final List<String> addresses = new ArrayList<>();
-    private Optional<InitialCredentials> newLogin = Optional.empty();
-    private final Promise<String> restartWanted = Promise.promise();
+    private Optional<InitialCredentials> initialCredentials = Optional.empty();
+    private final Promise<String> restartRequested = Promise.promise();
     private final Telemetry telemetry = new Telemetry();
     private final HeapBudget heap;
     private final HeapMonitor heapMonitor;
     private final ConnectionCapacity connections;
-    private final AuditLog trail;
+    private final AuditLog auditLog;
     private final PortSecurity security;
     private final HttpApi http;
 
@@ -70,7 +70,7 @@ public final class MillraceBroker implements RunningNode {
         this.heap = new HeapBudget(Runtime.getRuntime().maxMemory(), config.heapLimits());
         this.connections = ConnectionCapacity.of(heap, clock);
         this.heapMonitor = new HeapMonitor(heap, config.logDirs().get(0), clock, exit);
-        this.trail = new AuditLog(config.audit(), config.nodeId(), BuildVersion.text(), clock);
+        this.auditLog = new AuditLog(config.audit(), config.nodeId(), BuildVersion.text(), clock);
         this.security = new PortSecurity(config, clock);
         this.http = new HttpApi(config, security, heap, heapMonitor.report(), clock, random);
     }
@@ -90,11 +90,11 @@ public final class MillraceBroker implements RunningNode {
      */
     public static MillraceBroker start(BrokerConfig config, Clock clock, Consumer<String> exit) throws IOException {
         LogSettings.apply(config.logsJson() ? LogFormat.JSON : LogFormat.TEXT);
-        config.withoutEffect().ifPresent(log::warn);
-        config.trailingComments().ifPresent(log::warn);
+        config.ignoredConfigsWarning().ifPresent(log::warn);
+        config.trailingCommentsWarning().ifPresent(log::warn);
         UnauthenticatedPorts.warning(config).ifPresent(log::warn);
         boolean alone = config.cluster().isStandalone();
-        return start(config, clock, exit, alone ? MillraceBroker::alone : MillraceBroker::join);
+        return start(config, clock, exit, alone ? MillraceBroker::bootstrapStandalone : MillraceBroker::joinCluster);
     }
 
     /** Starts a clustered broker over a cluster connection that is already open. */
@@ -102,26 +102,26 @@ public final class MillraceBroker implements RunningNode {
         return start(config, clock, SHARED_PROCESS, broker -> {
             broker.listenForHttp(link.vertx());
             ClusterAddress own = ClusterAddress.of(InetAddress.getLoopbackAddress(), 0);
-            return new ClusterBootstrap(config, clock, broker.random, broker.heap, link).found(own, broker.steps);
+            return new ClusterBootstrap(config, clock, broker.random, broker.heap, link).bootstrap(own, broker.steps);
         });
     }
 
-    private static MillraceBroker start(BrokerConfig config, Clock clock, Consumer<String> exit, Groundwork groundwork)
-            throws IOException {
+    private static MillraceBroker start(
+            BrokerConfig config, Clock clock, Consumer<String> exit, Bootstrapper groundwork) throws IOException {
         while (true) {
             MillraceBroker broker = new MillraceBroker(config, clock, exit);
             broker.heapMonitor.start();
             broker.steps.done("the heap monitor", broker.heapMonitor::close);
             broker.steps.done("the metrics registry", broker.telemetry::close);
             try {
-                broker.start(groundwork.lay(broker));
+                broker.start(groundwork.bootstrap(broker));
                 return broker;
             } catch (OutOfMemoryError failed) {
                 broker.heapMonitor.exitIfOutOfHeap(failed);
                 throw failed;
             } catch (IOException | RuntimeException failed) {
                 broker.heapMonitor.exitIfOutOfHeap(failed);
-                boolean isLost = broker.restartWanted.future().isComplete()
+                boolean isLost = broker.restartRequested.future().isComplete()
                         || failed instanceof CommitUnknownException
                         || HazelcastNode.isRegrouping(failed);
                 broker.steps.undo();
@@ -138,19 +138,19 @@ public final class MillraceBroker implements RunningNode {
         return http.routes().orElseThrow();
     }
 
-    private BrokerResources alone() throws IOException {
+    private BrokerResources bootstrapStandalone() throws IOException {
         Vertx vertx = telemetry
                 .vertx(EventLoops.options(config))
                 .withTransport(new GuardedTransport(connections))
                 .build();
         steps.done("the event loops", () -> vertx.close().await());
         listenForHttp(vertx);
-        return StandaloneBootstrap.found(vertx, config, clock, random, heap, steps);
+        return StandaloneBootstrap.bootstrap(vertx, config, clock, random, heap, steps);
     }
 
-    private BrokerResources join() throws IOException {
+    private BrokerResources joinCluster() throws IOException {
         ClusterAddress own = new ClusterAddressSelector(clock).find(config);
-        UnauthenticatedPorts.warningOfCluster(config).ifPresent(warning -> log.warn("This broker is {}", warning));
+        UnauthenticatedPorts.interBrokerWarning(config).ifPresent(warning -> log.warn("This broker is {}", warning));
         ClusterLink link = HazelcastLink.open(
                 config,
                 own,
@@ -160,22 +160,22 @@ public final class MillraceBroker implements RunningNode {
                 telemetry,
                 connections,
                 this::listenForHttp,
-                http::tellOfWaiting,
-                restartWanted::tryComplete);
-        return new ClusterBootstrap(config, clock, random, heap, link).found(own, steps);
+                http::reportWaitReason,
+                restartRequested::tryComplete);
+        return new ClusterBootstrap(config, clock, random, heap, link).bootstrap(own, steps);
     }
 
     private void listenForHttp(Vertx vertx) {
-        security.askIssuers(vertx);
-        steps.done("the identity provider clients", security::leaveIssuers);
+        security.startJwksRefresh(vertx);
+        steps.done("the identity provider clients", security::stopJwksRefresh);
         http.listen(vertx);
-        steps.done("the HTTP listeners", http::settle);
+        steps.done("the HTTP listeners", http::awaitListeners);
     }
 
     /** The part of startup that differs between a standalone and a clustered broker. */
     @FunctionalInterface
-    private interface Groundwork {
-        BrokerResources lay(MillraceBroker broker) throws IOException;
+    private interface Bootstrapper {
+        BrokerResources bootstrap(MillraceBroker broker) throws IOException;
     }
 
     /**
@@ -189,7 +189,7 @@ public final class MillraceBroker implements RunningNode {
         OpenPartitions open = OpenPartitions.none(base.vertx());
         Optional<ClusterMember> member = base.cluster().map(part -> new ClusterMember(node, metadata, open, part));
         NodePartitions partitions =
-                member.map(ClusterMember::partitions).orElseGet(() -> NodePartitions.alone(node, metadata, open));
+                member.map(ClusterMember::partitions).orElseGet(() -> NodePartitions.standalone(node, metadata, open));
         BrokerMetrics figures = new BrokerMetrics(node, metadata, partitions);
         Coordinators coordinators = new Coordinators(node, metadata, open.directory());
         Mirrors mirrors = new Mirrors(node, metadata, open.directory());
@@ -198,36 +198,36 @@ public final class MillraceBroker implements RunningNode {
         member.ifPresent(ClusterMember::startReplication);
         coordinators.start();
 
-        metadata.tell(security::onImage);
-        figures.follow();
+        metadata.subscribe(security::onImage);
+        figures.subscribe();
         DeletedTopics deletedTables = new DeletedTopics(open.directory(), node.nodeId());
-        metadata.tell(deletedTables);
-        partitions.follow();
-        coordinators.follow();
-        mirrors.follow();
-        member.ifPresent(ClusterMember::follow);
+        metadata.subscribe(deletedTables);
+        partitions.subscribe();
+        coordinators.subscribe();
+        mirrors.subscribe();
+        member.ifPresent(ClusterMember::subscribe);
         metadata.start();
 
-        coordinators.endFirst();
-        member.ifPresent(ClusterMember::endReplicationFirst);
-        partitions.endReadsFirst();
+        coordinators.stopFirst();
+        member.ifPresent(ClusterMember::stopReplicationFirst);
+        partitions.stopReadsFirst();
 
         NodeServices services =
-                new ServiceStartup(node, metadata, partitions, coordinators, mirrors, trail, deletedTables).start();
-        trail.ruledBy(services.access());
+                new ServiceStartup(node, metadata, partitions, coordinators, mirrors, auditLog, deletedTables).start();
+        auditLog.setAuthorizer(services.access());
         Housekeeping housekeeping = partitions.housekeeping();
-        newLogin = InitialUser.make(config, services);
+        initialCredentials = InitialUser.create(config, services);
         KafkaListeners kafka = new KafkaListeners(node, metadata, security, services, connections);
         addresses.addAll(kafka.start());
         housekeeping.start();
-        member.ifPresent(ClusterMember::enter);
+        member.ifPresent(ClusterMember::awaitActive);
         openHttp(base, services, figures, kafka.endpoint());
         InitialUser.finish(config);
-        AuditLogWiring.noteStart(trail, config.nodeId());
+        AuditLogWiring.recordStart(auditLog, config.nodeId());
     }
 
     private void openHttp(BrokerResources base, NodeServices services, BrokerMetrics figures, KafkaEndpoint kafka) {
-        BrokerDiagnostics insight = figures.insight(kafka);
+        BrokerDiagnostics insight = figures.startDiagnostics(kafka);
         List<MetricsSource> sources = figures.sources(kafka, services, insight);
         addresses.addAll(http.open(base, services, insight, telemetry, sources));
         steps.done("HTTP request handling", http::close);
@@ -239,8 +239,8 @@ public final class MillraceBroker implements RunningNode {
     }
 
     @Override
-    public Optional<InitialCredentials> newLogin() {
-        return newLogin;
+    public Optional<InitialCredentials> initialCredentials() {
+        return initialCredentials;
     }
 
     @Override
@@ -249,12 +249,12 @@ public final class MillraceBroker implements RunningNode {
     }
 
     @Override
-    public CompletionStage<String> restartWanted() {
-        return restartWanted.future().toCompletionStage();
+    public CompletionStage<String> restartRequested() {
+        return restartRequested.future().toCompletionStage();
     }
 
     @Override
-    public String stopping() {
+    public String stoppingComponent() {
         return steps.undoing();
     }
 

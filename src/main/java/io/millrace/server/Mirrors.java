@@ -1,15 +1,15 @@
 package io.millrace.server;
 
-import io.millrace.metadata.controller.MirrorDecisions;
-import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.feature.mirror.runtime.MirrorService;
-import io.millrace.feature.mirror.runtime.OpenLinks;
-import io.millrace.feature.mirror.source.KafkaSources;
-import io.millrace.partition.HostedPartitions;
 import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.coordinator.group.service.LogViews;
 import io.millrace.coordinator.transaction.service.TransactionMarkers;
+import io.millrace.feature.mirror.runtime.MirrorService;
+import io.millrace.feature.mirror.runtime.OpenLinks;
+import io.millrace.feature.mirror.source.KafkaSources;
 import io.millrace.feature.queues.partition.ShareOffsets;
+import io.millrace.metadata.controller.MirrorDecisions;
+import io.millrace.metadata.runtime.MetadataCommands;
+import io.millrace.partition.HostedPartitions;
 import io.vertx.core.Future;
 import java.util.function.Supplier;
 
@@ -18,13 +18,13 @@ final class Mirrors {
     private final BrokerContext node;
     private final NodeMetadata metadata;
     private final HostedPartitions directory;
-    private final OpenLinks open;
+    private final OpenLinks openLinks;
 
     Mirrors(BrokerContext node, NodeMetadata metadata, HostedPartitions directory) {
         this.node = node;
         this.metadata = metadata;
         this.directory = directory;
-        this.open = new OpenLinks(
+        this.openLinks = new OpenLinks(
                 node.vertx(),
                 node.nodeId(),
                 directory,
@@ -34,8 +34,8 @@ final class Mirrors {
     }
 
     /** Subscribes mirroring to metadata images, after partition hosting. */
-    void follow() {
-        metadata.tell(open);
+    void subscribe() {
+        metadata.subscribe(openLinks);
     }
 
     /**
@@ -50,9 +50,9 @@ final class Mirrors {
             LogViews logs,
             TransactionMarkers markers,
             Supplier<Future<?>> positionsTopic) {
-        node.steps().done("mirroring", () -> open.stop().await());
+        node.steps().done("mirroring", () -> openLinks.stop().await());
         MirrorService service = new MirrorService(
-                new MirrorService.Ports(
+                new MirrorService.Dependencies(
                         node.vertx(),
                         node.nodeId(),
                         metadata.controller(),
@@ -66,7 +66,7 @@ final class Mirrors {
                         markers,
                         positionsTopic,
                         node.clock()),
-                open);
+                openLinks);
         Runnable end = service.start();
         node.steps().done("the mirror link monitor", end::run);
         return service;

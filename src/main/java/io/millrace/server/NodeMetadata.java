@@ -1,5 +1,7 @@
 package io.millrace.server;
 
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.memory.HeapUse;
 import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.metadata.controller.Controller;
 import io.millrace.metadata.controller.ControllerTasks;
@@ -7,8 +9,6 @@ import io.millrace.metadata.runtime.ControllerBackgroundTasks;
 import io.millrace.metadata.runtime.ControllerVerticle;
 import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.metadata.runtime.MetadataLimits;
-import io.millrace.common.memory.HeapUse;
-import io.millrace.common.config.BrokerConfig;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
@@ -31,7 +31,7 @@ final class NodeMetadata {
     }
 
     private static ControllerVerticle controller(BrokerContext node) {
-        BrokerResources base = node.foundation();
+        BrokerResources base = node.resources();
         return base.cluster()
                 .map(part -> new ControllerVerticle(
                         node.nodeId(),
@@ -42,8 +42,8 @@ final class NodeMetadata {
     }
 
     /** Adds an image listener, which is notified after those added earlier. Must be called before {@link #start}. */
-    void tell(ImageListener listener) {
-        controller.tell(listener);
+    void subscribe(ImageListener listener) {
+        controller.subscribe(listener);
     }
 
     /** Deploys the controller once all image listeners are registered. Partitions are open when this returns. */
@@ -55,7 +55,7 @@ final class NodeMetadata {
                 .setWorkerPoolSize(1);
         String id = vertx.deployVerticle(controller, worker).await();
         node.steps().done("the controller", () -> {
-            controller.refuseCommands();
+            controller.rejectCommands();
             vertx.undeploy(id).await();
         });
     }

@@ -1,10 +1,10 @@
 package io.millrace.server;
 
-import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.common.OperationError;
-import io.millrace.common.memory.HeapUse;
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.memory.HeapUse;
 import io.millrace.kafka.net.SocketWorkers;
+import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.partition.PartitionReconciler;
 import io.millrace.partition.PartitionVerticles;
 import io.millrace.partition.housekeeping.Housekeeping;
@@ -18,28 +18,32 @@ import java.util.function.Supplier;
 final class NodePartitions {
     private final BrokerContext node;
     private final NodeMetadata metadata;
-    private final OpenPartitions open;
+    private final OpenPartitions openPartitions;
     private final PartitionVerticles owners;
-    private final Supplier<Optional<OperationError>> doubt;
+    private final Supplier<Optional<OperationError>> staleAclError;
 
     NodePartitions(
             BrokerContext node,
             NodeMetadata metadata,
-            OpenPartitions open,
+            OpenPartitions openPartitions,
             PartitionVerticles owners,
-            Supplier<Optional<OperationError>> doubt) {
+            Supplier<Optional<OperationError>> staleAclError) {
         this.node = node;
         this.metadata = metadata;
-        this.open = open;
+        this.openPartitions = openPartitions;
         this.owners = owners;
-        this.doubt = doubt;
+        this.staleAclError = staleAclError;
     }
 
     /** Creates the partitions of a standalone broker, without replication. */
-    static NodePartitions alone(BrokerContext node, NodeMetadata metadata, OpenPartitions open) {
+    static NodePartitions standalone(BrokerContext node, NodeMetadata metadata, OpenPartitions openPartitions) {
         PartitionVerticles owners = new PartitionVerticles(
-                node.vertx(), node.config(), node.clock(), open.directory(), new SocketWorkers(node.vertx())::on);
-        return new NodePartitions(node, metadata, open, owners, Optional::empty);
+                node.vertx(),
+                node.config(),
+                node.clock(),
+                openPartitions.directory(),
+                new SocketWorkers(node.vertx())::contextOn);
+        return new NodePartitions(node, metadata, openPartitions, owners, Optional::empty);
     }
 
     /** Starts the partition owners, initially without partitions. */
@@ -49,39 +53,39 @@ final class NodePartitions {
     }
 
     /** Subscribes to metadata images and opens the partitions that they assign to this broker. */
-    void follow() {
+    void subscribe() {
         BrokerConfig config = node.config();
         PartitionReconciler hosting = new PartitionReconciler(
                 node.vertx(),
                 node.nodeId(),
-                node.foundation().logs(),
-                open.directory(),
+                node.resources().logs(),
+                openPartitions.directory(),
                 owners,
                 (image, topic) -> EffectiveConfigs.ofTopic(EffectiveConfigs.ofBroker(config, image), topic));
-        metadata.tell(new PartitionAccounting(node.heap().account(HeapUse.PARTITIONS), node.nodeId()));
-        metadata.tell(hosting);
-        metadata.tell(new PartitionOwnerScaler(
+        metadata.subscribe(new PartitionAccounting(node.heap().account(HeapUse.PARTITIONS), node.nodeId()));
+        metadata.subscribe(hosting);
+        metadata.subscribe(new PartitionOwnerScaler(
                 owners, image -> EffectiveConfigs.ofBroker(config, image).partitionInstances()));
         // Stopped after the controller, because any new image may require opening files.
         node.steps().done("partition hosting", () -> hosting.stop().await());
     }
 
     /** Makes disk reads stop before everything started so far. */
-    void endReadsFirst() {
-        node.steps().done("disk reads", () -> open.coldReads().drain().await());
+    void stopReadsFirst() {
+        node.steps().done("disk reads", () -> openPartitions.coldReads().drain().await());
     }
 
     /** Sets up replica moves between log directories, and resumes those interrupted by a shutdown. */
     ReplicaMoves moves() {
         ReplicaMoves moves = new ReplicaMoves(
                 node.vertx(),
-                node.foundation().logs().moves(),
+                node.resources().logs().moves(),
                 () -> metadata.config().replicaAlterLogDirsIoMaxBytesPerSecond());
         node.steps()
                 .done(
                         "replica moves between log directories",
                         () -> moves.stop().await());
-        moves.resume(open.directory());
+        moves.resume(openPartitions.directory());
         return moves;
     }
 
@@ -92,19 +96,19 @@ final class NodePartitions {
                 node.config(),
                 () -> metadata.config().housekeeping().cleanerBackoffMs(),
                 node.clock(),
-                node.foundation().logs(),
-                open.directory());
+                node.resources().logs(),
+                openPartitions.directory());
         node.steps().done("housekeeping", () -> housekeeping.stop().await());
         return housekeeping;
     }
 
-    OpenPartitions open() {
-        return open;
+    OpenPartitions openPartitions() {
+        return openPartitions;
     }
 
     /** Supplies the error for clients while this broker's credentials and ACLs may be stale. */
-    Supplier<Optional<OperationError>> doubt() {
-        return doubt;
+    Supplier<Optional<OperationError>> staleAclError() {
+        return staleAclError;
     }
 
     PartitionVerticles owners() {

@@ -55,7 +55,7 @@ public final class NodeRestore implements Restoration {
     }
 
     private static CommandFailure failure(IOException refused) {
-        return CommandFailure.failed(EmbeddedMessage.ended(FileErrorMessages.of(refused)), refused);
+        return CommandFailure.failed(EmbeddedMessage.asSentence(FileErrorMessages.describe(refused)), refused);
     }
 
     @Override
@@ -64,11 +64,13 @@ public final class NodeRestore implements Restoration {
                 restorePlan.state().image().brokers().keySet().stream().sorted().toList();
         List<String> plan = new ArrayList<>();
         plan.add("Cluster " + restorePlan.state().image().clusterId() + " will be restored to its state at "
-                + restorePlan.copiedAt() + " from " + cluster.address() + ". This is broker " + restorePlan.nodeId()
+                + restorePlan.backedUpAt() + " from " + cluster.address() + ". This is broker " + restorePlan.nodeId()
                 + ", with log directories " + config.logDirs() + ".");
-        say(plan, "Served from remote storage, without the newest records that were not uploaded", Source.STORE);
-        say(plan, "Downloaded to disk, " + DisplayFormat.bytes((double) restorePlan.copiedBytes()), Source.COPY);
-        say(plan, "Empty, because they have no data in remote storage", Source.NOWHERE);
+        describeSource(
+                plan, "Served from remote storage, without the newest records that were not uploaded", Source.STORE);
+        describeSource(
+                plan, "Downloaded to disk, " + DisplayFormat.bytes((double) restorePlan.downloadBytes()), Source.COPY);
+        describeSource(plan, "Empty, because they have no data in remote storage", Source.NOWHERE);
         if (nodes.size() > 1) {
             plan.add("The cluster has brokers " + nodes
                     + ". Restore a majority of them before you start the first one. The others can then start with"
@@ -81,7 +83,7 @@ public final class NodeRestore implements Restoration {
         return plan;
     }
 
-    private void say(List<String> plan, String what, Source source) {
+    private void describeSource(List<String> plan, String what, Source source) {
         List<String> topics = restorePlan.topics(source);
         if (!topics.isEmpty()) {
             plan.add(what + ": " + DisplayFormat.names(topics) + ".");
@@ -89,14 +91,14 @@ public final class NodeRestore implements Restoration {
     }
 
     @Override
-    public List<String> missing() {
+    public List<String> missingRanges() {
         return restorePlan.missing();
     }
 
     @Override
-    public List<String> carryOut(boolean allowMissing) {
+    public List<String> execute(boolean allowMissing) {
         try {
-            List<String> defects = cluster.carryOut(restorePlan, config.logDirs(), allowMissing);
+            List<String> defects = cluster.restore(restorePlan, config.logDirs(), allowMissing);
             return defects.isEmpty() && restorePlan.missing().isEmpty()
                     ? List.of("Verified: the checksums, sizes and end offsets of " + count(Source.COPY)
                             + " on the disk, and the presence and size of every segment of " + count(Source.STORE)

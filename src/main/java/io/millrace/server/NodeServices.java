@@ -1,6 +1,22 @@
 package io.millrace.server;
 
 import ch.qos.logback.classic.LoggerContext;
+import io.millrace.common.Clock;
+import io.millrace.common.OperationError;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.DelegationTokenConfig;
+import io.millrace.common.memory.HeapBudget;
+import io.millrace.coordinator.group.service.GroupDiagnostics;
+import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.coordinator.transaction.service.ProducerIdService;
+import io.millrace.coordinator.transaction.service.TransactionOwners;
+import io.millrace.coordinator.transaction.service.TransactionService;
+import io.millrace.feature.mirror.runtime.MirrorService;
+import io.millrace.feature.queues.kafka.ShareApis;
+import io.millrace.feature.queues.partition.ShareOffsets;
+import io.millrace.feature.queues.partition.ShareService;
+import io.millrace.feature.schemas.service.SchemaRegistryModule;
+import io.millrace.feature.tiering.runtime.Tiering;
 import io.millrace.kafka.api.ApiTable;
 import io.millrace.kafka.api.access.AccessApis;
 import io.millrace.kafka.api.admin.AdminApis;
@@ -8,32 +24,16 @@ import io.millrace.kafka.api.audit.RequestAudit;
 import io.millrace.kafka.api.connection.ConnectionApis;
 import io.millrace.kafka.api.data.DataApis;
 import io.millrace.kafka.api.group.GroupApis;
-import io.millrace.feature.queues.kafka.ShareApis;
 import io.millrace.kafka.api.streams.StreamsApis;
 import io.millrace.kafka.api.telemetry.TelemetryApis;
 import io.millrace.kafka.api.token.TokenApis;
 import io.millrace.kafka.api.topic.TopicApis;
 import io.millrace.kafka.api.transaction.TransactionApis;
-import io.millrace.security.audit.AuditLog;
 import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.access.AccessService;
 import io.millrace.metadata.controller.Controller;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.common.Clock;
-import io.millrace.common.OperationError;
-import io.millrace.common.memory.HeapBudget;
-import io.millrace.common.config.BrokerConfig;
-import io.millrace.common.config.DelegationTokenConfig;
-import io.millrace.feature.mirror.runtime.MirrorService;
-import io.millrace.security.quota.QuotaMeters;
-import io.millrace.security.access.AccessPolicy;
-import io.millrace.security.access.AclAuthorizer;
-import io.millrace.security.delegation.TokenSecrets;
-import io.millrace.metadata.access.AccessService;
-import io.millrace.monitoring.clients.ClientMetricsStore;
-import io.millrace.partition.disk.DiskSpaceMonitor;
-import io.millrace.coordinator.group.service.GroupDiagnostics;
-import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.metadata.service.ConfigService;
 import io.millrace.metadata.service.CoordinatorLookup;
 import io.millrace.metadata.service.DryRunMetadata;
@@ -43,15 +43,15 @@ import io.millrace.metadata.service.ReadOnlyMetadata;
 import io.millrace.metadata.service.TokenService;
 import io.millrace.metadata.service.TopicService;
 import io.millrace.metadata.service.UserService;
+import io.millrace.monitoring.clients.ClientMetricsStore;
+import io.millrace.partition.disk.DiskSpaceMonitor;
 import io.millrace.partition.logdir.LogDirService;
 import io.millrace.partition.logdir.LoggerLevels;
-import io.millrace.feature.schemas.service.SchemaRegistryModule;
-import io.millrace.coordinator.transaction.service.ProducerIdService;
-import io.millrace.coordinator.transaction.service.TransactionOwners;
-import io.millrace.coordinator.transaction.service.TransactionService;
-import io.millrace.feature.queues.partition.ShareOffsets;
-import io.millrace.feature.queues.partition.ShareService;
-import io.millrace.feature.tiering.runtime.Tiering;
+import io.millrace.security.access.AccessPolicy;
+import io.millrace.security.access.AclAuthorizer;
+import io.millrace.security.audit.AuditLog;
+import io.millrace.security.delegation.TokenSecrets;
+import io.millrace.security.quota.QuotaMeters;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -113,22 +113,22 @@ record NodeServices(
                 new QuotaService(metadata, cluster));
         GroupApis.addTo(apis, coordinators, groups, cluster);
         ShareApis.addTo(apis, groups, shares, shareOffsets, cluster, config.fetchMaxBytes());
-        StreamsApis.addTo(apis, groups, topics, this::knowStreamsGroups);
-        TransactionApis.addTo(apis, transactions, producerIds, transactionOwners::saw);
-        warnIfShut();
+        StreamsApis.addTo(apis, groups, topics, this::supportsStreamsGroups);
+        TransactionApis.addTo(apis, transactions, producerIds, transactionOwners::recordOwner);
+        warnIfNoSuperUser();
         AclAuthorizer access = access();
         AccessApis.addTo(apis, new AccessService(metadata, cluster, access));
         TokenApis.addTo(apis, tokens(clock));
-        ApiTable guarded = apis.build().controlledBy(access);
-        return trail.isOn() ? guarded.watched(new RequestAudit(trail, cluster, access.isOn())) : guarded;
+        ApiTable guarded = apis.build().withAuthorizer(access);
+        return trail.isEnabled() ? guarded.withObserver(new RequestAudit(trail, cluster, access.isEnabled())) : guarded;
     }
 
     /**
      * Returns whether all brokers support streams groups. One that does not would revoke the members' tasks on becoming
      * their coordinator.
      */
-    private boolean knowStreamsGroups() {
-        return config.cluster().isStandalone() || cluster.level() >= ChangeKind.STREAMS_GROUPS.number();
+    private boolean supportsStreamsGroups() {
+        return config.cluster().isStandalone() || cluster.featureLevel() >= ChangeKind.STREAMS_GROUPS.number();
     }
 
     private TokenService tokens(Clock clock) {
@@ -137,9 +137,9 @@ record NodeServices(
     }
 
     /** Without a super user, no principal could create the first ACL. */
-    private void warnIfShut() {
-        boolean ruled = !cluster.image().security().rules().byPattern().isEmpty();
-        if (config.accessControlled() && config.superUsers().isEmpty() && !config.openWithoutRules() && !ruled) {
+    private void warnIfNoSuperUser() {
+        boolean ruled = !cluster.image().security().acls().byPattern().isEmpty();
+        if (config.aclsEnabled() && config.superUsers().isEmpty() && !config.allowEveryoneIfNoAcl() && !ruled) {
             log.warn("ACLs are enabled, but no ACLs or super users exist, so all requests will be denied. Only a"
                     + " super user can create the first ACL. Set super.users=User:NAME and restart the broker.");
         }
@@ -151,15 +151,15 @@ record NodeServices(
     }
 
     static AclAuthorizer access(BrokerConfig config, ClusterView cluster) {
-        Optional<AccessPolicy> policy = config.accessControlled()
-                ? Optional.of(new AccessPolicy(Set.copyOf(config.superUsers()), config.openWithoutRules()))
+        Optional<AccessPolicy> policy = config.aclsEnabled()
+                ? Optional.of(new AccessPolicy(Set.copyOf(config.superUsers()), config.allowEveryoneIfNoAcl()))
                 : Optional.empty();
-        return new AclAuthorizer(policy, () -> cluster.image().security().rules());
+        return new AclAuthorizer(policy, () -> cluster.image().security().acls());
     }
 
     /** Returns a view of these services that rejects all mutations. */
     NodeServices readOnly() {
-        return over(new ReadOnlyMetadata(metadata))
+        return withMetadata(new ReadOnlyMetadata(metadata))
                 .with(
                         new DataApis.Services(
                                 ReadOnlyServices.produce(),
@@ -173,11 +173,11 @@ record NodeServices(
     }
 
     /** Returns a dry-run view of these services, in which metadata commands are evaluated but not committed. */
-    NodeServices tentative() {
-        return over(new DryRunMetadata(metadata));
+    NodeServices dryRun() {
+        return withMetadata(new DryRunMetadata(metadata));
     }
 
-    private NodeServices over(MetadataCommands other) {
+    private NodeServices withMetadata(MetadataCommands other) {
         return new NodeServices(
                 config,
                 cluster,

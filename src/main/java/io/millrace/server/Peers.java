@@ -1,7 +1,7 @@
 package io.millrace.server;
 
-import io.millrace.server.member.LostMembers;
 import io.millrace.cluster.rpc.EventBusPeerCalls;
+import io.millrace.server.member.LostMembers;
 
 /**
  * Creates the inter-broker RPC client, whose calls fail when the target broker is lost. Used only during broker

@@ -1,11 +1,10 @@
 package io.millrace.server;
 
-import io.millrace.common.PartitionId;
-
 import io.millrace.common.EpochEnd;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.common.PartitionId;
 import io.millrace.common.TimestampOffset;
 import io.millrace.coordinator.group.command.ConsumerGroupDescribe;
 import io.millrace.coordinator.group.command.DescribeGroup;
@@ -13,15 +12,11 @@ import io.millrace.coordinator.group.command.GroupCommand;
 import io.millrace.coordinator.group.command.ListGroups;
 import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.coordinator.group.command.RebalanceHistory;
+import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.coordinator.transaction.AddPartitions;
 import io.millrace.coordinator.transaction.ListTransactions;
 import io.millrace.coordinator.transaction.ProducerIdentity;
 import io.millrace.coordinator.transaction.Transaction;
-import io.millrace.partition.service.OffsetService;
-import io.millrace.partition.service.PartitionRef;
-import io.millrace.partition.service.ProduceService;
-import io.millrace.coordinator.group.service.GroupService;
-import io.millrace.partition.logdir.LogDirService;
 import io.millrace.coordinator.transaction.service.TransactionMarkers;
 import io.millrace.coordinator.transaction.service.TransactionService;
 import io.millrace.feature.queues.partition.SessionlessShareRequest;
@@ -29,6 +24,10 @@ import io.millrace.feature.queues.partition.SessionlessShareService;
 import io.millrace.feature.queues.partition.ShareFetchParams;
 import io.millrace.feature.queues.partition.SharePartitionStatus;
 import io.millrace.feature.queues.partition.ShareReply;
+import io.millrace.partition.logdir.LogDirService;
+import io.millrace.partition.service.OffsetService;
+import io.millrace.partition.service.PartitionRef;
+import io.millrace.partition.service.ProduceService;
 import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -39,27 +38,27 @@ import java.util.Optional;
 
 /** Read-only views of the services, which reject all mutations. Stateless. */
 public final class ReadOnlyServices {
-    public static final String SENTENCE =
+    public static final String ERROR_MESSAGE =
             "This broker rejects changes over HTTP because http.read.only=true is set. Use a Kafka client.";
 
-    private static final OperationError REFUSAL = new OperationError(Reason.POLICY_VIOLATION, SENTENCE);
+    private static final OperationError READ_ONLY_ERROR = new OperationError(Reason.POLICY_VIOLATION, ERROR_MESSAGE);
 
     private ReadOnlyServices() {}
 
-    private static <T> Outcome<T> refused() {
-        return new Outcome.Refused<>(REFUSAL);
+    private static <T> Outcome<T> rejected() {
+        return new Outcome.Refused<>(READ_ONLY_ERROR);
     }
 
     /** Rejects all appends. */
     public static ProduceService produce() {
         return (commands, transaction, acks, timeoutMs) ->
-                Future.succeededFuture(Collections.nCopies(commands.size(), refused()));
+                Future.succeededFuture(Collections.nCopies(commands.size(), rejected()));
     }
 
     /** Rejects all marker writes. */
     public static TransactionMarkers markers() {
         return marker ->
-                Future.succeededFuture(Collections.nCopies(marker.partitions().size(), Optional.of(REFUSAL)));
+                Future.succeededFuture(Collections.nCopies(marker.partitions().size(), Optional.of(READ_ONLY_ERROR)));
     }
 
     /** Allows only describing groups and fetching their committed offsets. */
@@ -67,7 +66,7 @@ public final class ReadOnlyServices {
         return new GroupService() {
             @Override
             public <R> Future<Outcome<R>> submit(String groupId, GroupCommand<R> command) {
-                return isQuestion(command) ? groups.submit(groupId, command) : Future.succeededFuture(refused());
+                return isReadOnly(command) ? groups.submit(groupId, command) : Future.succeededFuture(rejected());
             }
 
             @Override
@@ -77,7 +76,7 @@ public final class ReadOnlyServices {
         };
     }
 
-    private static boolean isQuestion(GroupCommand<?> command) {
+    private static boolean isReadOnly(GroupCommand<?> command) {
         return command instanceof DescribeGroup
                 || command instanceof ConsumerGroupDescribe
                 || command instanceof ListGroups
@@ -89,27 +88,27 @@ public final class ReadOnlyServices {
     public static TransactionService transactions(TransactionService transactions) {
         return new TransactionService() {
             @Override
-            public Future<Outcome<ProducerIdentity>> begin(
+            public Future<Outcome<ProducerIdentity>> initProducer(
                     String transactionalId, int timeoutMs, Optional<ProducerIdentity> expected) {
-                return Future.succeededFuture(refused());
+                return Future.succeededFuture(rejected());
             }
 
             @Override
-            public Future<List<Optional<OperationError>>> add(AddPartitions command) {
+            public Future<List<Optional<OperationError>>> addPartitions(AddPartitions command) {
                 return Future.succeededFuture(
-                        Collections.nCopies(command.partitions().size(), Optional.of(REFUSAL)));
+                        Collections.nCopies(command.partitions().size(), Optional.of(READ_ONLY_ERROR)));
             }
 
             @Override
             public Future<Optional<OperationError>> addOffsets(
                     String transactionalId, ProducerIdentity producer, String groupId) {
-                return Future.succeededFuture(Optional.of(REFUSAL));
+                return Future.succeededFuture(Optional.of(READ_ONLY_ERROR));
             }
 
             @Override
             public Future<Outcome<ProducerIdentity>> end(
                     String transactionalId, ProducerIdentity producer, boolean commit, int clientVersion) {
-                return Future.succeededFuture(refused());
+                return Future.succeededFuture(rejected());
             }
 
             @Override
@@ -128,15 +127,19 @@ public final class ReadOnlyServices {
     public static SessionlessShareService shares(SessionlessShareService shares) {
         return new SessionlessShareService() {
             @Override
-            public Future<ShareReply> visit(SessionlessShareRequest visit, ShareFetchParams wishes) {
+            public Future<ShareReply> fetchSessionless(
+                    SessionlessShareRequest fetchSessionless, ShareFetchParams wishes) {
                 Map<PartitionId, Optional<OperationError>> refused = new HashMap<>();
-                visit.acknowledgements().keySet().forEach(place -> refused.put(place, Optional.of(REFUSAL)));
+                fetchSessionless
+                        .acknowledgements()
+                        .keySet()
+                        .forEach(place -> refused.put(place, Optional.of(READ_ONLY_ERROR)));
                 return Future.succeededFuture(new ShareReply(0, refused, List.of()));
             }
 
             @Override
-            public Future<Outcome<Long>> reopen(String groupId, PartitionId place, List<Long> offsets, int times) {
-                return Future.succeededFuture(refused());
+            public Future<Outcome<Long>> redrive(String groupId, PartitionId place, List<Long> offsets, int times) {
+                return Future.succeededFuture(rejected());
             }
 
             @Override
@@ -165,13 +168,13 @@ public final class ReadOnlyServices {
             }
 
             @Override
-            public Future<Outcome<EpochEnd>> endOfEpoch(PartitionRef partition, int leaderEpoch) {
-                return offsets.endOfEpoch(partition, leaderEpoch);
+            public Future<Outcome<EpochEnd>> endOffsetForEpoch(PartitionRef partition, int leaderEpoch) {
+                return offsets.endOffsetForEpoch(partition, leaderEpoch);
             }
 
             @Override
             public Future<Outcome<Long>> deleteRecords(PartitionRef partition, long beforeOffset, int timeoutMs) {
-                return Future.succeededFuture(refused());
+                return Future.succeededFuture(rejected());
             }
         };
     }
@@ -180,13 +183,13 @@ public final class ReadOnlyServices {
     public static LogDirService logDirs(LogDirService logDirs) {
         return new LogDirService() {
             @Override
-            public Future<List<LogDirFacts>> describe() {
+            public Future<List<LogDirDescription>> describe() {
                 return logDirs.describe();
             }
 
             @Override
             public Future<List<Outcome<Path>>> alterReplicaDirs(List<ReplicaMove> moves) {
-                return Future.succeededFuture(Collections.nCopies(moves.size(), refused()));
+                return Future.succeededFuture(Collections.nCopies(moves.size(), rejected()));
             }
         };
     }

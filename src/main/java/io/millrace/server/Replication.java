@@ -1,7 +1,13 @@
 package io.millrace.server;
 
+import io.millrace.common.Clock;
+import io.millrace.common.OperationError;
 import io.millrace.common.PartitionId;
-
+import io.millrace.common.TopicId;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.kafka.net.SocketWorkers;
+import io.millrace.kafka.net.replica.ReplicaSocketOptions;
+import io.millrace.kafka.net.replica.SocketReplicaTransport;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.Membership;
 import io.millrace.metadata.controller.IsrDecisions;
@@ -9,21 +15,14 @@ import io.millrace.metadata.runtime.CommittedIsrChanges;
 import io.millrace.metadata.runtime.ControllerVerticle;
 import io.millrace.metadata.runtime.IsrWithdrawals;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.common.Clock;
-import io.millrace.common.OperationError;
-import io.millrace.common.TopicId;
-import io.millrace.common.config.BrokerConfig;
-import io.millrace.kafka.net.SocketWorkers;
-import io.millrace.kafka.net.replica.ReplicaSocketOptions;
-import io.millrace.kafka.net.replica.SocketReplicaTransport;
-import io.millrace.server.BrokerResources.ClusterPart;
-import io.millrace.server.member.LostMembers;
 import io.millrace.partition.PartitionVerticles;
 import io.millrace.partition.ReplicaPorts;
 import io.millrace.partition.replication.ReplicaFetchServer;
 import io.millrace.partition.replication.ReplicaFetchers;
 import io.millrace.partition.replication.ReplicationThrottle;
 import io.millrace.partition.replication.ReplicationThrottle.Side;
+import io.millrace.server.BrokerResources.ClusterResources;
+import io.millrace.server.member.LostMembers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -34,14 +33,14 @@ import java.util.function.Supplier;
 /** Wires partition replication between this broker and the others. Started and stopped by the broker. */
 final class Replication {
     private final PartitionVerticles partitions;
-    private final ReplicaFetchers fetching;
+    private final ReplicaFetchers fetchers;
     private final ReplicaFetchServer server;
 
     Replication(
             BrokerContext node,
             ControllerVerticle cluster,
             OpenPartitions open,
-            ClusterPart part,
+            ClusterResources part,
             Supplier<Optional<OperationError>> majority) {
         Vertx vertx = node.vertx();
         BrokerConfig config = node.config();
@@ -54,7 +53,7 @@ final class Replication {
                 clock,
                 config.nodeId(),
                 ReplicaSocketOptions.of(config, part.host(), self.incarnation(), part.sockets()));
-        this.fetching = new ReplicaFetchers(
+        this.fetchers = new ReplicaFetchers(
                 config.nodeId(),
                 self::brokerEpoch,
                 vertx,
@@ -69,8 +68,8 @@ final class Replication {
                 clock,
                 open.directory(),
                 new ReplicaPorts(
-                        new CommittedIsrChanges(cluster), fetching, withdrawals(cluster, config.nodeId()), majority),
-                workers::on);
+                        new CommittedIsrChanges(cluster), fetchers, withdrawals(cluster, config.nodeId()), majority),
+                workers::contextOn);
         this.server = new ReplicaFetchServer(
                 vertx,
                 context,
@@ -86,15 +85,13 @@ final class Replication {
         return new IsrWithdrawals() {
             @Override
             public Future<?> withdraw(TopicId topicId, int partition) {
-                return metadata.submit(state -> IsrDecisions.withdraw(state, nodeId, topicId, partition));
+                return metadata.submit(state -> IsrDecisions.removeFromIsr(state, nodeId, topicId, partition));
             }
 
             @Override
             public Future<?> withdrawAll(Set<PartitionId> partitions) {
-                return metadata.submit(state -> IsrDecisions.withdraw(
-                        state,
-                        nodeId,
-                        (topic, number) -> partitions.contains(new PartitionId(topic.id(), number))));
+                return metadata.submit(state -> IsrDecisions.removeFromIsr(
+                        state, nodeId, (topic, number) -> partitions.contains(new PartitionId(topic.id(), number))));
             }
         };
     }
@@ -104,7 +101,7 @@ final class Replication {
      * for that one.
      */
     private static Context replicationContext(SocketWorkers workers, int owners) {
-        return workers.on(owners == 1 ? PartitionVerticles.ownerThread(0) : "millrace-replication");
+        return workers.contextOn(owners == 1 ? PartitionVerticles.ownerThread(0) : "millrace-replication");
     }
 
     private void wakeOwners() {
@@ -119,13 +116,13 @@ final class Replication {
     void start(Membership membership) {
         server.start().await();
         new LostMembers(membership).onLost(node -> {
-            fetching.memberLost(node);
-            server.memberLost(node);
+            fetchers.onBrokerLost(node);
+            server.onBrokerLost(node);
         });
     }
 
     void stop() {
-        fetching.stop().await();
+        fetchers.stop().await();
         server.stop().await();
     }
 }

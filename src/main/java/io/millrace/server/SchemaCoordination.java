@@ -1,21 +1,21 @@
 package io.millrace.server;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.runtime.ImageListener;
-import io.millrace.common.memory.HeapUse;
+import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.config.GroupConfig.InternalTopic;
+import io.millrace.common.memory.HeapUse;
 import io.millrace.coordinator.runtime.CoordinatorHosting;
 import io.millrace.coordinator.runtime.CoordinatorKind;
 import io.millrace.coordinator.runtime.Effects;
 import io.millrace.feature.schemas.coordinator.SchemaEvent;
 import io.millrace.feature.schemas.coordinator.SchemaEventCodec;
 import io.millrace.feature.schemas.coordinator.SchemaRegistry;
-import io.millrace.partition.HostedPartitions;
-import io.millrace.cluster.rpc.PeerCalls;
-import io.millrace.partition.service.FetchService;
-import io.millrace.metadata.service.InternalTopicService;
 import io.millrace.feature.schemas.service.SchemaLog;
 import io.millrace.feature.schemas.service.SchemaRegistryModule;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.runtime.ImageListener;
+import io.millrace.metadata.service.InternalTopicService;
+import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.service.FetchService;
 import io.vertx.core.Future;
 
 /** Wires the schema registry of a broker. Used only during broker startup. */

@@ -1,19 +1,39 @@
 package io.millrace.server;
 
+import io.millrace.cluster.quota.QuotaExchange;
+import io.millrace.cluster.rpc.EventBusPeerCalls;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.coordinator.group.service.GroupMonitor;
+import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.coordinator.group.service.LogViews;
+import io.millrace.coordinator.group.service.RaisedAlerts;
+import io.millrace.coordinator.transaction.service.TransactionOwners;
+import io.millrace.feature.iceberg.runtime.DeletedTopics;
+import io.millrace.feature.iceberg.runtime.TableEndOffsetSync;
+import io.millrace.feature.iceberg.runtime.TableShards;
+import io.millrace.feature.queues.partition.ShareOffsets;
+import io.millrace.feature.queues.partition.ShareService;
+import io.millrace.feature.schemas.service.SchemaRegistryModule;
+import io.millrace.feature.tiering.runtime.Tiering;
+import io.millrace.http.cluster.RoutedAppends;
 import io.millrace.kafka.api.data.DataApis;
-import io.millrace.security.audit.AuditLog;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.controller.Controller;
 import io.millrace.metadata.runtime.ControllerVerticle;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.common.config.BrokerConfig;
-import io.millrace.http.cluster.RoutedAppends;
-import io.millrace.partition.HostedPartitions;
-import io.millrace.partition.housekeeping.ReplicaMoves;
-import io.millrace.partition.waiting.BlockingPool;
-import io.millrace.cluster.rpc.EventBusPeerCalls;
-import io.millrace.security.quota.QuotaMeters;
+import io.millrace.metadata.service.ClusterWideMetadata;
+import io.millrace.metadata.service.ConfigService;
+import io.millrace.metadata.service.CoordinatorLookup;
+import io.millrace.metadata.service.ExpiredTokenCleaner;
+import io.millrace.metadata.service.InternalTopicService;
+import io.millrace.metadata.service.PartitionAdminService;
+import io.millrace.metadata.service.TopicService;
 import io.millrace.monitoring.clients.ClientMetricsStore;
+import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.disk.DiskSpaceMonitor;
+import io.millrace.partition.disk.LowDiskSpaceState;
+import io.millrace.partition.housekeeping.ReplicaMoves;
+import io.millrace.partition.logdir.HostedLogDirService;
 import io.millrace.partition.service.FetchService;
 import io.millrace.partition.service.HostedFetchService;
 import io.millrace.partition.service.HostedOffsetService;
@@ -23,29 +43,9 @@ import io.millrace.partition.service.InternalAppends;
 import io.millrace.partition.service.ProduceValidator;
 import io.millrace.partition.service.ReplicaSelector;
 import io.millrace.partition.service.StaleAclFetchGuard;
-import io.millrace.partition.disk.DiskSpaceMonitor;
-import io.millrace.partition.disk.LowDiskSpaceState;
-import io.millrace.coordinator.group.service.GroupMonitor;
-import io.millrace.coordinator.group.service.GroupService;
-import io.millrace.coordinator.group.service.LogViews;
-import io.millrace.coordinator.group.service.RaisedAlerts;
-import io.millrace.metadata.service.ClusterWideMetadata;
-import io.millrace.metadata.service.ConfigService;
-import io.millrace.metadata.service.CoordinatorLookup;
-import io.millrace.metadata.service.ExpiredTokenCleaner;
-import io.millrace.metadata.service.InternalTopicService;
-import io.millrace.metadata.service.PartitionAdminService;
-import io.millrace.metadata.service.TopicService;
-import io.millrace.partition.logdir.HostedLogDirService;
-import io.millrace.cluster.quota.QuotaExchange;
-import io.millrace.feature.schemas.service.SchemaRegistryModule;
-import io.millrace.coordinator.transaction.service.TransactionOwners;
-import io.millrace.feature.queues.partition.ShareOffsets;
-import io.millrace.feature.queues.partition.ShareService;
-import io.millrace.feature.iceberg.runtime.DeletedTopics;
-import io.millrace.feature.iceberg.runtime.TableEndOffsetSync;
-import io.millrace.feature.iceberg.runtime.TableShards;
-import io.millrace.feature.tiering.runtime.Tiering;
+import io.millrace.partition.waiting.BlockingPool;
+import io.millrace.security.audit.AuditLog;
+import io.millrace.security.quota.QuotaMeters;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.Optional;
@@ -67,7 +67,7 @@ final class ServiceStartup {
     private final BlockingPool coldReads;
     private final Coordinators coordinators;
     private final Mirrors mirrors;
-    private final AuditLog trail;
+    private final AuditLog auditLog;
     private final DeletedTopics deletedTables;
     private final Optional<Tiering> tiering;
 
@@ -77,40 +77,47 @@ final class ServiceStartup {
             NodePartitions partitions,
             Coordinators coordinators,
             Mirrors mirrors,
-            AuditLog trail,
+            AuditLog auditLog,
             DeletedTopics deletedTables)
             throws IOException {
         this.deletedTables = deletedTables;
         this.mirrors = mirrors;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.node = node;
         this.config = node.config();
         this.metadata = metadata;
         this.cluster = metadata.controller();
         this.partitions = partitions;
-        this.directory = partitions.open().directory();
-        this.coldReads = partitions.open().coldReads();
+        this.directory = partitions.openPartitions().directory();
+        this.coldReads = partitions.openPartitions().coldReads();
         this.coordinators = coordinators;
         this.tiering = TieredStorageWiring.open(node, metadata, directory);
     }
 
     NodeServices start() {
         Controller decisions = metadata.decisions();
-        EventBusPeerCalls peers = Peers.of(node.foundation(), node.nodeId());
+        EventBusPeerCalls peers = Peers.of(node.resources(), node.nodeId());
         MetadataCommands commands = new ClusterWideMetadata(node.nodeId(), cluster, cluster, peers);
         ClusterWideMetadata.serve(peers, cluster).await();
         TopicService topics = new TopicService(commands, decisions);
         InternalTopicService internalTopics =
-                new InternalTopicService(cluster, topics, config.cluster().nodesToExpect());
+                new InternalTopicService(cluster, topics, config.cluster().expectedClusterSize());
         TableShards tables = coordinators.tables().shards(internalTopics);
         FetchService fetches = fetches();
         SchemaRegistryModule schemaRegistryModule = coordinators.schemas().serve(peers, internalTopics, fetches);
-        DiskSpaceMonitor disks = disks(peers);
+        DiskSpaceMonitor disks = diskSpaceMonitor(peers);
         Runnable endTableEnds = new TableEndOffsetSync(
-                        node.vertx(), cluster, directory, deletedTables, disks::isCramped, tables, peers, node.nodeId())
+                        node.vertx(),
+                        cluster,
+                        directory,
+                        deletedTables,
+                        disks::isLowOnSpace,
+                        tables,
+                        peers,
+                        node.nodeId())
                 .start();
         node.steps().done("the retention holds for tables", endTableEnds::run);
-        DataApis.Services data = data(fetches, schemaRegistryModule.validation(), disks.reserve());
+        DataApis.Services data = data(fetches, schemaRegistryModule.validation(), disks.lowSpaceState());
         ReplicaMoves moves = partitions.moves();
         ConfigService configs = new ConfigService(commands, decisions, cluster, config);
         DeadLetterServices office = DeadLetterServices.open(node, cluster, peers, topics, configs, data.produce());
@@ -123,12 +130,12 @@ final class ServiceStartup {
                         data.offsets(),
                         office,
                         NodeServices.access(config, cluster));
-        new AuditLogWiring(node, trail).start(auditAppends(peers), internalTopics);
+        new AuditLogWiring(node, auditLog).start(auditAppends(peers), internalTopics);
         GroupService groups = coordinators.groups().service(cluster);
         LogViews logViews = new LogViews(node.nodeId(), directory, cluster, coldReads, peers);
         ShareOffsets shareOffsets =
                 new ShareOffsets(groups, cluster, coordinators.shares().states(), logViews);
-        GroupMonitor watch = watch(groups, logViews, office.alerts());
+        GroupMonitor watch = groupMonitor(groups, logViews, office.alerts());
         Runnable endUpkeep = new ExpiredTokenCleaner(commands, cluster, node.nodeId(), node.clock())
                 .start(node.vertx(), config.delegationTokens().expiryCheckIntervalMs());
         node.steps().done("delegation token expiration", endUpkeep::run);
@@ -141,13 +148,13 @@ final class ServiceStartup {
                 configs,
                 new PartitionAdminService(commands, decisions),
                 data,
-                new HostedLogDirService(node.foundation().logs(), directory, cluster, moves, coldReads),
+                new HostedLogDirService(node.resources().logs(), directory, cluster, moves, coldReads),
                 new CoordinatorLookup(
                         cluster,
                         internalTopics,
                         config.groups().offsetsTopic(),
                         config.transactions().stateTopic(),
-                        partitions.owners().separation()),
+                        partitions.owners().isolationError()),
                 groups,
                 shares,
                 shareOffsets,
@@ -169,25 +176,25 @@ final class ServiceStartup {
                 quotas(peers),
                 new ClientMetricsStore(node.clock()),
                 disks,
-                trail,
+                auditLog,
                 tiering,
-                partitions.doubt());
+                partitions.staleAclError());
     }
 
     private QuotaMeters quotas(EventBusPeerCalls peers) {
         QuotaMeters meters = new QuotaMeters(() -> cluster.image().security().quotas(), QUOTA_WINDOW_MS, node.clock());
         QuotaExchange exchange = new QuotaExchange(
-                node.nodeId(), () -> metadata.config().quotasOfCluster(), cluster, peers, meters, node.clock());
+                node.nodeId(), () -> metadata.config().clusterWideQuotas(), cluster, peers, meters, node.clock());
         Runnable end = exchange.start(node.vertx());
         node.steps().done("cluster-wide quota sharing", end::run);
         return meters;
     }
 
-    private DiskSpaceMonitor disks(EventBusPeerCalls peers) {
+    private DiskSpaceMonitor diskSpaceMonitor(EventBusPeerCalls peers) {
         DiskSpaceMonitor disks = new DiskSpaceMonitor(
                 node.nodeId(),
                 () -> metadata.config().diskMinFreeBytes(),
-                node.foundation().logs(),
+                node.resources().logs(),
                 directory,
                 cluster,
                 coldReads,
@@ -204,7 +211,7 @@ final class ServiceStartup {
                 node.clock(),
                 directory,
                 cluster,
-                new ReplicaSelector(cluster, config.readsFromRack()),
+                new ReplicaSelector(cluster, config.fetchFromFollower()),
                 coldReads,
                 tiering.map(Tiering::reads));
     }
@@ -221,8 +228,8 @@ final class ServiceStartup {
                         coordinators.transactions().verification(),
                         schemas,
                         reserve,
-                        partitions.doubt()),
-                new StaleAclFetchGuard(fetches, partitions.doubt(), vertx),
+                        partitions.staleAclError()),
+                new StaleAclFetchGuard(fetches, partitions.staleAclError(), vertx),
                 new HostedOffsetService(
                         vertx,
                         directory,
@@ -237,11 +244,11 @@ final class ServiceStartup {
     private RoutedAppends auditAppends(EventBusPeerCalls peers) {
         InternalAppends own = new InternalAppends(
                 node.vertx(), node.clock(), directory, partitions.owners(), cluster, InternalTopics.AUDIT);
-        return RoutedAppends.ofAudit(own, cluster, peers, node.nodeId());
+        return RoutedAppends.forAuditLog(own, cluster, peers, node.nodeId());
     }
 
-    private GroupMonitor watch(GroupService groups, LogViews logViews, RaisedAlerts raised) {
-        GroupMonitor watch = coordinators.groups().watch(groups, logViews, raised);
+    private GroupMonitor groupMonitor(GroupService groups, LogViews logViews, RaisedAlerts raised) {
+        GroupMonitor watch = coordinators.groups().createMonitor(groups, logViews, raised);
         node.steps().done("the group monitor", watch::stop);
         watch.start(config.groups().alerts().checkIntervalMs());
         return watch;

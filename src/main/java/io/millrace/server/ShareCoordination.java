@@ -1,12 +1,10 @@
 package io.millrace.server;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
-import io.millrace.metadata.runtime.ImageListener;
+import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.Clock;
-import io.millrace.common.memory.HeapUse;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.ShareCoordinatorConfig;
+import io.millrace.common.memory.HeapUse;
 import io.millrace.coordinator.CoordinatorHeap;
 import io.millrace.coordinator.runtime.CoordinatorHosting;
 import io.millrace.coordinator.runtime.CoordinatorKind;
@@ -14,11 +12,6 @@ import io.millrace.coordinator.runtime.Effects;
 import io.millrace.feature.queues.coordinator.ShareCoordinator;
 import io.millrace.feature.queues.coordinator.ShareEvent;
 import io.millrace.feature.queues.coordinator.ShareEventCodec;
-import io.millrace.cluster.rpc.PeerCalls;
-import io.millrace.security.access.AclAuthorizer;
-import io.millrace.partition.service.FetchService;
-import io.millrace.partition.service.OffsetService;
-import io.millrace.metadata.service.InternalTopicService;
 import io.millrace.feature.queues.partition.RoutedShareStates;
 import io.millrace.feature.queues.partition.ShareEffects;
 import io.millrace.feature.queues.partition.ShareService;
@@ -26,6 +19,13 @@ import io.millrace.feature.queues.partition.ShareServices;
 import io.millrace.feature.queues.partition.ShareSettings;
 import io.millrace.feature.queues.partition.ShareStateStore;
 import io.millrace.feature.queues.partition.ShareStateTrimmer;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.runtime.ImageListener;
+import io.millrace.metadata.service.InternalTopicService;
+import io.millrace.partition.service.FetchService;
+import io.millrace.partition.service.OffsetService;
+import io.millrace.security.access.AclAuthorizer;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
@@ -117,7 +117,7 @@ final class ShareCoordination {
                 offsets,
                 routed,
                 settings,
-                office.letters(),
+                office.writer(),
                 office.alerts(),
                 office.acknowledgements(),
                 heap);

@@ -11,7 +11,7 @@ public final class SocketMemory {
      * large buffer from the OS, which costs a sixth more CPU time for TLS producers. Must be called before Netty
      * allocates its first buffer. System properties that are already set are kept.
      */
-    public static void share() {
+    public static void useSharedPool() {
         setDefault(ALLOCATOR, "pooled");
         // Each thread caches freed buffers of every size up to 32 KB. With Netty's 256 of each, one thread can keep
         // over 40 MB.

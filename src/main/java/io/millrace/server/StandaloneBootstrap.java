@@ -1,13 +1,13 @@
 package io.millrace.server;
 
+import io.millrace.common.Clock;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.memory.HeapBudget;
+import io.millrace.log.directory.LogManager;
+import io.millrace.log.directory.RestoreDirectories;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterStore;
 import io.millrace.metadata.log.StandaloneClusterStore;
-import io.millrace.common.Clock;
-import io.millrace.common.memory.HeapBudget;
-import io.millrace.common.config.BrokerConfig;
-import io.millrace.log.directory.LogManager;
-import io.millrace.log.directory.RestoreDirectories;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.Optional;
@@ -20,20 +20,20 @@ import java.util.random.RandomGenerator;
 final class StandaloneBootstrap {
     private StandaloneBootstrap() {}
 
-    static BrokerResources found(
+    static BrokerResources bootstrap(
             Vertx vertx, BrokerConfig config, Clock clock, RandomGenerator random, HeapBudget heap, StartupSteps steps)
             throws IOException {
         RestoreDirectories.requireFinished(config.logDirs());
-        KafkaDirectories kafka = KafkaDirectories.look(config);
+        KafkaDirectories kafka = KafkaDirectories.scan(config);
         ClusterStore store = StandaloneClusterStore.open(config.logDirs().get(0), config.nodeId());
         steps.done("the metadata store", store::close);
-        boolean tookOver = kafka.takeOver(store);
+        boolean tookOver = kafka.importMetadata(store);
         MetadataStartup metadata = new MetadataStartup(config, store);
         LogManager logs = LogManager.open(config, metadata::topicConfig, clock, heap, Optional.empty());
         steps.done("the logs", logs::close);
         ClusterImage before = store.state().image();
         metadata.reconcile(logs, random, tookOver);
-        kafka.tellOfTerms(store, before);
+        kafka.writeLeaderEpochs(store, before);
         return new BrokerResources(vertx, store, logs, Optional.empty());
     }
 }

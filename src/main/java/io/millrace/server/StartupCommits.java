@@ -1,12 +1,12 @@
 package io.millrace.server;
 
+import io.millrace.log.directory.StorageException;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.ClusterStore;
 import io.millrace.metadata.CommitOutcome;
 import io.millrace.metadata.CommitUnknownException;
 import io.millrace.metadata.controller.Decision;
-import io.millrace.log.directory.StorageException;
 import java.io.IOException;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -47,7 +47,7 @@ final class StartupCommits {
             } catch (CommitUnknownException nobodyKnows) {
                 // Keep retrying for a long time: a broker that gives up is missing from the majority that the others
                 // are waiting for.
-                if (nobodyKnows.isLast() || attempt == MAX_ATTEMPTS - 1) {
+                if (nobodyKnows.isFatal() || attempt == MAX_ATTEMPTS - 1) {
                     throw nobodyKnows;
                 }
                 log.warn("{}. Broker {} is retrying", nobodyKnows.getMessage(), nodeId);

@@ -15,16 +15,16 @@ final class StartupSteps {
     private final Deque<Step> done = new ArrayDeque<>();
     private volatile String undoing = "";
 
-    private record Step(String name, Undo undo) {}
+    private record Step(String name, ShutdownAction undo) {}
 
     /** The shutdown action of one step. */
     @FunctionalInterface
-    interface Undo {
+    interface ShutdownAction {
         void run() throws Exception;
     }
 
     /** Records a completed step and its shutdown action. */
-    void done(String name, Undo undo) {
+    void done(String name, ShutdownAction undo) {
         done.push(new Step(name, undo));
     }
 

@@ -1,8 +1,5 @@
 package io.millrace.server;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
-import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.common.config.GroupConfig.InternalTopic;
 import io.millrace.coordinator.runtime.CoordinatorHosting;
 import io.millrace.coordinator.runtime.CoordinatorKind;
@@ -10,8 +7,11 @@ import io.millrace.coordinator.runtime.Effects;
 import io.millrace.feature.iceberg.coordinator.TableCoordinator;
 import io.millrace.feature.iceberg.coordinator.TableEvent;
 import io.millrace.feature.iceberg.coordinator.TableEventCodec;
-import io.millrace.metadata.service.InternalTopicService;
 import io.millrace.feature.iceberg.runtime.TableShards;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.runtime.ImageListener;
+import io.millrace.metadata.service.InternalTopicService;
 import io.vertx.core.Future;
 
 /**

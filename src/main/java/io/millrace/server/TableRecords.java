@@ -1,17 +1,17 @@
 package io.millrace.server;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.feature.iceberg.runtime.TableLog;
 import io.millrace.http.cluster.InMemoryFetchResult;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.FetchIsolation;
 import io.millrace.partition.service.OffsetService.OffsetQuery;
 import io.millrace.partition.service.PartitionRef;
-import io.millrace.feature.iceberg.runtime.TableLog;
 import io.vertx.core.Future;
 import java.util.List;
 
@@ -21,20 +21,20 @@ import java.util.List;
  */
 record TableRecords(RoutedReads reads, RoutedOffsets offsets) implements TableLog {
     /** The timeout for one read from remote storage. After a timeout, the read is retried later. */
-    private static final int STORE_PATIENCE_MS = 20_000;
+    private static final int REMOTE_READ_TIMEOUT_MS = 20_000;
 
     @Override
-    public Future<Outcome<Long>> start(TopicRegistration topic, int partition) {
+    public Future<Outcome<Long>> logStartOffset(TopicRegistration topic, int partition) {
         return offsets.find(ref(topic, partition), new OffsetQuery.Earliest());
     }
 
     @Override
-    public Future<Outcome<Long>> end(TopicRegistration topic, int partition) {
+    public Future<Outcome<Long>> lastStableOffset(TopicRegistration topic, int partition) {
         return offsets.find(ref(topic, partition), new OffsetQuery.Latest(FetchIsolation.LAST_STABLE_OFFSET));
     }
 
     @Override
-    public Future<Outcome<Long>> openEnd(TopicRegistration topic, int partition) {
+    public Future<Outcome<Long>> highWatermark(TopicRegistration topic, int partition) {
         return offsets.find(ref(topic, partition), new OffsetQuery.Latest(FetchIsolation.HIGH_WATERMARK));
     }
 
@@ -43,17 +43,17 @@ record TableRecords(RoutedReads reads, RoutedOffsets offsets) implements TableLo
     }
 
     @Override
-    public Future<Outcome<Found>> read(TopicRegistration topic, int partition, long offset, int maxBytes) {
+    public Future<Outcome<ReadResult>> read(TopicRegistration topic, int partition, long offset, int maxBytes) {
         PartitionRead read = new PartitionRead(topic.id(), topic.name(), partition, offset, maxBytes, -1, -1);
         FetchCommand command =
-                new FetchCommand(FetchIsolation.LAST_STABLE_OFFSET, 1, maxBytes, STORE_PATIENCE_MS, List.of(read));
+                new FetchCommand(FetchIsolation.LAST_STABLE_OFFSET, 1, maxBytes, REMOTE_READ_TIMEOUT_MS, List.of(read));
         return reads.read(command)
                 .map(outcomes -> outcomes.get(0))
                 .compose(found -> isEmpty(found)
                         ? offsets.find(ref(topic, partition), new OffsetQuery.EarliestLocal())
                                 .compose(local -> local instanceof Outcome.Done<Long> done && done.value() <= offset
                                         ? Future.succeededFuture(found.map(TableRecords::found))
-                                        : fromStore(topic, partition, offset, command))
+                                        : readRemote(topic, partition, offset, command))
                         : Future.succeededFuture(found.map(TableRecords::found)));
     }
 
@@ -66,7 +66,7 @@ record TableRecords(RoutedReads reads, RoutedOffsets offsets) implements TableLo
      * Records that are no longer on local disk may still be loading from remote storage, so an empty first response
      * does not mean that there are none.
      */
-    private Future<Outcome<Found>> fromStore(
+    private Future<Outcome<ReadResult>> readRemote(
             TopicRegistration topic, int partition, long offset, FetchCommand command) {
         return reads.await(command)
                 .compose(bytes -> bytes > 0
@@ -77,7 +77,7 @@ record TableRecords(RoutedReads reads, RoutedOffsets offsets) implements TableLo
                                         + " from remote storage. See the log of its broker for the cause.")));
     }
 
-    private static Found found(InMemoryFetchResult read) {
-        return new Found(read.aborted(), read.batches());
+    private static ReadResult found(InMemoryFetchResult read) {
+        return new ReadResult(read.aborted(), read.batches());
     }
 }

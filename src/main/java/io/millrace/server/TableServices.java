@@ -1,13 +1,6 @@
 package io.millrace.server;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.http.cluster.RoutedOffsets;
-import io.millrace.http.cluster.RoutedReads;
-import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.cluster.rpc.PeerCalls;
-import io.millrace.metadata.service.ConfigService;
-import io.millrace.feature.schemas.service.SchemaLookup;
-import io.millrace.feature.iceberg.table.rows.RangeTranslator;
 import io.millrace.feature.iceberg.runtime.DataFileReconciler;
 import io.millrace.feature.iceberg.runtime.DataFileReplicator;
 import io.millrace.feature.iceberg.runtime.DataFiles;
@@ -22,6 +15,13 @@ import io.millrace.feature.iceberg.runtime.TableShards;
 import io.millrace.feature.iceberg.runtime.TableUpdateScheduler;
 import io.millrace.feature.iceberg.runtime.TableUpdater;
 import io.millrace.feature.iceberg.runtime.Tables;
+import io.millrace.feature.iceberg.table.rows.RangeTranslator;
+import io.millrace.feature.schemas.service.SchemaLookup;
+import io.millrace.http.cluster.RoutedOffsets;
+import io.millrace.http.cluster.RoutedReads;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.service.ConfigService;
+import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Wires the components of a broker that materialize topics as tables. Used only during broker startup, except for
- * {@link #standings}.
+ * {@link #statuses}.
  */
 final class TableServices {
     private final BrokerContext node;
@@ -40,9 +40,9 @@ final class TableServices {
     private final BlockingPool reads;
     private final TableShards shards;
     /** Null until opened. */
-    private volatile @Nullable TableUpdateScheduler work;
+    private volatile @Nullable TableUpdateScheduler scheduler;
     /** Null until opened. */
-    private volatile @Nullable TableMaintenance upkeep;
+    private volatile @Nullable TableMaintenance maintenance;
 
     TableServices(BrokerContext node, ClusterView cluster, BlockingPool reads, TableShards shards) {
         this.node = node;
@@ -52,31 +52,31 @@ final class TableServices {
     }
 
     /** Returns the status of the tables that this broker keeps up to date. */
-    List<TableLag> standings() {
-        TableUpdateScheduler open = work;
-        return open == null ? List.of() : open.standings();
+    List<TableLag> statuses() {
+        TableUpdateScheduler open = scheduler;
+        return open == null ? List.of() : open.lags();
     }
 
     /** Returns the problems found in the tables that this broker coordinates. */
-    List<TableAlert> findings(long nowMs) {
-        TableMaintenance open = upkeep;
-        List<TableAlert> found = new ArrayList<>(open == null ? List.of() : open.losses(nowMs));
-        standings().forEach(standing -> standing.complaint().ifPresent(found::add));
+    List<TableAlert> alerts(long nowMs) {
+        TableMaintenance open = maintenance;
+        List<TableAlert> found = new ArrayList<>(open == null ? List.of() : open.dataLossAlerts(nowMs));
+        statuses().forEach(standing -> standing.alert().ifPresent(found::add));
         return found;
     }
 
     /** The components that the HTTP API needs. */
-    record Open(Tables tables, DataFiles files) {}
+    record Components(Tables tables, DataFiles files) {}
 
     /** Starts the table tasks. They stop before everything started so far. */
-    Open open(
+    Components open(
             PeerCalls peers, RoutedReads records, RoutedOffsets offsets, SchemaLookup schemas, ConfigService configs) {
         Supplier<UUID> random = () -> random(node.random());
         LocalDataFiles folder = new LocalDataFiles(
                 node.config().logDirs().get(0), node.nodeId(), random, new DataFileReplicator(peers, node.nodeId()));
         BlockingPool translators = new BlockingPool(node.vertx(), "millrace-tables", 1);
         DataFiles files = new DataFiles(folder, node.nodeId(), reads, peers);
-        TableUpdater.Ports ports = new TableUpdater.Ports(
+        TableUpdater.Dependencies ports = new TableUpdater.Dependencies(
                 translators,
                 new TableRecords(records, offsets),
                 folder,
@@ -100,15 +100,15 @@ final class TableServices {
                         node.vertx(), node.clock(), cluster, shards, folder, files, peers, node.nodeId())
                 .start();
         begun.start();
-        work = begun;
+        scheduler = begun;
         tidied.start();
-        upkeep = tidied;
+        maintenance = tidied;
         node.steps().done("the Iceberg tables", () -> {
             endFiles.run();
             Future.all(begun.stop(), tidied.stop()).await();
             Future.all(translators.drain(), mergers.drain()).await();
         });
-        return new Open(new Tables(node.vertx(), shards, begun, tidied), files);
+        return new Components(new Tables(node.vertx(), shards, begun, tidied), files);
     }
 
     /** Sets the version bits of a random UUID, as readers expect for table IDs. */

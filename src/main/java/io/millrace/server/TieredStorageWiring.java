@@ -1,10 +1,10 @@
 package io.millrace.server;
 
-import io.millrace.metadata.runtime.ControllerVerticle;
-import io.millrace.kafka.net.SocketWorkers;
-import io.millrace.partition.HostedPartitions;
 import io.millrace.feature.tiering.runtime.MissingRemoteStorageAlert;
 import io.millrace.feature.tiering.runtime.Tiering;
+import io.millrace.kafka.net.SocketWorkers;
+import io.millrace.metadata.runtime.ControllerVerticle;
+import io.millrace.partition.HostedPartitions;
 import java.io.IOException;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -27,13 +27,14 @@ final class TieredStorageWiring {
         ControllerVerticle cluster = metadata.controller();
         if (node.config().remoteStore().isEmpty()) {
             node.config().remoteStoreWarning().ifPresent(log::warn);
-            MissingRemoteStorageAlert.complaint(cluster.image(), node.nodeId()).ifPresent(log::warn);
+            MissingRemoteStorageAlert.alertMessage(cluster.image(), node.nodeId())
+                    .ifPresent(log::warn);
             return Optional.empty();
         }
         Tiering tiering = new Tiering(
-                new Tiering.Ports(
+                new Tiering.Dependencies(
                         node.vertx(),
-                        new SocketWorkers(node.vertx()).on("millrace-store"),
+                        new SocketWorkers(node.vertx()).contextOn("millrace-store"),
                         node.nodeId(),
                         node.config().cluster().isStandalone(),
                         cluster,
@@ -42,7 +43,7 @@ final class TieredStorageWiring {
                         node.clock(),
                         node.random(),
                         node.config().logDirs().get(0).resolve(CACHE),
-                        node.foundation().logs().chunkFiles(),
+                        node.resources().logs().chunkFiles(),
                         System.getenv()),
                 () -> metadata.config().remoteStore().orElseThrow());
         node.steps().done("tiered storage", () -> tiering.stop().await());

@@ -1,11 +1,9 @@
 package io.millrace.server;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
-import io.millrace.metadata.runtime.ImageListener;
+import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.Clock;
-import io.millrace.common.memory.HeapUse;
 import io.millrace.common.config.TransactionConfig;
+import io.millrace.common.memory.HeapUse;
 import io.millrace.coordinator.CoordinatorHeap;
 import io.millrace.coordinator.runtime.CoordinatorHosting;
 import io.millrace.coordinator.runtime.CoordinatorKind;
@@ -13,8 +11,6 @@ import io.millrace.coordinator.transaction.TransactionCoordinator;
 import io.millrace.coordinator.transaction.TransactionEvent;
 import io.millrace.coordinator.transaction.TransactionEventCodec;
 import io.millrace.coordinator.transaction.TransactionSettings;
-import io.millrace.cluster.rpc.PeerCalls;
-import io.millrace.partition.service.HostedTransactionMarkers;
 import io.millrace.coordinator.transaction.service.HostedTransactionService;
 import io.millrace.coordinator.transaction.service.ProducerIdService;
 import io.millrace.coordinator.transaction.service.RoutedTransactionMarkers;
@@ -23,6 +19,10 @@ import io.millrace.coordinator.transaction.service.TransactionEffects;
 import io.millrace.coordinator.transaction.service.TransactionMarkers;
 import io.millrace.coordinator.transaction.service.TransactionService;
 import io.millrace.coordinator.transaction.service.TransactionVerification;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.runtime.ImageListener;
+import io.millrace.partition.service.HostedTransactionMarkers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 
@@ -32,7 +32,7 @@ final class TransactionCoordination {
     private static final int COMMIT_TIMEOUT_MS = 5_000;
 
     /** How long a request may wait for the outcome of the previous transaction to be written. */
-    private static final long PATIENCE_MS = 500;
+    private static final long PREVIOUS_TXN_TIMEOUT_MS = 500;
 
     private final TransactionConfig config;
     private final PeerCalls peers;
@@ -53,7 +53,7 @@ final class TransactionCoordination {
                 this.config.maxTimeoutMs(),
                 this.config.idExpirationMs(),
                 this.config.expiryCheckIntervalMs(),
-                PATIENCE_MS);
+                PREVIOUS_TXN_TIMEOUT_MS);
         CoordinatorHeap heap = new CoordinatorHeap(
                 node.heap().account(HeapUse.TRANSACTIONS), TransactionCoordinator.RESERVED_PERCENT, node.clock());
         CoordinatorKind<TransactionEvent> kind = new CoordinatorKind<>(

@@ -1,5 +1,6 @@
 package io.millrace.server;
 
+import io.millrace.common.config.key.ConfigTable;
 import io.millrace.metadata.ImportedAcls;
 import io.millrace.metadata.ImportedQuotas;
 import io.millrace.metadata.ImportedTokens;
@@ -7,7 +8,6 @@ import io.millrace.metadata.ImportedUsers;
 import io.millrace.metadata.KafkaRecord;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
-import io.millrace.common.config.key.ConfigTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ final class UnusedKafkaMetadata {
      * Not reported: these are either applied or, for topics and feature levels, only describe the Kafka installation
      * itself.
      */
-    private static final Set<String> NOT_MISSED =
+    private static final Set<String> NOT_REPORTED =
             Set.of(ImportedUsers.KIND, ImportedQuotas.KIND, "TopicRecord", "FeatureLevelRecord");
 
     private static final String SETTING = "ConfigRecord";
@@ -35,7 +35,7 @@ final class UnusedKafkaMetadata {
      * @param changes the metadata that has a Millrace equivalent; configs in it that have no effect are listed like
      *     broker configs
      */
-    static List<String> names(
+    static List<String> describe(
             List<KafkaRecord> kept, List<MetadataChange> changes, boolean accessControlled, boolean withTokens) {
         Map<String, List<KafkaRecord>> byKind =
                 kept.stream().collect(Collectors.groupingBy(KafkaRecord::kind, TreeMap::new, Collectors.toList()));
@@ -49,7 +49,7 @@ final class UnusedKafkaMetadata {
                 if (!withTokens) {
                     names.add("delegation tokens (" + records.size() + "), until delegation.token.secret.key is set");
                 }
-            } else if (!kind.equals(SETTING) && !NOT_MISSED.contains(kind)) {
+            } else if (!kind.equals(SETTING) && !NOT_REPORTED.contains(kind)) {
                 names.add(records.size() + " " + kind);
             }
         });

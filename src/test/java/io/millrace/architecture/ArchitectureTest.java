@@ -81,7 +81,10 @@ class ArchitectureTest {
     static final ArchRule kafkaTypesStayAtTheEdge = noClasses()
             .that()
             .resideOutsideOfPackages(
-                    "io.millrace.kafka.protocol..", "io.millrace.kafka.api..", "io.millrace.kafka.net..", "io.millrace.cli..")
+                    "io.millrace.kafka.protocol..",
+                    "io.millrace.kafka.api..",
+                    "io.millrace.kafka.net..",
+                    "io.millrace.cli..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.apache.kafka..");
@@ -89,10 +92,12 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule nettyStaysInTheSockets = noClasses()
             .that()
-            .resideOutsideOfPackages("io.millrace.kafka.net..", "io.millrace.kafka.protocol..", "io.millrace.http.server..")
+            .resideOutsideOfPackages(
+                    "io.millrace.kafka.net..", "io.millrace.kafka.protocol..", "io.millrace.http.server..")
             .and()
             .haveNameNotMatching(
-                    "io.millrace.feature.tiering.s3.(ResponseBodyInterceptor|FileBodySender)") // Part of the sockets to a store.
+                    "io.millrace.feature.tiering.s3.(ResponseBodyInterceptor|FileBodySender)") // Part of the sockets to
+            // a store.
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.netty..");
@@ -127,8 +132,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule filesGetTheirNamesWhenTheyAreOnTheDisk = noClasses()
             .that()
-            .resideOutsideOfPackages(
-                    "io.millrace.common.file..", "io.millrace.log..", "io.millrace.metadata.log..")
+            .resideOutsideOfPackages("io.millrace.common.file..", "io.millrace.log..", "io.millrace.metadata.log..")
             .and()
             .doNotHaveFullyQualifiedName("io.millrace.security.audit.EventFile")
             .and()
@@ -195,8 +199,8 @@ class ArchitectureTest {
     static final ArchRule configDependsOnCommonOnly = onlyOurs("io.millrace.common.config..", "io.millrace.common..");
 
     @ArchTest
-    static final ArchRule storageIsAboveRecords =
-            onlyOurs("io.millrace.log..", "io.millrace.log.record..", "io.millrace.common.config..", "io.millrace.common..");
+    static final ArchRule storageIsAboveRecords = onlyOurs(
+            "io.millrace.log..", "io.millrace.log.record..", "io.millrace.common.config..", "io.millrace.common..");
 
     @ArchTest
     static final ArchRule clusterKnowsNoStorage = onlyOurs(
@@ -264,7 +268,8 @@ class ArchitectureTest {
             "io.millrace.coordinator.group..");
 
     @ArchTest
-    static final ArchRule commandsStayInTheCommandLine = known("io.millrace.cli..", "io.millrace", "io.millrace.server");
+    static final ArchRule commandsStayInTheCommandLine =
+            known("io.millrace.cli..", "io.millrace", "io.millrace.server");
 
     /** Where a package-info says "May use a, b and c.", it means it. */
     @ArchTest
@@ -338,11 +343,13 @@ class ArchitectureTest {
             .and()
             .doNotHaveFullyQualifiedName("io.millrace.feature.queues.dlq.DeadLetterWriter")
             .and()
-            .doNotHaveFullyQualifiedName("io.millrace.feature.tiering.s3.StoreClient") // Requests are signed with the time.
+            .doNotHaveFullyQualifiedName(
+                    "io.millrace.feature.tiering.s3.StoreClient") // Requests are signed with the time.
             .and()
             .doNotHaveFullyQualifiedName("io.millrace.feature.tiering.runtime.SegmentUploadTask")
             .and()
-            .doNotHaveFullyQualifiedName("io.millrace.feature.tiering.runtime.TieringScheduler") // Deleted topics have their time.
+            .doNotHaveFullyQualifiedName(
+                    "io.millrace.feature.tiering.runtime.TieringScheduler") // Deleted topics have their time.
             .and()
             .doNotHaveFullyQualifiedName("io.millrace.feature.tiering.runtime.TieredStorageMetrics")
             .and()

@@ -5,11 +5,11 @@ import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.TopicConfig;
-import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.log.AppendOutcome;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.directory.LogManager;
 import io.millrace.log.producer.AppendOrigin;
+import io.millrace.log.record.RecordBatchBuilder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -42,7 +42,7 @@ final class BenchLog implements AutoCloseable {
     static ByteBuffer batch(int recordBytes) {
         byte[] value = new byte[recordBytes];
         new Random(1).nextBytes(value);
-        RecordBatchBuilder builder = RecordBatchBuilder.plain();
+        RecordBatchBuilder builder = RecordBatchBuilder.uncompressed();
         for (int i = 0; i < BATCH_BYTES / (recordBytes + RECORD_OVERHEAD_BYTES); i++) {
             builder.append(SystemClock.INSTANCE.nowMs(), null, ByteBuffer.wrap(value));
         }

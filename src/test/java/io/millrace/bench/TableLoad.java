@@ -1,18 +1,18 @@
 package io.millrace.bench;
 
 import io.millrace.common.Outcome;
+import io.millrace.feature.iceberg.table.DataFileFactory;
+import io.millrace.feature.iceberg.table.DataFileFactory.NewFile;
+import io.millrace.feature.iceberg.table.TableColumns;
+import io.millrace.feature.iceberg.table.rows.RangeTranslation.Translated;
+import io.millrace.feature.iceberg.table.rows.RangeTranslator;
+import io.millrace.feature.schemas.format.SchemaFormats;
 import io.millrace.feature.schemas.type.JsonForm;
 import io.millrace.feature.schemas.type.ParsedSchema;
 import io.millrace.feature.schemas.type.ReferenceLookup;
 import io.millrace.feature.schemas.type.SchemaText;
 import io.millrace.feature.schemas.type.SchemaType;
 import io.millrace.feature.schemas.type.WireFormat;
-import io.millrace.feature.schemas.format.SchemaFormats;
-import io.millrace.feature.iceberg.table.DataFileFactory;
-import io.millrace.feature.iceberg.table.DataFileFactory.NewFile;
-import io.millrace.feature.iceberg.table.TableColumns;
-import io.millrace.feature.iceberg.table.rows.RangeTranslation.Translated;
-import io.millrace.feature.iceberg.table.rows.RangeTranslator;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
@@ -83,7 +83,7 @@ public final class TableLoad {
         long start = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
         Translated translated;
         try (RangeTranslator range =
-                new RangeTranslator(TableColumns.FIRST, files, files, tag -> Outcome.done(schema))) {
+                new RangeTranslator(TableColumns.INITIAL, files, files, tag -> Outcome.done(schema))) {
             for (int offset = 0; offset < count; offset++) {
                 ByteBuffer value = records.get(offset % records.size());
                 bytes += value.remaining();

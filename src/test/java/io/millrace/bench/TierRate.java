@@ -180,7 +180,7 @@ public final class TierRate {
                 StoreSettings.PART_BYTES,
                 1,
                 1,
-                TransferThrottle.FREE,
+                TransferThrottle.UNLIMITED,
                 Optional.empty());
         ObjectStore store = new ObjectStore(vertx, settings, SystemClock.INSTANCE);
         byte[] chunk = new byte[CHUNK_BYTES];

@@ -147,7 +147,7 @@ class MistakesOnTheCommandLineTest {
     void takesAwayWhatANameWithABlankHas() throws Exception {
         HttpProbe http = node.http();
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", node.bootstrap()))) {
-            AclBinding member = AclConversions.of(new RoleMember("keeper ", "User: ann").asRule());
+            AclBinding member = AclConversions.of(new RoleMember("keeper ", "User: ann").toAcl());
             admin.createAcls(List.of(member)).all().get();
         }
         assertThat(http.send(

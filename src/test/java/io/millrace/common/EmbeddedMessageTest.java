@@ -16,7 +16,7 @@ class EmbeddedMessageTest {
         ",                          no reason given,     no reason given.",
     })
     void endsASentenceOnce(String said, String inside, String ended) {
-        assertThat(EmbeddedMessage.inside(said)).isEqualTo(inside);
-        assertThat(EmbeddedMessage.ended(said)).isEqualTo(ended);
+        assertThat(EmbeddedMessage.asClause(said)).isEqualTo(inside);
+        assertThat(EmbeddedMessage.asSentence(said)).isEqualTo(ended);
     }
 }

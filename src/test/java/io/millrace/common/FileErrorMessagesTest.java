@@ -12,14 +12,15 @@ import org.junit.jupiter.api.Test;
 class FileErrorMessagesTest {
     @Test
     void saysMoreThanThePathWhereTheJdkDoesNot() {
-        assertThat(FileErrorMessages.of(new AccessDeniedException("/data"))).isEqualTo("permission denied for /data");
-        assertThat(FileErrorMessages.of(new NoSuchFileException("/data"))).isEqualTo("/data does not exist");
-        assertThat(FileErrorMessages.of(new FileAlreadyExistsException("/data")))
+        assertThat(FileErrorMessages.describe(new AccessDeniedException("/data")))
+                .isEqualTo("permission denied for /data");
+        assertThat(FileErrorMessages.describe(new NoSuchFileException("/data"))).isEqualTo("/data does not exist");
+        assertThat(FileErrorMessages.describe(new FileAlreadyExistsException("/data")))
                 .isEqualTo("/data is not a directory");
-        assertThat(FileErrorMessages.of(new FileSystemException("/data", null, "Read-only file system")))
+        assertThat(FileErrorMessages.describe(new FileSystemException("/data", null, "Read-only file system")))
                 .isEqualTo("/data: Read-only file system");
-        assertThat(FileErrorMessages.of(new IOException("No space left on device")))
+        assertThat(FileErrorMessages.describe(new IOException("No space left on device")))
                 .isEqualTo("No space left on device");
-        assertThat(FileErrorMessages.of(new IOException())).isEqualTo("IOException");
+        assertThat(FileErrorMessages.describe(new IOException())).isEqualTo("IOException");
     }
 }

@@ -44,7 +44,7 @@ public class CoordinatorDriver<E, M extends Coordinator<E>> {
         this.machines = machines;
         this.throughTheLog = throughTheLog;
         this.machine = machines.get();
-        take(machine.loaded(nowMs));
+        take(machine.onLoaded(nowMs));
     }
 
     /** Whoever waits for one answer. */
@@ -72,14 +72,14 @@ public class CoordinatorDriver<E, M extends Coordinator<E>> {
 
         public Optional<OperationError.Reason> refused() {
             return outcome instanceof Outcome.Refused<R> refused
-                    ? Optional.of(refused.refusal().reason())
+                    ? Optional.of(refused.error().reason())
                     : Optional.empty();
         }
 
         /** The sentence for a person with which it was refused. */
         public String refusalSentence() {
             if (outcome instanceof Outcome.Refused<R> refused) {
-                return refused.refusal().message();
+                return refused.error().message();
             }
             throw new AssertionError("not refused: " + outcome);
         }
@@ -118,7 +118,7 @@ public class CoordinatorDriver<E, M extends Coordinator<E>> {
             nowMs = Math.max(nowMs, next.get().getValue());
             TimerKey key = next.get().getKey();
             timers.remove(key);
-            take(machine.fire(key, nowMs));
+            take(machine.onTimer(key, nowMs));
         }
     }
 
@@ -130,9 +130,9 @@ public class CoordinatorDriver<E, M extends Coordinator<E>> {
         open.clear();
         timers.clear();
         effects.clear();
-        machine.unloaded();
+        machine.onUnloaded();
         machine = replayed();
-        take(machine.loaded(nowMs));
+        take(machine.onLoaded(nowMs));
     }
 
     /** Another coordinator that has read the log so far. */
@@ -145,7 +145,7 @@ public class CoordinatorDriver<E, M extends Coordinator<E>> {
     private void take(Decision<E> decision) {
         log.addAll(decision.events());
         effects.addAll(decision.effects());
-        for (CommandResponse<?> commandResponse : decision.answers()) {
+        for (CommandResponse<?> commandResponse : decision.responses()) {
             Pending<?> pending = (Pending<?>) commandResponse.to();
             pending.answer(commandResponse.outcome());
             assertThat(open.remove(pending)).as("an open token").isTrue();

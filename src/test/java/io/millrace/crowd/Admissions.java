@@ -25,7 +25,7 @@ final class Admissions {
 
     /** Every rejection must name the limit of this use. */
     Admissions(HeapUse use) {
-        this.setting = use.setting();
+        this.setting = use.configKey();
     }
 
     /** Records a Kafka response; {@code message} is null where the response has no such field. */

@@ -137,7 +137,7 @@ final class FaultCluster implements AutoCloseable {
         String pem = Files.readString(authority());
         ClusterCaFile present =
                 new ClusterCaFile(CertificateAuthority.read(authority().toString(), pem));
-        Files.writeString(authority(), present.next(Instant.now()).file().secretPem());
+        Files.writeString(authority(), present.rotate(Instant.now()).file().secretPem());
     }
 
     int partitions() {

@@ -107,7 +107,7 @@ class StartRefusalIT {
         FatJarNode node = new FatJarNode(home, Map.of());
         Path log = Files.createDirectories(node.logDir().resolve("__cluster_metadata-0"))
                 .resolve("00000000000000000000.log");
-        ByteBuffer batch = RecordBatchBuilder.plain()
+        ByteBuffer batch = RecordBatchBuilder.uncompressed()
                 .append(1, null, ByteBuffer.wrap(new byte[] {1, 99, 0, 0}))
                 .build();
         Files.write(log, Arrays.copyOfRange(batch.array(), batch.arrayOffset(), batch.arrayOffset() + batch.limit()));

@@ -1,11 +1,11 @@
 package io.millrace.fault;
 
-import io.millrace.metadata.ClusterState;
-import io.millrace.metadata.log.StandaloneClusterStore;
 import io.millrace.fault.power.AfterTheCut;
 import io.millrace.fault.power.DiskDiary;
 import io.millrace.log.directory.LogDirectory;
 import io.millrace.log.file.PartitionMetadataFile;
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.log.StandaloneClusterStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -27,7 +27,8 @@ class JsonFieldsTest {
         fields.text("name");
         fields.number("count", 0, 9);
 
-        assertThatThrownBy(fields::end).hasMessageContainingAll("Unknown field 'cuont'", "count, name.");
+        assertThatThrownBy(fields::rejectUnknownFields)
+                .hasMessageContainingAll("Unknown field 'cuont'", "count, name.");
     }
 
     @Test

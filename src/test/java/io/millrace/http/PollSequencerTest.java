@@ -52,10 +52,10 @@ class PollSequencerTest {
     void givesBackOnceWhatAnAnswerHadThatNobodyGot() {
         poll("1", clock(), Future.succeededFuture("a"));
 
-        pollSequencer.undelivered("");
-        pollSequencer.undelivered("other");
-        pollSequencer.undelivered("1");
-        pollSequencer.undelivered("1");
+        pollSequencer.onUndelivered("");
+        pollSequencer.onUndelivered("other");
+        pollSequencer.onUndelivered("1");
+        pollSequencer.onUndelivered("1");
 
         assertThat(undone).containsExactly("a");
     }
@@ -66,10 +66,10 @@ class PollSequencerTest {
         Promise<String> found = Promise.promise();
         poll("1", clock, found.future());
 
-        pollSequencer.undelivered("1");
+        pollSequencer.onUndelivered("1");
         Future<String> next = poll("2", clock(), Future.succeededFuture("b"));
 
-        assertThat(clock.leftMs()).isZero();
+        assertThat(clock.remainingMs()).isZero();
         assertThat(next.isComplete()).isFalse();
         found.complete("a");
         assertThat(undone).containsExactly("a");
@@ -81,7 +81,7 @@ class PollSequencerTest {
         poll("1", clock(), Future.succeededFuture("a"));
         poll("2", clock(), Future.succeededFuture("b"));
 
-        pollSequencer.undelivered("1");
+        pollSequencer.onUndelivered("1");
 
         assertThat(undone).containsExactly("a");
     }

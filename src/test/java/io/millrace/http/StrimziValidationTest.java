@@ -17,12 +17,8 @@ import org.junit.jupiter.api.Test;
 
 class StrimziValidationTest {
     private static final Route ROUTE = RouteTable.builder()
-            .post(
-                    "/things",
-                    RequiredPermissions.NOTHING,
-                    request -> Future.succeededFuture(ApiReply.noContent()),
-                    "async")
-            .takes(object().needs("name", text())
+            .post("/things", RequiredPermissions.NONE, request -> Future.succeededFuture(ApiReply.noContent()), "async")
+            .body(object().withRequired("name", text())
                     .with("count", number())
                     .with("on", flag())
                     .with("parts", listOf(object().with("part", number()))))
@@ -34,7 +30,7 @@ class StrimziValidationTest {
         ApiRequest request = new ApiRequest(HttpMethod.POST, "/things", Map.of(), query, Map.of(), Buffer.buffer(body));
         RequestRejectedException refused =
                 catchThrowableOfType(RequestRejectedException.class, () -> StrimziValidation.check(ROUTE, request));
-        return refused == null ? List.of() : refused.problem().inStrimzi();
+        return refused == null ? List.of() : refused.problem().strimziMessages();
     }
 
     @Test

@@ -3,14 +3,14 @@ package io.millrace.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.millrace.feature.schemas.type.SchemaType;
-import io.millrace.feature.schemas.type.WireFormat;
 import io.millrace.feature.iceberg.table.DataFile;
 import io.millrace.feature.iceberg.table.DataFileFactory;
 import io.millrace.feature.iceberg.table.TableColumns;
-import io.millrace.feature.iceberg.table.metadata.TableFile;
 import io.millrace.feature.iceberg.table.merge.FileMerge;
+import io.millrace.feature.iceberg.table.metadata.TableFile;
 import io.millrace.feature.iceberg.table.rows.RangeTranslation.Translated;
+import io.millrace.feature.schemas.type.SchemaType;
+import io.millrace.feature.schemas.type.WireFormat;
 import io.millrace.testkit.DuckDb;
 import io.millrace.testkit.Seeds;
 import io.millrace.testkit.TranslatedTopic;

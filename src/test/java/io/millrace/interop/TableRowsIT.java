@@ -3,8 +3,8 @@ package io.millrace.interop;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.log.record.RecordHeader;
 import io.millrace.feature.schemas.type.SchemaType;
+import io.millrace.log.record.RecordHeader;
 import io.millrace.testkit.Seeds;
 import io.millrace.testkit.TranslatedTopic;
 import java.io.ByteArrayOutputStream;

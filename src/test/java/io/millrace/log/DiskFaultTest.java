@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.common.config.TopicConfig;
-import io.millrace.log.record.ControlRecord;
 import io.millrace.log.producer.AppendOrigin;
+import io.millrace.log.record.ControlRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

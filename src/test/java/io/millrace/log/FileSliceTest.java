@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.common.config.TopicConfig;
-import io.millrace.log.record.RecordSlice;
 import io.millrace.log.file.LogFiles;
+import io.millrace.log.record.RecordSlice;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

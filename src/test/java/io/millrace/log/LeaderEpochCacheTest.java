@@ -98,7 +98,7 @@ class LeaderEpochCacheTest {
         for (String text :
                 List.of("", "1\n0\n", "0\n2\n0 0\n", "0\n1\n0 x\n", "0\n1\n0\n", "0\n2\n5 0\n4 9\n", "0\n1\n0 12")) {
             Files.writeString(file(), text);
-            assertThatThrownBy(this::load).as(text).isInstanceOf(CheckpointFile.Damaged.class);
+            assertThatThrownBy(this::load).as(text).isInstanceOf(CheckpointFile.MalformedException.class);
         }
         assertThat(Optional.of(LeaderEpochCache.empty(file())).get().latestEpoch())
                 .isEmpty();

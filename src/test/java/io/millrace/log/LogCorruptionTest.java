@@ -50,7 +50,7 @@ class LogCorruptionTest {
         assertThat(scrub(false)).isPositive();
         assertThat(log.batchesFrom(0)).isEqualTo(before);
         assertThat(scrub(false)).isZero();
-        assertThat(log.log().damage().first()).isEmpty();
+        assertThat(log.log().corruption().first()).isEmpty();
     }
 
     @Test
@@ -61,8 +61,8 @@ class LogCorruptionTest {
             log.restart(partition -> flip(partition.resolve(SEGMENT_45), position));
 
             assertThat(readable(45)).as("byte %d", at).isSubsetOf("45-49", "50-54", "55-59");
-            assertThat(log.log().damage().first()).as("byte %d", at).isPresent();
-            assertThat(log.log().damage().first().get().offset())
+            assertThat(log.log().corruption().first()).as("byte %d", at).isPresent();
+            assertThat(log.log().corruption().first().get().offset())
                     .as("byte %d", at)
                     .isBetween(55L, 60L);
 
@@ -79,8 +79,8 @@ class LogCorruptionTest {
 
             scrub(false);
 
-            assertThat(log.log().damage().first()).as("byte %d", at).isPresent();
-            assertThat(log.log().damage().first().get().offset())
+            assertThat(log.log().corruption().first()).as("byte %d", at).isPresent();
+            assertThat(log.log().corruption().first().get().offset())
                     .as("byte %d", at)
                     .isBetween(80L, 85L);
             log.restart(partition -> flip(partition.resolve(SEGMENT_45), position));
@@ -94,22 +94,22 @@ class LogCorruptionTest {
         flip(log.partitionDirectory().resolve(SEGMENT_45), 100);
 
         scrub(false);
-        assertThat(log.log().damage().first()).isEmpty();
+        assertThat(log.log().corruption().first()).isEmpty();
         scrub(true);
 
-        assertThat(log.log().damage().first()).isPresent();
+        assertThat(log.log().corruption().first()).isPresent();
     }
 
     @Test
     void whatThisProcessWroteIsCheckedAgainBeforeItIsReadOnceThatIsLongAgo() throws IOException {
-        log.log().damage().lookForFiles();
+        log.log().corruption().checkFiles();
         flip(log.partitionDirectory().resolve(SEGMENT_45), 100);
 
         log.clock.advanceMs(3_600_000);
-        log.log().damage().lookForFiles();
+        log.log().corruption().checkFiles();
 
         assertThat(readable(45)).isEmpty();
-        assertThat(log.log().damage().first().orElseThrow().offset()).isEqualTo(45);
+        assertThat(log.log().corruption().first().orElseThrow().offset()).isEqualTo(45);
     }
 
     @Test
@@ -128,10 +128,10 @@ class LogCorruptionTest {
         log.restart(partition -> flip(partition.resolve(SEGMENT_45), 3 * batchBytes + 70));
         scrub(false);
 
-        log.log().cutDamage();
+        log.log().truncateAtCorruption();
         log.append(5);
 
-        assertThat(log.log().damage().first()).isEmpty();
+        assertThat(log.log().corruption().first()).isEmpty();
         assertThat(log.batchesFrom(50)).containsExactly("50-54", "55-59", "60-64");
         log.restart();
         assertThat(log.batchesFrom(50)).containsExactly("50-54", "55-59", "60-64");
@@ -145,7 +145,7 @@ class LogCorruptionTest {
         log.log().advanceLogStart(100);
         log.log().applyRetention(log.log().logEnd().offset());
 
-        assertThat(log.log().damage().first()).isEmpty();
+        assertThat(log.log().corruption().first()).isEmpty();
     }
 
     private int batchBytes() {
@@ -169,11 +169,11 @@ class LogCorruptionTest {
     private OperationError refusal(long offset) throws IOException {
         Outcome<RecordSlice> outcome = log.log().read(offset, 1000, log.log().logEnd(), true);
         assertThat(outcome).isInstanceOf(Outcome.Refused.class);
-        return ((Outcome.Refused<RecordSlice>) outcome).refusal();
+        return ((Outcome.Refused<RecordSlice>) outcome).error();
     }
 
     private long scrub(boolean all) throws IOException {
-        LogScrub scrub = log.log().damage().scrub(all);
+        LogScrub scrub = log.log().corruption().scrub(all);
         long bytes = 0;
         for (long read = scrub.step(700); read > 0; read = scrub.step(700)) {
             bytes += read;

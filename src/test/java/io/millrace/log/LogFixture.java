@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
-import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.TopicConfig;
-import io.millrace.log.record.RecordBatch;
-import io.millrace.log.record.RecordBatchBuilder;
-import io.millrace.log.record.RecordSlice;
+import io.millrace.common.memory.HeapBudget;
 import io.millrace.log.directory.LogManager;
 import io.millrace.log.file.FileOpener;
 import io.millrace.log.producer.AppendOrigin;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.record.RecordBatchBuilder;
+import io.millrace.log.record.RecordSlice;
 import io.millrace.log.segment.SegmentFile;
 import io.millrace.testkit.ManualClock;
 import java.io.IOException;
@@ -135,7 +135,7 @@ public final class LogFixture implements AutoCloseable {
     }
 
     public static ByteBuffer batch(int count, int valueBytes, long timestampMs) {
-        RecordBatchBuilder builder = RecordBatchBuilder.plain().baseOffset(0);
+        RecordBatchBuilder builder = RecordBatchBuilder.uncompressed().baseOffset(0);
         for (int i = 0; i < count; i++) {
             builder.append(timestampMs, bytes("k" + i), ByteBuffer.wrap(new byte[valueBytes]));
         }
@@ -145,7 +145,7 @@ public final class LogFixture implements AutoCloseable {
     /** An idempotent producer's batch. */
     ByteBuffer producerBatch(long producerId, int epoch, int sequence, int count) {
         RecordBatchBuilder builder =
-                RecordBatchBuilder.plain().baseOffset(0).producer(producerId, (short) epoch, sequence);
+                RecordBatchBuilder.uncompressed().baseOffset(0).producer(producerId, (short) epoch, sequence);
         for (int i = 0; i < count; i++) {
             builder.append(clock.nowMs(), bytes("k" + i), bytes("v" + i));
         }
@@ -172,15 +172,16 @@ public final class LogFixture implements AutoCloseable {
 
     void flush() throws IOException {
         FlushTicket ticket = log.prepareFlush();
-        ticket.force();
+        ticket.fsync();
         log.onFlushed(ticket);
     }
 
     /** Has space prepared for appends as a log that is forced often has it; at least {@code sizeBytes}. */
     static void prepareSpace(PartitionLog log, int sizeBytes) throws IOException {
-        SegmentFile records = log.parts().state().segments().active().records();
-        records.prepare(records.sizeBytes() + sizeBytes + 2 * PAGE_BYTES).run();
-        assertThat(records.preparedBytes()).isGreaterThanOrEqualTo(sizeBytes);
+        SegmentFile records = log.components().state().segments().active().records();
+        records.preallocationTask(records.sizeBytes() + sizeBytes + 2 * PAGE_BYTES)
+                .run();
+        assertThat(records.preallocatedBytes()).isGreaterThanOrEqualTo(sizeBytes);
     }
 
     /** First and last offset of each batch from {@code offset} to the log end, after checking every checksum. */

@@ -146,7 +146,7 @@ class LogRecoveryTest {
         assertThat(LogFixture.batchesFrom(log, 0)).as("byte %d", number).containsExactly("0-2", "3-4");
         log.append(LogFixture.batch(1, 20, LogFixture.START_MS), 0, AppendOrigin.CLIENT);
         assertThat(LogFixture.batchesFrom(log, 0)).containsExactly("0-2", "3-4", "5-5");
-        log.abandon();
+        log.closeWithoutFlush();
         DeletionQueue.removeTree(copy);
     }
 

@@ -50,19 +50,19 @@ class LostFileTest {
     void nothingIsMissedWhereNothingIsMissing() throws IOException {
         log.append(5);
 
-        log.log().damage().lookForFiles();
+        log.log().corruption().checkFiles();
 
-        assertThat(log.log().damage().first()).isEmpty();
+        assertThat(log.log().corruption().first()).isEmpty();
     }
 
     @Test
     void aFileThatIsGoneIsDamageFromItsFirstOffsetOn() throws IOException {
         Files.delete(file(SEGMENT_90));
 
-        log.log().damage().lookForFiles();
+        log.log().corruption().checkFiles();
 
-        assertThat(log.log().damage().first().orElseThrow().offset()).isEqualTo(90);
-        assertThat(log.log().damage().first().orElseThrow().sentence()).contains(SEGMENT_90, "missing");
+        assertThat(log.log().corruption().first().orElseThrow().offset()).isEqualTo(90);
+        assertThat(log.log().corruption().first().orElseThrow().describe()).contains(SEGMENT_90, "missing");
     }
 
     @Test
@@ -71,42 +71,42 @@ class LostFileTest {
             records.truncate(records.size() - 1);
         }
 
-        log.log().damage().lookForFiles();
+        log.log().corruption().checkFiles();
 
-        assertThat(log.log().damage().first().orElseThrow().offset()).isEqualTo(90);
+        assertThat(log.log().corruption().first().orElseThrow().offset()).isEqualTo(90);
     }
 
     @Test
     void theFirstOfSeveralLostFilesCounts() throws IOException {
         Files.delete(file(SEGMENT_90));
-        log.log().damage().lookForFiles();
+        log.log().corruption().checkFiles();
         Files.delete(file("00000000000000000045.log"));
 
-        log.log().damage().lookForFiles();
+        log.log().corruption().checkFiles();
 
-        assertThat(log.log().damage().first().orElseThrow().offset()).isEqualTo(45);
+        assertThat(log.log().corruption().first().orElseThrow().offset()).isEqualTo(45);
     }
 
     @Test
     void aReadThatFailsAsksForALook() throws IOException {
         Files.delete(file(SEGMENT_90));
-        boolean before = log.log().damage().filesAreInDoubt();
+        boolean before = log.log().corruption().needsFileCheck();
 
         assertThatThrownBy(() -> log.slice(90, 1000)).isInstanceOf(IOException.class);
 
         assertThat(before).isFalse();
-        assertThat(log.log().damage().filesAreInDoubt()).isTrue();
+        assertThat(log.log().corruption().needsFileCheck()).isTrue();
     }
 
     @Test
     void readersOfALostFileHearWhichOne() throws IOException {
         Files.delete(file(SEGMENT_90));
-        log.log().damage().lookForFiles();
+        log.log().corruption().checkFiles();
 
         Outcome<RecordSlice> lost = log.log().read(90, 1000, log.log().logEnd(), true);
 
         assertThat(lost).isInstanceOf(Outcome.Refused.class);
-        OperationError operationError = ((Outcome.Refused<RecordSlice>) lost).refusal();
+        OperationError operationError = ((Outcome.Refused<RecordSlice>) lost).error();
         assertThat(operationError.reason()).isEqualTo(OperationError.Reason.CORRUPT_MESSAGE);
         assertThat(operationError.message()).contains(SEGMENT_90);
         assertThat(log.firstBatch(135)).isEqualTo("135-139");
@@ -115,14 +115,14 @@ class LostFileTest {
     @Test
     void aLogIsWholeAgainOnceItIsCutWhereTheLostFileBegan() throws IOException {
         Files.delete(file(SEGMENT_90));
-        log.log().damage().lookForFiles();
+        log.log().corruption().checkFiles();
 
-        log.log().cutDamage();
+        log.log().truncateAtCorruption();
         log.append(5);
 
         assertThat(log.batchesFrom(85)).containsExactly("85-89", "90-94");
-        log.log().damage().lookForFiles();
-        assertThat(log.log().damage().first()).isEmpty();
+        log.log().corruption().checkFiles();
+        assertThat(log.log().corruption().first()).isEmpty();
         log.restart();
         assertThat(log.log().firstMissing()).isEmpty();
         assertThat(log.batchesFrom(85)).containsExactly("85-89", "90-94");
@@ -132,12 +132,12 @@ class LostFileTest {
     void theFileThatIsWrittenMayGetLostToo() throws IOException {
         log.append(5);
         Files.delete(file(ACTIVE));
-        log.log().damage().lookForFiles();
+        log.log().corruption().checkFiles();
 
-        log.log().cutDamage();
+        log.log().truncateAtCorruption();
         log.append(5);
 
-        assertThat(log.log().damage().first()).isEmpty();
+        assertThat(log.log().corruption().first()).isEmpty();
         log.restart();
         assertThat(log.batchesFrom(175)).containsExactly("175-179", "180-184");
     }
@@ -145,12 +145,12 @@ class LostFileTest {
     @Test
     void aDirectoryThatWasRemovedIsMadeAgain() throws IOException {
         removeTree(log.partitionDirectory());
-        log.log().damage().lookForFiles();
+        log.log().corruption().checkFiles();
 
-        log.log().cutDamage();
+        log.log().truncateAtCorruption();
         log.append(5);
 
-        assertThat(log.log().damage().first()).isEmpty();
+        assertThat(log.log().corruption().first()).isEmpty();
         log.restart();
         assertThat(log.log().topicId()).isEqualTo(LogFixture.TOPIC_ID);
         assertThat(log.batchesFrom(0)).containsExactly("0-4");
@@ -171,7 +171,7 @@ class LostFileTest {
     void aLogThatBeginsAnewWhereASegmentBeganKeepsItsFile() throws IOException {
         log.log().advanceLogStart(50);
 
-        log.log().restartAt(45);
+        log.log().truncateFullyAndStartAt(45);
         log.append(5);
 
         log.restart();

@@ -3,9 +3,9 @@ package io.millrace.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.millrace.log.record.RecordSlice;
 import io.millrace.log.file.FileOpener;
 import io.millrace.log.file.OpenFiles;
+import io.millrace.log.record.RecordSlice;
 import io.millrace.log.segment.FileSlice;
 import io.millrace.log.segment.LogSegment;
 import io.millrace.log.segment.SegmentFile;
@@ -66,7 +66,7 @@ class OpenFilesTest {
         disk.forceFails = false;
 
         assertThat(first.isOpen()).isFalse();
-        assertThatThrownBy(() -> first.force(false)).hasMessageContaining("An earlier fsync of " + first.path());
+        assertThatThrownBy(() -> first.fsync(false)).hasMessageContaining("An earlier fsync of " + first.path());
     }
 
     @Test
@@ -162,7 +162,7 @@ class OpenFilesTest {
             SegmentFile file = new SegmentFile(files, directory.resolve(number + ".log"), 0);
             file.create();
             file.write(ByteBuffer.allocate(Integer.BYTES).putInt(0, number));
-            file.accept(Integer.BYTES);
+            file.commitWrite(Integer.BYTES);
             written.add(file);
         }
         return written;

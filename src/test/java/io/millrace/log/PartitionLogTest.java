@@ -6,9 +6,9 @@ import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.common.config.TopicConfig;
+import io.millrace.log.producer.AppendOrigin;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordSlice;
-import io.millrace.log.producer.AppendOrigin;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -116,7 +116,7 @@ class PartitionLogTest {
         Outcome<RecordSlice> outcome = fixture.log().read(4, 100, fixture.log().logEnd(), true);
 
         assertThat(outcome).isInstanceOf(Outcome.Refused.class);
-        assertThat(((Outcome.Refused<RecordSlice>) outcome).refusal().reason())
+        assertThat(((Outcome.Refused<RecordSlice>) outcome).error().reason())
                 .isEqualTo(OperationError.Reason.OFFSET_OUT_OF_RANGE);
     }
 
@@ -138,7 +138,7 @@ class PartitionLogTest {
         fixture.append(3);
         assertThat(fixture.log().flushedEnd().offset()).isZero();
 
-        ticket.force();
+        ticket.fsync();
         fixture.log().onFlushed(ticket);
 
         assertThat(fixture.log().flushedEnd()).isEqualTo(covered);
@@ -186,8 +186,8 @@ class PartitionLogTest {
         AppendOutcome refused = fixture.log().append(later.duplicate(), 5, AppendOrigin.REPLICATION);
         AppendOutcome taken = fixture.log().append(later.duplicate(), 6, AppendOrigin.REPLICATION);
 
-        assertThat(refused).isInstanceOf(AppendOutcome.Refused.class);
-        assertThat(((AppendOutcome.Refused) refused).refusal().reason())
+        assertThat(refused).isInstanceOf(AppendOutcome.Rejected.class);
+        assertThat(((AppendOutcome.Rejected) refused).error().reason())
                 .isEqualTo(OperationError.Reason.CORRUPT_MESSAGE);
         assertThat(taken).isInstanceOf(AppendOutcome.Appended.class);
     }
@@ -195,7 +195,7 @@ class PartitionLogTest {
     @Test
     void aStartKnowsTheHighWatermarkThatWasWrittenDown() throws IOException {
         fixture.append(5);
-        fixture.log().noteHighWatermark(3);
+        fixture.log().setHighWatermark(3);
 
         fixture.restart();
 
@@ -208,7 +208,7 @@ class PartitionLogTest {
     void theHighWatermarkIsNotAboveALogThatLostItsEnd(@TempDir Path copy) throws IOException {
         fixture.append(2);
         fixture.append(3);
-        fixture.log().noteHighWatermark(5);
+        fixture.log().setHighWatermark(5);
         fixture.manager().checkpoint();
 
         fixture.crash(copy.resolve("crashed"), directory -> {
@@ -225,7 +225,7 @@ class PartitionLogTest {
     @Test
     void aNewLogOfADeletedOnesNameHasNothingCommitted() throws IOException {
         fixture.append(5);
-        fixture.log().noteHighWatermark(5);
+        fixture.log().setHighWatermark(5);
         fixture.manager().checkpoint();
         fixture.manager().delete(LogFixture.PARTITION);
         PartitionLog next = fixture.manager().create(LogFixture.PARTITION, new TopicId(8, 9), TopicConfig.defaults());

@@ -118,7 +118,7 @@ class PowerCutTest {
         for (Expected log : logs) {
             if (random.nextInt(3) > 0) {
                 FlushTicket ticket = actual(log).prepareFlush();
-                ticket.force();
+                ticket.fsync();
                 actual(log).onFlushed(ticket);
                 log.flushedCount = log.written.size();
             }

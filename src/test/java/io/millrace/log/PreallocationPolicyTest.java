@@ -17,16 +17,16 @@ class PreallocationPolicyTest {
         try (LogFixture fixture = new LogFixture(directory, TopicConfig.defaults())) {
             Path file = fixture.partitionDirectory().resolve("00000000000000000000.log");
             appendAndFlush(fixture, 20, 20, 100);
-            fixture.log().spaceAhead().orElseThrow().run();
+            fixture.log().preallocationTask().orElseThrow().run();
             long preparedBytes = Files.size(file);
             appendAndFlush(fixture, 20, 20, 100);
             long usedBytes = Files.size(file);
-            Optional<Runnable> more = fixture.log().spaceAhead();
+            Optional<Runnable> more = fixture.log().preallocationTask();
 
-            fixture.log().giveSpaceBack();
+            fixture.log().releaseIdleResources();
             long stillPreparedBytes = Files.size(file);
             fixture.clock.advanceMs(6_000);
-            fixture.log().giveSpaceBack();
+            fixture.log().releaseIdleResources();
 
             assertThat(preparedBytes).isGreaterThan(1_000_000);
             assertThat(usedBytes).isEqualTo(preparedBytes);
@@ -41,10 +41,10 @@ class PreallocationPolicyTest {
     void preparesNothingForALogThatIsForcedRarelyOrWithMuch(@TempDir Path directory) throws IOException {
         try (LogFixture fixture = new LogFixture(directory, TopicConfig.defaults())) {
             appendAndFlush(fixture, 5, 200, 100);
-            assertThat(fixture.log().spaceAhead()).isEmpty();
+            assertThat(fixture.log().preallocationTask()).isEmpty();
 
             appendAndFlush(fixture, 20, 20, 100_000);
-            assertThat(fixture.log().spaceAhead()).isEmpty();
+            assertThat(fixture.log().preallocationTask()).isEmpty();
         }
     }
 
@@ -52,17 +52,17 @@ class PreallocationPolicyTest {
     void preallocatesNoMoreThanTheBrokersBudget(@TempDir Path directory) throws IOException {
         try (LogFixture fixture = new LogFixture(directory, TopicConfig.defaults())) {
             PreallocationBudget budget =
-                    fixture.log().parts().state().environment().preallocation();
+                    fixture.log().components().state().environment().preallocation();
             assertThat(budget.tryReserve(PreallocationBudget.MAX_BYTES)).isTrue();
             appendAndFlush(fixture, 20, 20, 100);
-            assertThat(fixture.log().spaceAhead()).isEmpty();
+            assertThat(fixture.log().preallocationTask()).isEmpty();
 
             budget.release(PreallocationBudget.MAX_BYTES);
-            fixture.log().spaceAhead().orElseThrow().run();
+            fixture.log().preallocationTask().orElseThrow().run();
 
             assertThat(budget.tryReserve(PreallocationBudget.MAX_BYTES)).isFalse();
             fixture.clock.advanceMs(6_000);
-            fixture.log().giveSpaceBack();
+            fixture.log().releaseIdleResources();
             assertThat(budget.tryReserve(PreallocationBudget.MAX_BYTES)).isTrue();
         }
     }

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.common.OperationError;
+import io.millrace.common.config.TopicConfig;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.memory.HeapUse;
-import io.millrace.common.config.TopicConfig;
-import io.millrace.log.record.RecordSlice;
 import io.millrace.log.file.LogFiles;
 import io.millrace.log.producer.AppendOrigin;
+import io.millrace.log.record.RecordSlice;
 import io.millrace.testkit.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -134,7 +134,7 @@ class ProducerEvictionPropertyTest {
         if (batch.epoch() < all.get(all.size() - 1).epoch()) {
             assertRejected(outcome, OperationError.Reason.INVALID_PRODUCER_EPOCH);
         } else if (all.size() - all.indexOf(batch) > 5) {
-            assertThat(outcome).as("%s", batch).isInstanceOf(AppendOutcome.Forgotten.class);
+            assertThat(outcome).as("%s", batch).isInstanceOf(AppendOutcome.OldDuplicate.class);
         } else {
             assertThat(outcome)
                     .as("%s", batch)
@@ -159,8 +159,8 @@ class ProducerEvictionPropertyTest {
     private static void assertRejected(AppendOutcome outcome, OperationError.Reason reason) {
         assertThat(outcome)
                 .isInstanceOfSatisfying(
-                        AppendOutcome.Refused.class,
-                        refused -> assertThat(refused.refusal().reason()).isEqualTo(reason));
+                        AppendOutcome.Rejected.class,
+                        refused -> assertThat(refused.error().reason()).isEqualTo(reason));
     }
 
     private static void replicate(LogFixture leader, LogFixture follower) throws IOException {

@@ -26,7 +26,7 @@ class RecoveryBacklogTest {
         long recorded = backlog.bytes();
         backlog.add(LARGE_BYTES);
 
-        backlog.recorded(recorded);
+        backlog.onCheckpointed(recorded);
 
         assertThat(backlog.bytes()).isEqualTo(LARGE_BYTES);
     }

@@ -112,14 +112,14 @@ class RetentionTest {
                 .with("remote.copy.lag.ms", "1000");
         // The records are from a clock that is a year ahead of the node.
         fixture.clock.advanceMs(-365 * 86_400_000L);
-        for (LogSegment segment : fixture.log().parts().state().segments().list()) {
+        for (LogSegment segment : fixture.log().components().state().segments().list()) {
             Files.setLastModifiedTime(segment.records().path(), FileTime.fromMillis(fixture.clock.nowMs() - 5_000));
         }
 
         fixture.config(SMALL.with("retention.ms", "1000"));
         int withoutTiering = fixture.log().applyRetention(200);
         fixture.config(tiered);
-        long dueEnd = fixture.log().copyDueEnd(fixture.clock.nowMs());
+        long dueEnd = fixture.log().uploadableEndOffset(fixture.clock.nowMs());
         fixture.log().applyRetention(200, 100);
 
         assertThat(withoutTiering).isZero();
@@ -155,12 +155,12 @@ class RetentionTest {
         TopicConfig tiered = TIERED.with("remote.storage.enable", "true").with("remote.copy.lag.ms", "1000");
         long now = fixture.clock.nowMs();
         fixture.config(tiered);
-        assertThat(fixture.log().copyDueEnd(now)).isZero();
-        assertThat(fixture.log().copyDueEnd(now + 1_000)).isGreaterThan(150);
+        assertThat(fixture.log().uploadableEndOffset(now)).isZero();
+        assertThat(fixture.log().uploadableEndOffset(now + 1_000)).isGreaterThan(150);
 
         fixture.config(tiered.with("remote.copy.lag.bytes", "4500"));
 
-        assertThat(fixture.log().copyDueEnd(now)).isBetween(45L, 150L);
+        assertThat(fixture.log().uploadableEndOffset(now)).isBetween(45L, 150L);
     }
 
     @Test

@@ -3,9 +3,9 @@ package io.millrace.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.config.TopicConfig;
-import io.millrace.log.record.RecordBatch;
 import io.millrace.log.LogFixture.Damage;
 import io.millrace.log.producer.AppendOrigin;
+import io.millrace.log.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

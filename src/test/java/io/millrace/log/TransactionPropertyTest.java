@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.config.TopicConfig;
+import io.millrace.log.producer.AppendOrigin;
 import io.millrace.log.record.ControlRecord;
 import io.millrace.log.record.RecordBatch;
-import io.millrace.log.producer.AppendOrigin;
 import io.millrace.testkit.Seeds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -123,7 +123,7 @@ class TransactionPropertyTest {
 
     /** A marker that comes late must not end what has begun since. */
     private void endAgain(PartitionLog log, long producerId) throws IOException {
-        if (!log.knowsProducer(producerId)) {
+        if (!log.hasProducer(producerId)) {
             return;
         }
         ByteBuffer marker = TransactionTwin.marker(
@@ -133,8 +133,8 @@ class TransactionPropertyTest {
     }
 
     private static OperationError.Reason reason(AppendOutcome outcome) {
-        assertThat(outcome).isInstanceOf(AppendOutcome.Refused.class);
-        return ((AppendOutcome.Refused) outcome).refusal().reason();
+        assertThat(outcome).isInstanceOf(AppendOutcome.Rejected.class);
+        return ((AppendOutcome.Rejected) outcome).error().reason();
     }
 
     private void check(Random random, PartitionLog log) throws IOException {

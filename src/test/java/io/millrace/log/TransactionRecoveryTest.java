@@ -6,11 +6,11 @@ import io.millrace.common.AbortedTransaction;
 import io.millrace.common.ActiveProducer;
 import io.millrace.common.OperationError;
 import io.millrace.common.config.TopicConfig;
-import io.millrace.log.record.ControlRecord;
-import io.millrace.log.record.RecordBatch;
 import io.millrace.log.file.DeletionQueue;
 import io.millrace.log.file.FileOpener;
 import io.millrace.log.producer.AppendOrigin;
+import io.millrace.log.record.ControlRecord;
+import io.millrace.log.record.RecordBatch;
 import io.millrace.testkit.ManualClock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -59,7 +59,7 @@ class TransactionRecoveryTest {
                     .as("cut at %d", cut)
                     .isEqualTo(twin.firstUndecided(twin.end()).orElse(-1));
             assertThat(log.abortedTransactions(0, twin.end() + 1)).isEqualTo(twin.aborted(0, twin.end() + 1));
-            log.abandon();
+            log.closeWithoutFlush();
             DeletionQueue.removeTree(directory.resolve("copy"));
         }
     }
@@ -117,7 +117,7 @@ class TransactionRecoveryTest {
             AppendOutcome outcome =
                     fixture.log().append(TransactionTwin.records(1, SECOND, 0, 1), 0, AppendOrigin.VERIFIED_CLIENT);
 
-            assertThat(((AppendOutcome.Refused) outcome).refusal().reason())
+            assertThat(((AppendOutcome.Rejected) outcome).error().reason())
                     .isEqualTo(OperationError.Reason.INVALID_TXN_STATE);
         }
     }
@@ -151,7 +151,7 @@ class TransactionRecoveryTest {
             fixture.append(fixture.producerBatch(999_999, 0, 0, 1));
 
             assertThat(log.activeProducers()).hasSize(12_002);
-            assertThat(log.knowsProducer(1_000)).isTrue();
+            assertThat(log.hasProducer(1_000)).isTrue();
             assertThat(log.inTransaction(7, FIRST)).isTrue();
         }
     }
@@ -199,8 +199,8 @@ class TransactionRecoveryTest {
     }
 
     private static OperationError.Reason reasonOf(PartitionLog log, ByteBuffer marker) throws IOException {
-        return ((AppendOutcome.Refused) log.append(marker, 0, AppendOrigin.COORDINATOR))
-                .refusal()
+        return ((AppendOutcome.Rejected) log.append(marker, 0, AppendOrigin.COORDINATOR))
+                .error()
                 .reason();
     }
 

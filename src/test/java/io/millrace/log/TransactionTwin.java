@@ -157,7 +157,7 @@ final class TransactionTwin {
 
     /** Records of a producer's transaction, as the producer sends them. */
     static ByteBuffer records(long producerId, short epoch, int sequence, int count) {
-        RecordBatchBuilder batch = RecordBatchBuilder.plain()
+        RecordBatchBuilder batch = RecordBatchBuilder.uncompressed()
                 .baseOffset(0)
                 .producer(producerId, epoch, sequence)
                 .transactional();
@@ -169,7 +169,7 @@ final class TransactionTwin {
 
     /** The end of a transaction, as its coordinator writes it. */
     static ByteBuffer marker(long producerId, short epoch, ControlRecord.Type type, int coordinatorEpoch) {
-        return LogFixture.direct(RecordBatchBuilder.plain()
+        return LogFixture.direct(RecordBatchBuilder.uncompressed()
                 .baseOffset(0)
                 .producer(producerId, epoch, RecordBatch.NO_SEQUENCE)
                 .transactional()

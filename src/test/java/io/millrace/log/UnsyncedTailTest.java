@@ -51,7 +51,7 @@ class UnsyncedTailTest {
     private ByteBuffer twoRecords() {
         byte[] value = new byte[RECORD_BYTES];
         Arrays.fill(value, (byte) 'x');
-        ByteBuffer batch = RecordBatchBuilder.plain()
+        ByteBuffer batch = RecordBatchBuilder.uncompressed()
                 .baseOffset(0)
                 .append(LogFixture.START_MS, null, ByteBuffer.wrap(value))
                 .append(LogFixture.START_MS, null, ByteBuffer.wrap(value))

@@ -46,12 +46,12 @@ class AuthorizedTopicsTest {
                 false);
         AclSet rules = AclSet.NONE.with(List.of(hides));
         return new AclAuthorizer(Optional.of(new AccessPolicy(Set.of("User:root"), true)), () -> rules)
-                .ofMoment(new Caller("User:" + user, "127.0.0.1"));
+                .liveAccess(new Caller("User:" + user, "127.0.0.1"));
     }
 
     @Test
     void whatMayNotBeSeenIsNowhere() {
-        ClusterImage seen = image(3).seenBy(access("ann"));
+        ClusterImage seen = image(3).visibleTo(access("ann"));
 
         assertThat(seen.topic("topic-1")).isEmpty();
         assertThat(seen.topic(new TopicId(1, 1))).isEmpty();
@@ -64,7 +64,8 @@ class AuthorizedTopicsTest {
 
     @Test
     void everythingIsThereForWhoMaySeeIt() {
-        assertThat(image(MANY).seenBy(access("root")).topicsByName().keySet()).hasSize(MANY);
-        assertThat(image(MANY).seenBy(access("ann")).topicsByName().keySet()).hasSize(MANY - 1);
+        assertThat(image(MANY).visibleTo(access("root")).topicsByName().keySet())
+                .hasSize(MANY);
+        assertThat(image(MANY).visibleTo(access("ann")).topicsByName().keySet()).hasSize(MANY - 1);
     }
 }

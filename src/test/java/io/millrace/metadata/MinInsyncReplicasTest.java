@@ -2,9 +2,9 @@ package io.millrace.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
 import io.millrace.common.TopicId;
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -25,14 +25,14 @@ class NameFilterTest {
         "**, anything, true",
     })
     void takesNamesThatAPatternFits(String pattern, String name, boolean taken) {
-        assertThat(new NameFilter(List.of(pattern), List.of()).takes(name)).isEqualTo(taken);
+        assertThat(new NameFilter(List.of(pattern), List.of()).matches(name)).isEqualTo(taken);
     }
 
     @Test
     void leavesOutWhatIsUnwanted() {
         NameFilter filter = new NameFilter(List.of("orders*"), List.of("*.old"));
 
-        assertThat(filter.takes("orders.new")).isTrue();
-        assertThat(filter.takes("orders.old")).isFalse();
+        assertThat(filter.matches("orders.new")).isTrue();
+        assertThat(filter.matches("orders.old")).isFalse();
     }
 }

@@ -13,17 +13,17 @@ class NamedBrokersTest {
     void aNodeThatIsNotActiveYetNamesAllSoThatNoAnswerIsEmpty() {
         ClusterImage image = image(State.STARTING, State.FENCED, State.STARTING);
 
-        assertThat(image.brokersNamedBy(1))
+        assertThat(image.brokersAdvertisedBy(1))
                 .extracting(BrokerRegistration::nodeId)
                 .containsExactlyInAnyOrder(1, 2, 3);
-        assertThat(image.brokersNamedBy(2)).hasSize(3);
+        assertThat(image.brokersAdvertisedBy(2)).hasSize(3);
     }
 
     @Test
     void anActiveNodeLeavesOutThoseThatClientsWouldAskInVain() {
         ClusterImage image = image(State.ACTIVE, State.FENCED, State.STOPPING);
 
-        assertThat(image.brokersNamedBy(1))
+        assertThat(image.brokersAdvertisedBy(1))
                 .extracting(BrokerRegistration::nodeId)
                 .containsExactlyInAnyOrder(1, 3);
     }
@@ -31,7 +31,7 @@ class NamedBrokersTest {
     private static ClusterImage image(State... states) {
         ClusterState state = ClusterState.empty(1);
         for (int i = 0; i < states.length; i++) {
-            BrokerRegistration node = new BrokerRegistration(i + 1, List.of(), Optional.empty()).in(states[i]);
+            BrokerRegistration node = new BrokerRegistration(i + 1, List.of(), Optional.empty()).withState(states[i]);
             state = state.apply(List.of(new BrokerRegistered(node)));
         }
         return state.image();

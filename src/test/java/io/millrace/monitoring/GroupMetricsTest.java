@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
+import io.millrace.common.metrics.Exposition;
+import io.millrace.common.metrics.Exposition.Family;
+import io.millrace.common.metrics.Exposition.Sample;
 import io.millrace.coordinator.group.command.RebalanceHistory;
 import io.millrace.coordinator.group.command.ViewGroups.GroupView;
-import io.millrace.coordinator.group.command.ViewGroups.PositionView;
+import io.millrace.coordinator.group.command.ViewGroups.PartitionView;
 import io.millrace.coordinator.group.event.CommittedOffset;
 import io.millrace.coordinator.group.monitor.GroupAlert;
 import io.millrace.coordinator.group.monitor.GroupAlert.Kind;
@@ -15,9 +18,6 @@ import io.millrace.coordinator.group.monitor.GroupLag;
 import io.millrace.coordinator.group.monitor.GroupSummary;
 import io.millrace.coordinator.group.monitor.LagSeries;
 import io.millrace.coordinator.group.monitor.LogView;
-import io.millrace.common.metrics.Exposition;
-import io.millrace.common.metrics.Exposition.Family;
-import io.millrace.common.metrics.Exposition.Sample;
 import io.millrace.coordinator.group.service.GroupDiagnostics;
 import io.vertx.core.Future;
 import java.util.List;
@@ -56,8 +56,8 @@ class GroupMetricsTest {
 
     @Test
     void exportsNoLagForAPartitionWhoseLeaderDidNotRespond() {
-        PositionView known = committed(new TopicPartition("orders", 0));
-        PositionView unknown = committed(new TopicPartition("payments", 0));
+        PartitionView known = committed(new TopicPartition("orders", 0));
+        PartitionView unknown = committed(new TopicPartition("payments", 0));
         GroupView view = new GroupView("app", "Empty", "Classic", "", List.of(), List.of(known, unknown), 0, List.of());
         GroupLag lag = GroupLag.of(view, Map.of(known, new LogView(0, 5, 5, Optional.empty())), 0);
         Exposition out = new Exposition();
@@ -76,28 +76,28 @@ class GroupMetricsTest {
                 .allMatch(sample -> sample.labels().contains("orders"));
     }
 
-    private static PositionView committed(TopicPartition partition) {
+    private static PartitionView committed(TopicPartition partition) {
         var offset = new CommittedOffset(TopicId.ZERO, 5, -1, "", 0, Optional.empty());
-        return new PositionView(TopicId.ZERO, partition, Optional.of(offset), Optional.empty());
+        return new PartitionView(TopicId.ZERO, partition, Optional.of(offset), Optional.empty());
     }
 
     private static GroupAlert alert(Kind kind, String groupId) {
         return new GroupAlert(kind, groupId, "it is so", 0);
     }
 
-    private record Insight(Map<String, GroupSummary> latest, List<GroupAlert> alerts) implements GroupDiagnostics {
+    private record Insight(Map<String, GroupSummary> summaries, List<GroupAlert> alerts) implements GroupDiagnostics {
         @Override
         public Future<Outcome<GroupLag>> lag(String groupId) {
             throw new UnsupportedOperationException("not asked here");
         }
 
         @Override
-        public Future<LagSeries> course(String groupId, int mostPartitions, Predicate<String> topics) {
+        public Future<LagSeries> lagHistory(String groupId, int mostPartitions, Predicate<String> topics) {
             throw new UnsupportedOperationException("not asked here");
         }
 
         @Override
-        public Future<Outcome<RebalanceHistory.Reply>> history(String groupId) {
+        public Future<Outcome<RebalanceHistory.Reply>> rebalanceHistory(String groupId) {
             throw new UnsupportedOperationException("not asked here");
         }
     }

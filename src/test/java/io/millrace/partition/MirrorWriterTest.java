@@ -2,7 +2,6 @@ package io.millrace.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.metadata.PartitionRegistration;
 import io.millrace.common.EpochEnd;
 import io.millrace.common.Outcome;
 import io.millrace.common.SystemClock;
@@ -11,17 +10,18 @@ import io.millrace.common.TopicPartition;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.common.metrics.FlushMeter;
-import io.millrace.partition.flush.Flusher;
-import io.millrace.partition.role.LeaderFetchResult;
-import io.millrace.partition.role.PartitionLeadership;
-import io.millrace.partition.waiting.BlockingPool;
-import io.millrace.log.record.RecordBatch;
-import io.millrace.log.record.RecordBatchBuilder;
-import io.millrace.partition.replica.FetchPoint;
 import io.millrace.log.AppendOutcome;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.directory.LogManager;
 import io.millrace.log.file.FileOpener;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.record.RecordBatchBuilder;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.partition.flush.Flusher;
+import io.millrace.partition.replica.FetchPoint;
+import io.millrace.partition.role.LeaderFetchResult;
+import io.millrace.partition.role.PartitionLeadership;
+import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.testkit.HostedNode;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -47,7 +47,7 @@ class MirrorWriterTest {
             context,
             SystemClock.INSTANCE,
             new Flusher(new BlockingPool(vertx, "test-flush", 1), new FlushMeter()),
-            ReplicaPorts.alone(),
+            ReplicaPorts.standalone(),
             30_000);
     private final Path dir;
     private final LogManager logs;
@@ -80,7 +80,7 @@ class MirrorWriterTest {
     }
 
     private static ByteBuffer batch(long offset, int epoch) {
-        return RecordBatchBuilder.plain()
+        return RecordBatchBuilder.uncompressed()
                 .baseOffset(offset)
                 .leaderEpoch(epoch)
                 .append(1, null, ByteBuffer.wrap(new byte[] {1, 2, 3}))
@@ -88,11 +88,11 @@ class MirrorWriterTest {
     }
 
     private FetchPoint point() {
-        return await(hosted.mirrorPoint(context)).orElseThrow();
+        return await(hosted.mirrorFetchPoint(context)).orElseThrow();
     }
 
     private Outcome<Boolean> records(ByteBuffer records) {
-        return await(hosted.mirror(context, new LeaderFetchResult.Records(point(), 100, 0, records)));
+        return await(hosted.applyMirrorFetch(context, new LeaderFetchResult.Records(point(), 100, 0, records)));
     }
 
     private AppendOutcome produce() {
@@ -128,7 +128,7 @@ class MirrorWriterTest {
     void refusesProducersAndSaysWhatToDo() {
         AppendOutcome outcome = produce();
 
-        assertThat(((AppendOutcome.Refused) outcome).refusal().message())
+        assertThat(((AppendOutcome.Rejected) outcome).error().message())
                 .contains("orders is a read-only mirror of the topic at west:9092", "millrace mirror promote orders");
     }
 
@@ -138,7 +138,7 @@ class MirrorWriterTest {
         records(batch(1, 3));
         records(batch(2, 3));
 
-        Outcome<Boolean> cut = await(hosted.mirror(context, new LeaderFetchResult.Diverging(point(), 2, 1)));
+        Outcome<Boolean> cut = await(hosted.applyMirrorFetch(context, new LeaderFetchResult.Diverging(point(), 2, 1)));
 
         assertThat(cut).isEqualTo(Outcome.done(true));
         assertThat(point()).isEqualTo(new FetchPoint(TERM, 1, 2));
@@ -152,8 +152,9 @@ class MirrorWriterTest {
     /** Kafka Streams deletes what it has read of its own topics, up to any offset. */
     @Test
     void beginsInTheMiddleOfABatchWhereTheSourceDoes() {
-        await(hosted.mirror(context, new LeaderFetchResult.OutOfRange(point(), 50, 60)));
-        RecordBatchBuilder ten = RecordBatchBuilder.plain().baseOffset(45).leaderEpoch(3);
+        await(hosted.applyMirrorFetch(context, new LeaderFetchResult.OutOfRange(point(), 50, 60)));
+        RecordBatchBuilder ten =
+                RecordBatchBuilder.uncompressed().baseOffset(45).leaderEpoch(3);
         for (int record = 0; record < 10; record++) {
             ten.append(1, null, ByteBuffer.wrap(new byte[] {1}));
         }
@@ -169,7 +170,7 @@ class MirrorWriterTest {
     void beginsAnewWhereTheSourceBeginsNow() {
         records(batch(0, 2));
 
-        await(hosted.mirror(context, new LeaderFetchResult.OutOfRange(point(), 50, 60)));
+        await(hosted.applyMirrorFetch(context, new LeaderFetchResult.OutOfRange(point(), 50, 60)));
 
         assertThat(log.logStartOffset()).isEqualTo(50);
         assertThat(point().fetchOffset()).isEqualTo(50);

@@ -3,20 +3,20 @@ package io.millrace.partition;
 import static io.millrace.testkit.HostedNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.metadata.PartitionRegistration;
 import io.millrace.common.SystemClock;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.common.metrics.FlushMeter;
-import io.millrace.partition.flush.Flusher;
-import io.millrace.partition.role.PartitionLeadership;
-import io.millrace.partition.waiting.BlockingPool;
-import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.log.AppendOutcome;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.directory.LogManager;
+import io.millrace.log.record.RecordBatchBuilder;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.partition.flush.Flusher;
+import io.millrace.partition.role.PartitionLeadership;
+import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.GatedDisk;
 import io.millrace.testkit.HostedNode;
@@ -43,7 +43,12 @@ class PartitionOwnerTest {
     private final BlockingPool pool = new BlockingPool(vertx, "test-flush", 1);
 
     private final PartitionOwner owner = new PartitionOwner(
-            vertx, context, SystemClock.INSTANCE, new Flusher(pool, new FlushMeter()), ReplicaPorts.alone(), 30_000);
+            vertx,
+            context,
+            SystemClock.INSTANCE,
+            new Flusher(pool, new FlushMeter()),
+            ReplicaPorts.standalone(),
+            30_000);
     private LogManager logs;
     private PartitionLog log;
     private HostedPartition hosted;
@@ -73,7 +78,7 @@ class PartitionOwnerTest {
 
         AppendOutcome outcome = await(append());
 
-        assertThat(outcome).isInstanceOf(AppendOutcome.Refused.class);
+        assertThat(outcome).isInstanceOf(AppendOutcome.Rejected.class);
         assertThat(log.flushedEnd().offset()).isZero();
     }
 
@@ -132,26 +137,26 @@ class PartitionOwnerTest {
         AppendOutcome next = await(append());
 
         assertThat(greedy.future().failed()).isTrue();
-        assertThat(next).isInstanceOf(AppendOutcome.Refused.class);
+        assertThat(next).isInstanceOf(AppendOutcome.Rejected.class);
     }
 
     @Test
     void letsItsPartitionsForgetIdleProducers() throws IOException {
         long longAgoMs =
                 SystemClock.INSTANCE.nowMs() - 2L * BrokerConfig.defaults().producerIdExpirationMs();
-        ByteBuffer old = RecordBatchBuilder.plain()
+        ByteBuffer old = RecordBatchBuilder.uncompressed()
                 .producer(7, (short) 0, 0)
                 .append(longAgoMs, null, ByteBuffer.allocate(1))
                 .build();
         await(append(ByteBuffer.allocateDirect(old.remaining()).put(old).flip()));
-        assertThat(log.knowsProducer(7)).isTrue();
+        assertThat(log.hasProducer(7)).isTrue();
 
         await(Future.<Void>future(promise -> context.runOnContext(ignored -> {
             owner.expireProducers();
             promise.complete();
         })));
 
-        assertThat(log.knowsProducer(7)).isFalse();
+        assertThat(log.hasProducer(7)).isFalse();
     }
 
     private Future<AppendOutcome> append() {

@@ -18,7 +18,7 @@ class PendingAppendsTest {
     private static final Vertx VERTX = Vertx.vertx();
     private static final Context CALLER = VERTX.getOrCreateContext();
     private static final AppendOutcome LATE =
-            new AppendOutcome.Refused(new OperationError(OperationError.Reason.TIMED_OUT, "late"), 0);
+            new AppendOutcome.Rejected(new OperationError(OperationError.Reason.TIMED_OUT, "late"), 0);
 
     private final PendingAppends pending = new PendingAppends();
     private final List<Integer> settledSlots = new ArrayList<>();
@@ -82,7 +82,7 @@ class PendingAppendsTest {
         park(2, 30, 300);
         park(3, 40, 300);
 
-        pending.failRepeatable(LATE, this::settle);
+        pending.failRetriable(LATE, this::settle);
         pending.failAbove(20, LATE, this::settle);
         pending.onHighWatermark(20, UnaryOperator.identity(), this::settle);
 

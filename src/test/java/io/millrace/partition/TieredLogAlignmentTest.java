@@ -2,7 +2,6 @@ package io.millrace.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.metadata.RemoteLogRange;
 import io.millrace.common.SystemClock;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
@@ -12,6 +11,7 @@ import io.millrace.log.LogFixture;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.directory.LogManager;
 import io.millrace.log.producer.AppendOrigin;
+import io.millrace.metadata.RemoteLogRange;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,9 +46,9 @@ class TieredLogAlignmentTest {
 
     @Test
     void leavesALogAloneThatHasWhatWasCopied() throws IOException {
-        TieredLogAlignment.continueFrom(log, Optional.empty());
-        TieredLogAlignment.continueFrom(log, Optional.of(copied(0, 10, 1)));
-        TieredLogAlignment.continueFrom(log, Optional.of(copied(0, 20, 2)));
+        TieredLogAlignment.alignWithRemote(log, Optional.empty());
+        TieredLogAlignment.alignWithRemote(log, Optional.of(copied(0, 10, 1)));
+        TieredLogAlignment.alignWithRemote(log, Optional.of(copied(0, 20, 2)));
 
         assertThat(log.logStartOffset()).isZero();
         assertThat(log.logEnd().offset()).isEqualTo(20);
@@ -56,7 +56,7 @@ class TieredLogAlignmentTest {
 
     @Test
     void goesOnBehindTheCopiesWhereTheLogIsShorter() throws IOException {
-        TieredLogAlignment.continueFrom(log, Optional.of(copied(0, 50, 4)));
+        TieredLogAlignment.alignWithRemote(log, Optional.of(copied(0, 50, 4)));
 
         assertThat(log.logStartOffset()).isEqualTo(50);
         assertThat(log.logEnd().offset()).isEqualTo(50);
@@ -64,7 +64,7 @@ class TieredLogAlignmentTest {
 
     @Test
     void keepsAsideWhatWasWrittenBehindOtherRecords() throws IOException {
-        TieredLogAlignment.continueFrom(log, Optional.of(copied(0, 10, 3)));
+        TieredLogAlignment.alignWithRemote(log, Optional.of(copied(0, 10, 3)));
 
         assertThat(log.logEnd().offset()).isEqualTo(10);
         assertThat(Files.exists(log.directory().resolve("replaced-10.log"))).isTrue();
@@ -72,7 +72,7 @@ class TieredLogAlignmentTest {
 
     @Test
     void keepsALogOfWhichNothingIsInTheStoreAnyMore() throws IOException {
-        TieredLogAlignment.continueFrom(log, Optional.of(copied(50, 50, 4)));
+        TieredLogAlignment.alignWithRemote(log, Optional.of(copied(50, 50, 4)));
 
         assertThat(log.logEnd().offset()).isEqualTo(20);
     }

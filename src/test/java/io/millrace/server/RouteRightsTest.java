@@ -60,7 +60,7 @@ class RouteRightsTest {
     }
 
     private static String line(Endpoint endpoint) {
-        String needed = endpoint.rights().stream()
+        String needed = endpoint.staticPermissions().stream()
                 .map(routePermission -> routePermission.operation() + " " + routePermission.kind()
                         + (routePermission.masked() ? " (or masked)" : ""))
                 .collect(Collectors.joining(", "));

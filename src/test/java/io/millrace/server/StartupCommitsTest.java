@@ -8,7 +8,7 @@ import io.millrace.metadata.ClusterStore;
 import io.millrace.metadata.CommitOutcome;
 import io.millrace.metadata.CommitUnknownException;
 import io.millrace.metadata.MetadataChange;
-import io.millrace.metadata.MetadataChange.ProducerIdsClaimed;
+import io.millrace.metadata.MetadataChange.ProducerIdsAllocated;
 import io.millrace.metadata.controller.Decision;
 import java.io.IOException;
 import java.util.List;
@@ -48,7 +48,7 @@ class StartupCommitsTest {
 
     private static Decision<Boolean> claim(ClusterState state) {
         List<MetadataChange> changes =
-                state.nextProducerId() == WANTED ? List.of() : List.of(new ProducerIdsClaimed(WANTED));
+                state.nextProducerId() == WANTED ? List.of() : List.of(new ProducerIdsAllocated(WANTED));
         return new Decision<>(changes, true);
     }
 

@@ -21,7 +21,7 @@ class UnusedKafkaMetadataTest {
 
     @Test
     void namesWhatSomebodyCouldMiss() {
-        assertThat(UnusedKafkaMetadata.names(
+        assertThat(UnusedKafkaMetadata.describe(
                         KEPT,
                         List.of(new BrokerConfigChanged(-1, Map.of("num.io.threads", "16", "log.retention.ms", "1"))),
                         false,
@@ -35,7 +35,7 @@ class UnusedKafkaMetadataTest {
 
     @Test
     void isSilentAboutWhatIsInForce() {
-        assertThat(UnusedKafkaMetadata.names(KEPT.subList(0, 5), List.of(), true, true))
+        assertThat(UnusedKafkaMetadata.describe(KEPT.subList(0, 5), List.of(), true, true))
                 .isEmpty();
     }
 }

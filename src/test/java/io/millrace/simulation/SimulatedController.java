@@ -1,10 +1,10 @@
 package io.millrace.simulation;
 
+import io.millrace.common.OperationError;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.controller.IsrMember;
 import io.millrace.metadata.controller.IsrOutcome;
 import io.millrace.metadata.controller.IsrProposal;
-import io.millrace.common.OperationError;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -124,7 +124,7 @@ final class SimulatedController {
             boolean restarted = member.brokerEpoch() != IsrMember.ANY_EPOCH
                     && member.brokerEpoch() != brokerEpochs.getOrDefault(member.nodeId(), -1L);
             if (fenced.contains(member.nodeId()) || restarted) {
-                return new IsrOutcome.Refused(
+                return new IsrOutcome.Rejected(
                         new OperationError(OperationError.Reason.INVALID_REQUEST, "not able: " + member));
             }
         }

@@ -1,9 +1,9 @@
 package io.millrace.simulation;
 
+import io.millrace.common.TopicId;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.controller.IsrOutcome;
 import io.millrace.metadata.controller.IsrProposal;
-import io.millrace.common.TopicId;
 import io.millrace.partition.replica.FetchPoint;
 import io.millrace.partition.replica.FollowerState;
 import io.millrace.partition.replica.FollowerState.EpochAndEnd;
@@ -138,7 +138,7 @@ final class SimulatedNode {
     private void tick(int ofLife) {
         run(ofLife, () -> {
             if (leading != null) {
-                advance(leading.onTime(clockMs()));
+                advance(leading.onTick(clockMs()));
                 propose();
             } else if (clockMs() - askedAtMs > ANSWER_LOST_AFTER_MS) {
                 ask();
@@ -166,7 +166,7 @@ final class SimulatedNode {
         boolean newTerm = before == null || registration.leaderEpoch() > before.leaderEpoch();
         if (!newTerm) {
             if (leading != null) {
-                advance(leading.adopt(registration, clockMs()));
+                advance(leading.updateRegistration(registration, clockMs()));
             }
             return;
         }
@@ -192,7 +192,7 @@ final class SimulatedNode {
             LeaderState leader = leading;
             if (leader == null
                     || (acksAll
-                            && leader.admit(LeaderState.ACKS_ALL, cluster.minIsr)
+                            && leader.checkAppend(LeaderState.ACKS_ALL, cluster.minIsr)
                                     .isPresent())) {
                 return;
             }
@@ -238,7 +238,7 @@ final class SimulatedNode {
         }
         cluster.checker.onCommitted(id, leader.leaderEpoch(), disk, highWatermark, leader.highWatermark());
         highWatermark = leader.highWatermark();
-        boolean enough = leader.admitAcknowledgement(cluster.minIsr).isEmpty();
+        boolean enough = leader.checkMinIsrAfterAppend(cluster.minIsr).isEmpty();
         waiting.removeIf(append -> {
             boolean reached = append.offset() < highWatermark;
             if (reached && enough) {
@@ -339,7 +339,7 @@ final class SimulatedNode {
 
     private void onRecords(FetchPoint point, List<Entry> records, long leaderHighWatermark) {
         FollowerState state = following;
-        if (state == null || !state.admits(point, disk.lastEpoch())) {
+        if (state == null || !state.acceptsResponse(point, disk.lastEpoch())) {
             return;
         }
         records.forEach(disk::append);
@@ -354,7 +354,7 @@ final class SimulatedNode {
 
     private void onDiverging(FetchPoint point, EpochAndEnd leaderLast) {
         FollowerState state = following;
-        if (state == null || !state.admits(point, disk.lastEpoch())) {
+        if (state == null || !state.acceptsResponse(point, disk.lastEpoch())) {
             return;
         }
         int target = (int) state.truncationOffset(leaderLast, disk.endOfEpoch(leaderLast.leaderEpoch()));

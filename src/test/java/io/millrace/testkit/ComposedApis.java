@@ -1,6 +1,10 @@
 package io.millrace.testkit;
 
 import ch.qos.logback.classic.LoggerContext;
+import io.millrace.common.SystemClock;
+import io.millrace.common.TopicPartition;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.memory.HeapBudget;
 import io.millrace.kafka.api.ApiTable;
 import io.millrace.kafka.api.access.AccessApis;
 import io.millrace.kafka.api.admin.AdminApis;
@@ -11,21 +15,17 @@ import io.millrace.kafka.api.telemetry.TelemetryApis;
 import io.millrace.kafka.api.token.TokenApis;
 import io.millrace.kafka.api.topic.TopicApis;
 import io.millrace.kafka.api.transaction.TransactionApis;
-import io.millrace.common.SystemClock;
-import io.millrace.common.TopicPartition;
-import io.millrace.common.memory.HeapBudget;
-import io.millrace.common.config.BrokerConfig;
-import io.millrace.security.access.AclAuthorizer;
 import io.millrace.metadata.access.AccessService;
-import io.millrace.monitoring.clients.ClientMetricsStore;
 import io.millrace.metadata.service.CoordinatorLookup;
 import io.millrace.metadata.service.InternalTopicService;
 import io.millrace.metadata.service.QuotaService;
 import io.millrace.metadata.service.TokenService;
 import io.millrace.metadata.service.UserService;
-import io.millrace.partition.logdir.LogDirService.LogDirFacts;
-import io.millrace.partition.logdir.LogDirService.ReplicaFacts;
+import io.millrace.monitoring.clients.ClientMetricsStore;
+import io.millrace.partition.logdir.LogDirService.LogDirDescription;
+import io.millrace.partition.logdir.LogDirService.ReplicaInfo;
 import io.millrace.partition.logdir.LoggerLevels;
+import io.millrace.security.access.AclAuthorizer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -69,7 +69,7 @@ public final class ComposedApis {
                 new ScriptedGroups(),
                 metadata);
         TransactionApis.addTo(apis, new ScriptedTransactions(), services, (id, owner) -> {});
-        AccessApis.addTo(apis, new AccessService(metadata, metadata, AclAuthorizer.OFF));
+        AccessApis.addTo(apis, new AccessService(metadata, metadata, AclAuthorizer.DISABLED));
         TokenApis.addTo(
                 apis,
                 new TokenService(
@@ -82,12 +82,12 @@ public final class ComposedApis {
     }
 
     private static FakeLogDirs logDirs() {
-        LogDirFacts one = new LogDirFacts(
+        LogDirDescription one = new LogDirDescription(
                 Path.of("/one"),
                 100,
                 50,
                 Optional.empty(),
-                List.of(new ReplicaFacts(new TopicPartition("t", 0), 10, 1, 0, false)));
+                List.of(new ReplicaInfo(new TopicPartition("t", 0), 10, 1, 0, false)));
         return new FakeLogDirs(one);
     }
 }

@@ -25,7 +25,7 @@ public final class FakeCluster implements Membership {
     private final ReentrantLock commitLock = new ReentrantLock();
     private volatile ClusterState state = ClusterState.empty(-1);
     private final Map<Integer, UUID> members = new ConcurrentHashMap<>();
-    private final Map<Integer, Integer> followed = new ConcurrentHashMap<>();
+    private final Map<Integer, Integer> supportedLevels = new ConcurrentHashMap<>();
     private final Set<Integer> stopped = ConcurrentHashMap.newKeySet();
     private final List<Store> stores = new CopyOnWriteArrayList<>();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
@@ -70,14 +70,15 @@ public final class FakeCluster implements Membership {
 
     /** Has a node tell that it follows metadata changes up to this kind. */
     public void follow(int nodeId, int level) {
-        followed.put(nodeId, level);
+        supportedLevels.put(nodeId, level);
         listeners.forEach(Runnable::run);
     }
 
     @Override
-    public Map<Integer, Integer> followed() {
+    public Map<Integer, Integer> supportedLevels() {
         return members.keySet().stream()
-                .collect(Collectors.toMap(node -> node, node -> followed.getOrDefault(node, ChangeKind.HIGHEST)));
+                .collect(
+                        Collectors.toMap(node -> node, node -> supportedLevels.getOrDefault(node, ChangeKind.HIGHEST)));
     }
 
     @Override

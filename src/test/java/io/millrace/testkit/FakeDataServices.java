@@ -7,6 +7,9 @@ import io.millrace.common.Outcome;
 import io.millrace.common.TimestampOffset;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.transaction.service.ProducerIdService;
+import io.millrace.coordinator.transaction.service.TransactionMarker;
+import io.millrace.coordinator.transaction.service.TransactionMarkers;
 import io.millrace.partition.service.AppendCommand;
 import io.millrace.partition.service.AppendReply;
 import io.millrace.partition.service.FetchCommand;
@@ -18,9 +21,6 @@ import io.millrace.partition.service.PartitionRef;
 import io.millrace.partition.service.ProduceService;
 import io.millrace.partition.service.ProducerStateService;
 import io.millrace.partition.service.TransactionScope;
-import io.millrace.coordinator.transaction.service.ProducerIdService;
-import io.millrace.coordinator.transaction.service.TransactionMarker;
-import io.millrace.coordinator.transaction.service.TransactionMarkers;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -88,7 +88,7 @@ public final class FakeDataServices
         return Future.succeededFuture(marker.partitions().stream()
                 .map(partition ->
                         answer(partition.topic(), partition) instanceof Outcome.Refused<TopicPartition> refused
-                                ? Optional.of(refused.refusal())
+                                ? Optional.of(refused.error())
                                 : Optional.<OperationError>empty())
                 .toList());
     }
@@ -118,7 +118,7 @@ public final class FakeDataServices
     }
 
     @Override
-    public Future<Outcome<EpochEnd>> endOfEpoch(PartitionRef partition, int leaderEpoch) {
+    public Future<Outcome<EpochEnd>> endOffsetForEpoch(PartitionRef partition, int leaderEpoch) {
         return Future.succeededFuture(answer(partition.topic(), new EpochEnd(leaderEpoch, 9)));
     }
 

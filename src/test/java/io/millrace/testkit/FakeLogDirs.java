@@ -9,14 +9,14 @@ import java.util.List;
 
 /** Log directories without a disk: partition 0 of any topic can be moved anywhere, others cannot. Immutable. */
 public final class FakeLogDirs implements LogDirService {
-    private final List<LogDirFacts> directories;
+    private final List<LogDirDescription> directories;
 
-    public FakeLogDirs(LogDirFacts... directories) {
+    public FakeLogDirs(LogDirDescription... directories) {
         this.directories = List.of(directories);
     }
 
     @Override
-    public Future<List<LogDirFacts>> describe() {
+    public Future<List<LogDirDescription>> describe() {
         return Future.succeededFuture(directories);
     }
 

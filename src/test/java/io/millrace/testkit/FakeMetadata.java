@@ -1,5 +1,7 @@
 package io.millrace.testkit;
 
+import io.millrace.common.Outcome;
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.BrokerRegistration.Endpoint;
 import io.millrace.metadata.ClusterImage;
@@ -9,8 +11,6 @@ import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.controller.Controller;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.common.Outcome;
-import io.millrace.common.config.BrokerConfig;
 import io.millrace.metadata.service.ConfigService;
 import io.millrace.metadata.service.PartitionAdminService;
 import io.millrace.metadata.service.TopicService;
@@ -32,7 +32,7 @@ public final class FakeMetadata implements MetadataCommands, ClusterView {
                 new BrokerRegistration(1, List.of(new Endpoint("PLAINTEXT", "", 0)), Optional.of("rack-a"));
         this.state = ClusterState.empty(1)
                 .apply(List.of(
-                        new MetadataChange.ClusterNamed("test-cluster"), new MetadataChange.BrokerRegistered(node)));
+                        new MetadataChange.ClusterIdSet("test-cluster"), new MetadataChange.BrokerRegistered(node)));
     }
 
     @Override

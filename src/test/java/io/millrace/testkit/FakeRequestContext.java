@@ -12,19 +12,19 @@ public final class FakeRequestContext implements RequestContext {
     /** What somebody may do who may do nothing. */
     public static final Access NOTHING = new Access() {
         @Override
-        public int operationsOn(ResourceKind kind, String name) {
+        public int authorizedOperations(ResourceKind kind, String name) {
             return 0;
         }
 
         @Override
-        public boolean allowsSomewhere(Operation operation, ResourceKind kind) {
+        public boolean allowsByResourceType(Operation operation, ResourceKind kind) {
             return false;
         }
     };
 
     private final short apiVersion;
     private final boolean confidential;
-    private Access access = Access.EVERYTHING;
+    private Access access = Access.ALLOW_ALL;
     private boolean suppressed;
     private Optional<String> closeReason = Optional.empty();
 
@@ -44,7 +44,7 @@ public final class FakeRequestContext implements RequestContext {
     }
 
     @Override
-    public boolean provedItself() {
+    public boolean isNonTokenAuthenticated() {
         return true;
     }
 

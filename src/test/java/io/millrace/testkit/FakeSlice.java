@@ -37,7 +37,7 @@ public final class FakeSlice implements RecordSlice {
     }
 
     @Override
-    public RecordSlice first(int bytes) {
+    public RecordSlice prefix(int bytes) {
         throw new UnsupportedOperationException("only share groups ask for less");
     }
 

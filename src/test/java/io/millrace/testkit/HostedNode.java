@@ -1,21 +1,24 @@
 package io.millrace.testkit;
 
-import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.DynamicConfigs;
-import io.millrace.metadata.PartitionRegistration;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.Outcome;
 import io.millrace.common.SystemClock;
 import io.millrace.common.TopicId;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.kafka.net.SocketWorkers;
+import io.millrace.log.directory.LogManager;
+import io.millrace.log.file.FileOpener;
+import io.millrace.log.record.RecordBatchBuilder;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.DynamicConfigs;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.PartitionReconciler;
 import io.millrace.partition.PartitionVerticles;
+import io.millrace.partition.disk.LowDiskSpaceState;
 import io.millrace.partition.housekeeping.ReplicaMoves;
-import io.millrace.partition.waiting.BlockingPool;
-import io.millrace.log.record.RecordBatchBuilder;
+import io.millrace.partition.logdir.HostedLogDirService;
 import io.millrace.partition.service.AppendCommand;
 import io.millrace.partition.service.AppendReply;
 import io.millrace.partition.service.FetchCommand;
@@ -29,10 +32,7 @@ import io.millrace.partition.service.HostedTransactionMarkers;
 import io.millrace.partition.service.PartitionRef;
 import io.millrace.partition.service.ProduceValidator;
 import io.millrace.partition.service.ReplicaSelector;
-import io.millrace.partition.disk.LowDiskSpaceState;
-import io.millrace.partition.logdir.HostedLogDirService;
-import io.millrace.log.directory.LogManager;
-import io.millrace.log.file.FileOpener;
+import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -75,8 +75,8 @@ public final class HostedNode implements AutoCloseable {
                 .with("log.dirs", dir.toString())
                 .with("partition.instances", Integer.toString(instances));
         logs = LogManager.open(config, topic -> TopicConfig.defaults(), SystemClock.INSTANCE, opener);
-        verticles =
-                new PartitionVerticles(vertx, config, SystemClock.INSTANCE, directory, new SocketWorkers(vertx)::on);
+        verticles = new PartitionVerticles(
+                vertx, config, SystemClock.INSTANCE, directory, new SocketWorkers(vertx)::contextOn);
         await(verticles.start());
         hosting = new PartitionReconciler(
                 vertx, NODE_ID, logs, directory, verticles, (seen, topic) -> TopicConfig.of(config, topic.overrides()));
@@ -169,7 +169,7 @@ public final class HostedNode implements AutoCloseable {
 
     /** A batch of one record with a value of this size. */
     public static ByteBuffer batch(int valueBytes) {
-        ByteBuffer built = RecordBatchBuilder.plain()
+        ByteBuffer built = RecordBatchBuilder.uncompressed()
                 .append(System.currentTimeMillis(), null, ByteBuffer.allocate(valueBytes))
                 .build();
         return ByteBuffer.allocateDirect(built.remaining()).put(built).flip();

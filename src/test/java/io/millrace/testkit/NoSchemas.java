@@ -1,8 +1,8 @@
 package io.millrace.testkit;
 
 import io.millrace.feature.schemas.coordinator.SubjectName;
-import io.millrace.feature.schemas.type.ParsedSchema;
 import io.millrace.feature.schemas.service.SchemaLookup;
+import io.millrace.feature.schemas.type.ParsedSchema;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.UUID;
@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 /** A registry without schemas. */
 public final class NoSchemas implements SchemaLookup {
     @Override
-    public Optional<ParsedSchema> known(int id) {
+    public Optional<ParsedSchema> cached(int id) {
         return Optional.empty();
     }
 
@@ -26,7 +26,7 @@ public final class NoSchemas implements SchemaLookup {
     }
 
     @Override
-    public SchemaLookup seenBy(Predicate<SubjectName> subjects) {
+    public SchemaLookup restrictedTo(Predicate<SubjectName> subjects) {
         return this;
     }
 

@@ -1,9 +1,6 @@
 package io.millrace.testkit;
 
-import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.runtime.IsrChanges;
-import io.millrace.metadata.runtime.IsrWithdrawals;
+import io.millrace.cluster.rpc.EventBusPeerCalls;
 import io.millrace.common.OperationError;
 import io.millrace.common.TopicId;
 import io.millrace.common.config.BrokerConfig;
@@ -11,13 +8,17 @@ import io.millrace.common.config.TopicConfig;
 import io.millrace.kafka.net.SocketWorkers;
 import io.millrace.kafka.net.replica.ReplicaSocketOptions;
 import io.millrace.kafka.net.replica.SocketReplicaTransport;
+import io.millrace.log.directory.LogManager;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.runtime.IsrChanges;
+import io.millrace.metadata.runtime.IsrWithdrawals;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.PartitionReconciler;
 import io.millrace.partition.PartitionVerticles;
 import io.millrace.partition.ReplicaPorts;
-import io.millrace.partition.waiting.BlockingPool;
-import io.millrace.cluster.rpc.EventBusPeerCalls;
+import io.millrace.partition.disk.DiskSpaceMonitor;
 import io.millrace.partition.replication.ReplicaFetchServer;
 import io.millrace.partition.replication.ReplicaFetchers;
 import io.millrace.partition.replication.ReplicaTransport;
@@ -25,8 +26,7 @@ import io.millrace.partition.replication.ReplicationThrottle;
 import io.millrace.partition.replication.ReplicationThrottle.Side;
 import io.millrace.partition.service.HostedProduceService;
 import io.millrace.partition.service.ProduceValidator;
-import io.millrace.partition.disk.DiskSpaceMonitor;
-import io.millrace.log.directory.LogManager;
+import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -76,7 +76,7 @@ public final class ReplicatedNode {
         BrokerConfig config = defaults.with("node.id", Integer.toString(id)).with("log.dirs", dir.toString());
         logs = LogManager.open(config, topic -> TopicConfig.defaults(), SteadyClock.INSTANCE, disk);
         SocketWorkers workers = new SocketWorkers(vertx);
-        Context context = workers.on(PartitionVerticles.ownerThread(0));
+        Context context = workers.contextOn(PartitionVerticles.ownerThread(0));
         ReplicaTransport transport = new CuttableTransport(
                 vertx,
                 id,
@@ -102,7 +102,7 @@ public final class ReplicatedNode {
                 SteadyClock.INSTANCE,
                 directory,
                 new ReplicaPorts(isrChanges, fetching, isrWithdrawals, () -> separation),
-                workers::on);
+                workers::contextOn);
         HostedNode.await(verticles.start());
         coldReads = new BlockingPool(vertx, "test-cold-reads-" + id, COLD_READ_THREADS);
         server = new ReplicaFetchServer(
@@ -134,7 +134,7 @@ public final class ReplicatedNode {
                 () -> image,
                 new FakeVerification(),
                 ProduceValidator.NONE,
-                disks.reserve(),
+                disks.lowSpaceState(),
                 Optional::empty);
     }
 
@@ -154,8 +154,8 @@ public final class ReplicatedNode {
     }
 
     void memberLost(int nodeId) {
-        fetching.memberLost(nodeId);
-        server.memberLost(nodeId);
+        fetching.onBrokerLost(nodeId);
+        server.onBrokerLost(nodeId);
     }
 
     /** What this node believes of the cluster. */

@@ -1,7 +1,12 @@
 package io.millrace.testkit;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
-
+import io.millrace.common.TopicId;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.log.LogScrub;
+import io.millrace.log.record.RecordSlice;
 import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
@@ -17,14 +22,8 @@ import io.millrace.metadata.controller.IsrMember;
 import io.millrace.metadata.controller.IsrOutcome;
 import io.millrace.metadata.controller.IsrProposal;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.common.OperationError;
-import io.millrace.common.Outcome;
-import io.millrace.common.TopicId;
-import io.millrace.common.config.BrokerConfig;
-import io.millrace.log.record.RecordSlice;
 import io.millrace.partition.service.AppendCommand;
 import io.millrace.partition.service.AppendReply;
-import io.millrace.log.LogScrub;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -173,7 +172,8 @@ public final class ReplicatedNodes implements AutoCloseable {
 
     /** Has a node look for damage in its log of a partition. */
     public void scrub(int id, int partition) throws IOException {
-        LogScrub scrub = node(id).partition(topicId, partition).log().damage().scrub(false);
+        LogScrub scrub =
+                node(id).partition(topicId, partition).log().corruption().scrub(false);
         while (scrub.step(SCRUB_BYTES) > 0) {
             // One step after the other.
         }

@@ -33,14 +33,14 @@ public final class ScriptedTransactions implements TransactionService {
     }
 
     @Override
-    public Future<Outcome<ProducerIdentity>> begin(
+    public Future<Outcome<ProducerIdentity>> initProducer(
             String transactionalId, int timeoutMs, Optional<ProducerIdentity> expected) {
         asked.add(expected);
         return answer(identity);
     }
 
     @Override
-    public Future<List<Optional<OperationError>>> add(AddPartitions command) {
+    public Future<List<Optional<OperationError>>> addPartitions(AddPartitions command) {
         asked.add(command);
         return Future.succeededFuture(Collections.nCopies(command.partitions().size(), refusal));
     }

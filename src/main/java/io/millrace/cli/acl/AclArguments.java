@@ -34,7 +34,7 @@ final class AclArguments {
     private String name = "";
 
     String principal() {
-        return PrincipalParser.read(who);
+        return PrincipalParser.parse(who);
     }
 
     org.apache.kafka.common.acl.AclOperation operation() {

@@ -85,20 +85,21 @@ final class AclExplainCommand implements Callable<Integer> {
                             Operation.of(subject.operation().code()).orElseThrow(),
                             ResourceKind.of(asked.resourceType().code()).orElseThrow(),
                             asked.name());
-            say(authorizationDecision, asked, caller, index.roles());
+            printDecision(authorizationDecision, asked, caller, index.roles());
         }
         return ExitCode.OK;
     }
 
-    private void say(AuthorizationDecision authorizationDecision, ResourcePattern asked, Caller caller, Roles roles) {
-        console.line((authorizationDecision.allowed() ? "Allowed: " : "Denied: ") + subject.principal()
+    private void printDecision(
+            AuthorizationDecision authorizationDecision, ResourcePattern asked, Caller caller, Roles roles) {
+        console.println((authorizationDecision.allowed() ? "Allowed: " : "Denied: ") + subject.principal()
                 + " " + AclSyntax.predicate(authorizationDecision.allowed(), subject.operation()) + " "
-                + AclSyntax.word(asked.resourceType()) + " " + asked.name() + " from " + host + ".");
-        console.line(reason(authorizationDecision));
+                + AclSyntax.displayName(asked.resourceType()) + " " + asked.name() + " from " + host + ".");
+        console.println(reason(authorizationDecision));
         authorizationDecision
-                .rules()
-                .forEach(rule -> console.line("  " + AclSyntax.sentence(AclConversions.of(rule))
-                        + roles.through(rule.principal(), caller)
+                .acls()
+                .forEach(rule -> console.println("  " + AclSyntax.describe(AclConversions.of(rule))
+                        + roles.grantedVia(rule.principal(), caller)
                                 .map(member -> ", and " + member + " has this role")
                                 .orElse("")));
     }
@@ -126,7 +127,7 @@ final class AclExplainCommand implements Callable<Integer> {
         Set<String> superUsers = Arrays.stream(value(config, "super.users").split(";", -1))
                 .map(String::trim)
                 .filter(name -> !name.isEmpty())
-                .map(PrincipalParser::read)
+                .map(PrincipalParser::parse)
                 .collect(Collectors.toSet());
         return new AccessPolicy(
                 superUsers, value(config, "allow.everyone.if.no.acl.found").equals("true"));

@@ -57,12 +57,12 @@ final class AclGrantCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, ExecutionException {
-        PrincipalParser.complaint(subject.principal())
-                .or(() -> Whitespace.complaint(subject.pattern().name()))
+        PrincipalParser.validate(subject.principal())
+                .or(() -> Whitespace.validationError(subject.pattern().name()))
                 .ifPresent(why -> {
                     throw CommandFailure.usage(why);
                 });
-        AclSyntax.requirePossible(subject.operation(), subject.pattern().resourceType());
+        AclSyntax.requireApplicable(subject.operation(), subject.pattern().resourceType());
         AclBinding rule = new AclBinding(
                 subject.pattern(),
                 new AccessControlEntry(
@@ -72,22 +72,22 @@ final class AclGrantCommand implements Callable<Integer> {
                         deny ? AclPermissionType.DENY : AclPermissionType.ALLOW));
         try (Admin admin = client.admin()) {
             admin.createAcls(List.of(rule)).all().get();
-            console.note(AclSyntax.sentence(rule) + ".");
+            console.printErr(AclSyntax.describe(rule) + ".");
             if (Roles.isRole(subject.principal())) {
-                hintAtEmptyRole(admin);
+                warnIfRoleEmpty(admin);
             }
         }
         return ExitCode.OK;
     }
 
     /** An ACL for a role without members has no effect, so a misspelled role name would go unnoticed. */
-    private void hintAtEmptyRole(Admin admin) throws InterruptedException, ExecutionException {
+    private void warnIfRoleEmpty(Admin admin) throws InterruptedException, ExecutionException {
         AclBindingFilter members = new AclBindingFilter(
                 new ResourcePatternFilter(ResourceType.USER, subject.principal(), PatternType.LITERAL),
                 AccessControlEntryFilter.ANY);
         if (admin.describeAcls(members).values().get().isEmpty()) {
             String role = subject.principal().substring(Roles.principal("").length());
-            console.note("This role has no members yet. Assign it with: millrace role grant " + role + " USER");
+            console.printErr("This role has no members yet. Assign it with: millrace role grant " + role + " USER");
         }
     }
 }

@@ -40,19 +40,22 @@ final class AclListCommand implements Callable<Integer> {
         AclBindingFilter filter = new AclBindingFilter(
                 ResourcePatternFilter.ANY,
                 new AccessControlEntryFilter(
-                        who == null ? null : PrincipalParser.read(who), null, AclOperation.ANY, AclPermissionType.ANY));
+                        who == null ? null : PrincipalParser.parse(who),
+                        null,
+                        AclOperation.ANY,
+                        AclPermissionType.ANY));
         try (Admin admin = client.admin()) {
             List<AclBinding> rules = admin.describeAcls(filter).values().get().stream()
-                    .sorted(Comparator.comparing(AclSyntax::sentence))
+                    .sorted(Comparator.comparing(AclSyntax::describe))
                     .toList();
             if (rules.isEmpty()) {
-                console.note(
+                console.printErr(
                         who == null
                                 ? "No ACLs found. Add one with: millrace acl grant USER read topic NAME"
-                                : "No ACLs found for " + PrincipalParser.read(who)
+                                : "No ACLs found for " + PrincipalParser.parse(who)
                                         + ". Principal names are case-sensitive. Run 'millrace acl list' to list all ACLs.");
             }
-            rules.forEach(rule -> console.line(AclSyntax.sentence(rule)));
+            rules.forEach(rule -> console.println(AclSyntax.describe(rule)));
         }
         return ExitCode.OK;
     }

@@ -48,7 +48,7 @@ final class AclRevokeCommand implements Callable<Integer> {
                 throw CommandFailure.failed(
                         "No matching ACL found. Nothing was removed. Run 'millrace acl list' to list all ACLs.");
             }
-            removed.forEach(rule -> console.note("Removed ACL: " + AclSyntax.sentence(rule) + "."));
+            removed.forEach(rule -> console.printErr("Removed ACL: " + AclSyntax.describe(rule) + "."));
         }
         return ExitCode.OK;
     }

@@ -23,10 +23,11 @@ final class AclSyntax {
 
     private AclSyntax() {}
 
-    static AclOperation operation(String word) {
-        AclOperation operation = AclOperation.fromString(word.replace('-', '_').toUpperCase(Locale.ROOT));
+    static AclOperation operation(String displayName) {
+        AclOperation operation =
+                AclOperation.fromString(displayName.replace('-', '_').toUpperCase(Locale.ROOT));
         if (operation.isUnknown() || operation == AclOperation.ANY) {
-            throw CommandFailure.usage("Unknown operation '" + word
+            throw CommandFailure.usage("Unknown operation '" + displayName
                     + "'. Valid operations: read, write, create, delete, alter, describe, describe-configs,"
                     + " alter-configs, cluster-action, idempotent-write, create-tokens, describe-tokens,"
                     + " two-phase-commit, all." + ORDER);
@@ -34,26 +35,27 @@ final class AclSyntax {
         return operation;
     }
 
-    static ResourceType type(String word) {
-        ResourceType type = ResourceType.fromString(word.replace('-', '_').toUpperCase(Locale.ROOT));
+    static ResourceType type(String displayName) {
+        ResourceType type =
+                ResourceType.fromString(displayName.replace('-', '_').toUpperCase(Locale.ROOT));
         if (type.isUnknown() || type == ResourceType.ANY) {
-            throw CommandFailure.usage("Unknown resource type '" + word
+            throw CommandFailure.usage("Unknown resource type '" + displayName
                     + "'. Valid types: topic, group, cluster, transactional-id, delegation-token, user." + ORDER);
         }
         return type;
     }
 
     /** Fails if the operation does not apply to the resource type, since such an ACL would never match. */
-    static void requirePossible(AclOperation operation, ResourceType type) {
+    static void requireApplicable(AclOperation operation, ResourceType type) {
         int possible = ResourceKind.of(type.code()).orElseThrow().operations();
         if (operation != AclOperation.ALL
                 && (possible & Operation.of(operation.code()).orElseThrow().bit()) == 0) {
             String known = Arrays.stream(Operation.values())
                     .filter(each -> (possible & each.bit()) != 0)
-                    .map(AclSyntax::word)
+                    .map(AclSyntax::displayName)
                     .collect(Collectors.joining(", "));
-            throw CommandFailure.usage("Operation " + word(operation) + " does not apply to a " + word(type)
-                    + ". Valid operations: " + known + ", all.");
+            throw CommandFailure.usage("Operation " + displayName(operation) + " does not apply to a "
+                    + displayName(type) + ". Valid operations: " + known + ", all.");
         }
     }
 
@@ -76,7 +78,7 @@ final class AclSyntax {
         return pattern.patternType() == PatternType.PREFIXED ? pattern.name() + "*" : pattern.name();
     }
 
-    static String word(Enum<?> value) {
+    static String displayName(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
@@ -85,18 +87,18 @@ final class AclSyntax {
         if (operation == AclOperation.ALL) {
             return (allowed ? "is allowed" : "is denied") + " all operations on";
         }
-        return (allowed ? "is allowed to " : "is not allowed to ") + word(operation);
+        return (allowed ? "is allowed to " : "is not allowed to ") + displayName(operation);
     }
 
     /** Describes an ACL as a sentence. */
-    static String sentence(AclBinding rule) {
+    static String describe(AclBinding rule) {
         return RoleMember.of(AclConversions.of(rule)).map(RoleMember::toString).orElseGet(() -> permission(rule));
     }
 
     private static String permission(AclBinding rule) {
         boolean allowed = rule.entry().permissionType() == AclPermissionType.ALLOW;
         return rule.entry().principal() + " " + predicate(allowed, rule.entry().operation()) + " "
-                + word(rule.pattern().resourceType()) + " "
+                + displayName(rule.pattern().resourceType()) + " "
                 + name(rule.pattern())
                 + (rule.entry().host().equals("*")
                         ? ""

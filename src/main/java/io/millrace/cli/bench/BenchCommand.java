@@ -128,7 +128,7 @@ public final class BenchCommand implements Callable<Integer> {
         try (Topics topics = Topics.connect(client)) {
             if (createPartitions.isPresent()) {
                 NewTopic wanted =
-                        new NewTopic(topic, createPartitions, Optional.empty()).configs(Quantity.plain(configs));
+                        new NewTopic(topic, createPartitions, Optional.empty()).configs(Quantity.normalize(configs));
                 topics.admin().createTopics(List.of(wanted)).all().get();
             }
         } catch (ExecutionException e) {
@@ -151,7 +151,7 @@ public final class BenchCommand implements Callable<Integer> {
 
     private LoadMeter startProducers(BenchRun run, CountDownLatch running) {
         LoadMeter meter = new LoadMeter("produced");
-        run.measure(meter);
+        run.addMeter(meter);
         LoadLimit limit = limit();
         Map<String, Object> properties = client.properties(producing.properties(client.timeoutMs()));
         for (int producer = 0; producer < producerCount; producer++) {
@@ -163,7 +163,7 @@ public final class BenchCommand implements Callable<Integer> {
 
     private void startConsumer(BenchRun run, boolean besideProducer, LoadLimit limit) throws InterruptedException {
         LoadMeter meter = new LoadMeter("consumed");
-        run.measure(meter);
+        run.addMeter(meter);
         CountDownLatch positioned = new CountDownLatch(1);
         Map<String, Object> properties = client.properties(Map.of(
                 ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false,
@@ -180,6 +180,6 @@ public final class BenchCommand implements Callable<Integer> {
         startConsumer(run, true, consumerLimit);
         CountDownLatch running = new CountDownLatch(producerCount);
         LoadMeter produced = startProducers(run, running);
-        consumerLimit.endWith(() -> running.getCount() == 0 ? produced.records() : Long.MAX_VALUE);
+        consumerLimit.limitTo(() -> running.getCount() == 0 ? produced.records() : Long.MAX_VALUE);
     }
 }

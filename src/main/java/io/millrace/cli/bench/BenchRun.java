@@ -21,7 +21,7 @@ final class BenchRun implements AutoCloseable {
 
     private final Console console;
     private final Clock clock;
-    private final ProducerErrorCapture refusals = ProducerErrorCapture.listen();
+    private final ProducerErrorCapture producerErrors = ProducerErrorCapture.listen();
     private final long startNanos;
     private final List<LoadMeter> meters = new ArrayList<>();
     private final List<Future<?>> clients = new ArrayList<>();
@@ -39,7 +39,7 @@ final class BenchRun implements AutoCloseable {
         this.lastLineNanos = startNanos;
     }
 
-    void measure(LoadMeter meter) {
+    void addMeter(LoadMeter meter) {
         meters.add(meter);
     }
 
@@ -71,18 +71,18 @@ final class BenchRun implements AutoCloseable {
         long nowNanos = clock.nowNanos();
         double seconds = (nowNanos - lastLineNanos) / 1e9;
         lastLineNanos = nowNanos;
-        meters.forEach(meter -> console.note(meter.progress(seconds)));
+        meters.forEach(meter -> console.printErr(meter.progress(seconds)));
     }
 
     /** Prints the summary and returns true if nothing failed. */
     boolean summarize() {
         double seconds = (clock.nowNanos() - startNanos) / 1e9;
-        meters.forEach(meter -> console.say(meter.summary(seconds)));
+        meters.forEach(meter -> console.printlnAndFlush(meter.summary(seconds)));
         for (LoadMeter meter : meters) {
             meter.firstFailure()
-                    .ifPresent(failure -> console.note("First failure: "
-                            + ClientErrors.explainUnwritten(failure, refusals.last())
-                                    .sentence()));
+                    .ifPresent(failure -> console.printErr("First failure: "
+                            + ClientErrors.explainSendFailure(failure, producerErrors.last())
+                                    .message()));
         }
         return meters.stream().allMatch(meter -> meter.firstFailure().isEmpty());
     }
@@ -90,6 +90,6 @@ final class BenchRun implements AutoCloseable {
     @Override
     public void close() {
         threads.shutdownNow();
-        refusals.close();
+        producerErrors.close();
     }
 }

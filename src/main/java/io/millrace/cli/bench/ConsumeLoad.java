@@ -17,7 +17,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 final class ConsumeLoad implements Runnable {
     private final Map<String, Object> properties;
     private final String topic;
-    private final boolean besideProducer;
+    private final boolean withProducer;
     private final LoadLimit limit;
     private final LoadMeter meter;
     private final CountDownLatch positioned;
@@ -32,14 +32,14 @@ final class ConsumeLoad implements Runnable {
     ConsumeLoad(
             Map<String, Object> properties,
             String topic,
-            boolean besideProducer,
+            boolean withProducer,
             LoadLimit limit,
             LoadMeter meter,
             CountDownLatch positioned,
             Clock clock) {
         this.properties = properties;
         this.topic = topic;
-        this.besideProducer = besideProducer;
+        this.withProducer = withProducer;
         this.limit = limit;
         this.meter = meter;
         this.positioned = positioned;
@@ -49,9 +49,9 @@ final class ConsumeLoad implements Runnable {
     @Override
     public void run() {
         try (var consumer = new KafkaConsumer<>(properties, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-            ReadPlan plan = position(consumer);
+            ReadPlan plan = seekToStart(consumer);
             positioned.countDown();
-            while (!limit.isOver() && (besideProducer || !plan.isDone(consumer))) {
+            while (!limit.isReached() && (withProducer || !plan.isDone(consumer))) {
                 var records = consumer.poll(Duration.ofMillis(100));
                 long nowNanos = clock.nowNanos();
                 records.forEach(record -> count(record, nowNanos));
@@ -61,27 +61,27 @@ final class ConsumeLoad implements Runnable {
         }
     }
 
-    private ReadPlan position(KafkaConsumer<byte[], byte[]> consumer) {
+    private ReadPlan seekToStart(KafkaConsumer<byte[], byte[]> consumer) {
         List<TopicPartition> partitions = consumer.partitionsFor(topic).stream()
                 .map(partition -> new TopicPartition(topic, partition.partition()))
                 .toList();
         consumer.assign(partitions);
-        StartPosition start = besideProducer ? new StartPosition.End() : new StartPosition.Beginning();
+        StartPosition start = withProducer ? new StartPosition.End() : new StartPosition.Beginning();
         ReadPlan plan = ReadPlan.resolve(consumer, partitions, start);
         plan.starts().forEach(consumer::seek);
         return plan;
     }
 
     private void count(ConsumerRecord<byte[], byte[]> record, long nowNanos) {
-        if (!limit.take()) {
+        if (!limit.tryAcquire()) {
             return;
         }
         byte[] value = record.value();
         int sizeBytes = value == null ? 0 : value.length;
-        if (besideProducer && sizeBytes >= ProduceLoad.MIN_VALUE_BYTES) {
-            meter.done(sizeBytes, nowNanos - ByteBuffer.wrap(value).getLong());
+        if (withProducer && sizeBytes >= ProduceLoad.MIN_VALUE_BYTES) {
+            meter.recordSuccess(sizeBytes, nowNanos - ByteBuffer.wrap(value).getLong());
         } else {
-            meter.done(sizeBytes);
+            meter.recordSuccess(sizeBytes);
         }
     }
 }

@@ -19,17 +19,17 @@ final class LoadLimit {
     }
 
     /** Claims one more record. Returns false once the limit is reached. */
-    boolean take() {
-        return !isOver() && taken.getAndIncrement() < maxRecords;
+    boolean tryAcquire() {
+        return !isReached() && taken.getAndIncrement() < maxRecords;
     }
 
-    boolean isOver() {
+    boolean isReached() {
         long takenNow = taken.get();
         return takenNow >= maxRecords || takenNow >= total.getAsLong() || clock.nowNanos() - deadlineNanos >= 0;
     }
 
     /** Limits the load to a total that is determined later. Until then, the supplier returns a very large number. */
-    void endWith(LongSupplier laterTotal) {
+    void limitTo(LongSupplier laterTotal) {
         total = laterTotal;
     }
 }

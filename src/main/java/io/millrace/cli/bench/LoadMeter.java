@@ -27,18 +27,18 @@ final class LoadMeter {
         this.verb = verb;
     }
 
-    void done(int recordBytes) {
+    void recordSuccess(int recordBytes) {
         records.increment();
         bytes.add(recordBytes);
     }
 
-    void done(int recordBytes, long latencyNanos) {
-        done(recordBytes);
+    void recordSuccess(int recordBytes, long latencyNanos) {
+        recordSuccess(recordBytes);
         total.record(latencyNanos);
         sinceLastLine.record(latencyNanos);
     }
 
-    void failed(Exception failure) {
+    void recordFailure(Exception failure) {
         failures.increment();
         firstFailure.compareAndSet(null, failure);
     }

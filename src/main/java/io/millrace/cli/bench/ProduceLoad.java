@@ -58,8 +58,8 @@ final class ProduceLoad implements Runnable {
         byte[] pool = pool();
         SplittableRandom random = new SplittableRandom(valueBytes);
         try (var producer = new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer())) {
-            while (limit.take()) {
-                long turnNanos = sendPacer.awaitTurn();
+            while (limit.tryAcquire()) {
+                long turnNanos = sendPacer.awaitNextSend();
                 byte[] value = new byte[valueBytes];
                 System.arraycopy(pool, random.nextInt(POOL_BYTES), value, 0, valueBytes);
                 ByteBuffer.wrap(value).putLong(turnNanos);
@@ -74,9 +74,9 @@ final class ProduceLoad implements Runnable {
     private void send(KafkaProducer<byte[], byte[]> producer, byte[] value, long turnNanos) {
         producer.send(new ProducerRecord<>(topic, value), (metadata, failure) -> {
             if (failure == null) {
-                meter.done(valueBytes, clock.nowNanos() - turnNanos);
+                meter.recordSuccess(valueBytes, clock.nowNanos() - turnNanos);
             } else {
-                meter.failed(failure);
+                meter.recordFailure(failure);
             }
         });
     }

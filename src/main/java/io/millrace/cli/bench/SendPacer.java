@@ -21,7 +21,7 @@ final class SendPacer {
     }
 
     /** Waits until the next record is due and returns its scheduled time, from which latency is measured. */
-    long awaitTurn() {
+    long awaitNextSend() {
         if (nanosPerRecord == 0) {
             return clock.nowNanos();
         }

@@ -32,23 +32,23 @@ import org.apache.kafka.common.config.SslConfigs;
 
 /** A client for a broker's HTTP API, for operations that the Kafka protocol lacks. Immutable. */
 public final class BrokerHttpClient {
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
-    private static final Duration CHANGE_PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(30);
     /** The first digit of a successful status code. */
     private static final int SUCCESS = 2;
 
     private static final int UNAUTHORIZED = 401;
 
-    private static final String HINT_AT_TRUST =
+    private static final String TRUSTSTORE_HINT =
             "To trust the broker's CA, set ssl.truststore.* in the --command-config file, or set"
                     + " SSL_CERT_FILE to the CA certificate file.";
 
     private final String address;
     /** The address without credentials. */
-    private final String shown;
+    private final String displayAddress;
 
     private final Map<String, String> settings;
-    private final Optional<HttpCredentials> login;
+    private final Optional<HttpCredentials> credentials;
 
     /**
      * Creates a client for an address such as {@code 127.0.0.1:8080} or {@code https://ann@node.example:8080}. For TLS,
@@ -58,10 +58,10 @@ public final class BrokerHttpClient {
      */
     BrokerHttpClient(String address, Map<String, String> settings) {
         this.address = address.contains("://") ? address : "http://" + address;
-        this.shown = address.replaceFirst("^(.*//)?.*@", "$1");
+        this.displayAddress = address.replaceFirst("^(.*//)?.*@", "$1");
         this.settings = Map.copyOf(settings);
-        this.login = HttpCredentials.find(
-                uri(), System.getenv(), settings, name -> Console.askPassword("Password for " + name + ": "));
+        this.credentials = HttpCredentials.find(
+                uri(), System.getenv(), settings, name -> Console.promptPassword("Password for " + name + ": "));
     }
 
     private URI uri() {
@@ -71,17 +71,18 @@ public final class BrokerHttpClient {
                 return node;
             }
         } catch (IllegalArgumentException unreadable) {
-            throw noAddress();
+            throw invalidAddress();
         }
-        throw noAddress();
+        throw invalidAddress();
     }
 
-    private CommandFailure noAddress() {
-        return CommandFailure.usage("Invalid address '" + shown + "'. Expected host:port, such as 127.0.0.1:8080.");
+    private CommandFailure invalidAddress() {
+        return CommandFailure.usage(
+                "Invalid address '" + displayAddress + "'. Expected host:port, such as 127.0.0.1:8080.");
     }
 
     /** A response, whose body may be any JSON value. */
-    public record Answer(int status, Object json) {
+    public record Response(int status, Object json) {
         public boolean isOk() {
             return status / 100 == SUCCESS;
         }
@@ -91,7 +92,7 @@ public final class BrokerHttpClient {
             return json instanceof JsonObject object ? object.getInteger("error_code", 0) : 0;
         }
 
-        private String complaint() {
+        private String errorMessage() {
             return json instanceof JsonObject object
                     ? object.getString("detail", object.getString("message", object.encode()))
                     : String.valueOf(json);
@@ -102,7 +103,7 @@ public final class BrokerHttpClient {
         URI node = uri();
         String host = node.getRawAuthority().replaceFirst(".*@", "");
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(node.getScheme() + "://" + host + path))
-                .timeout(method.equals("GET") ? PATIENCE : CHANGE_PATIENCE)
+                .timeout(method.equals("GET") ? TIMEOUT : WRITE_TIMEOUT)
                 .method(
                         method,
                         body.isEmpty()
@@ -111,15 +112,15 @@ public final class BrokerHttpClient {
         if (!body.isEmpty()) {
             request.header("Content-Type", "application/json");
         }
-        login.ifPresent(known -> {
-            byte[] bytes = known.login().reveal().getBytes(StandardCharsets.UTF_8);
+        credentials.ifPresent(known -> {
+            byte[] bytes = known.userInfo().reveal().getBytes(StandardCharsets.UTF_8);
             request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(bytes));
         });
         return request.build();
     }
 
     /** Returns the trusted certificates. If empty, the JDK's default truststore is used. */
-    private List<KeySource> trusted() {
+    private List<KeySource> trustedCertificates() {
         KeySource ofKafka = new KeySource(
                 "ssl.truststore",
                 settings.getOrDefault(SslConfigs.SSL_TRUSTSTORE_TYPE_CONFIG, ""),
@@ -134,13 +135,13 @@ public final class BrokerHttpClient {
     }
 
     private HttpClient client() {
-        HttpClient.Builder client = HttpClient.newBuilder().connectTimeout(PATIENCE);
-        List<KeySource> trusted = trusted();
+        HttpClient.Builder client = HttpClient.newBuilder().connectTimeout(TIMEOUT);
+        List<KeySource> trusted = trustedCertificates();
         if (address.startsWith("https") && !trusted.isEmpty()) {
             try {
                 List<X509Certificate> authorities = new ArrayList<>();
                 for (KeySource source : trusted) {
-                    authorities.addAll(source.authorities());
+                    authorities.addAll(source.trustedCertificates());
                 }
                 SSLContext context = SSLContext.getInstance("TLS");
                 context.init(null, KeyStores.trustManagers(authorities).getTrustManagers(), null);
@@ -159,38 +160,39 @@ public final class BrokerHttpClient {
     }
 
     /** URL-encodes a path segment. */
-    public static String escaped(String part) {
+    public static String urlEncode(String part) {
         return URLEncoder.encode(part, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
     /** Sends a GET request and returns the JSON response. */
-    public JsonObject ask(String path) throws InterruptedException {
-        return (JsonObject) expect(send("GET", path, ""));
+    public JsonObject get(String path) throws InterruptedException {
+        return (JsonObject) requireSuccess(send("GET", path, ""));
     }
 
     /** Sends a POST request and returns the JSON response. */
     public JsonObject post(String path, JsonObject body) throws InterruptedException {
-        return (JsonObject) expect(send("POST", path, body.encode()));
+        return (JsonObject) requireSuccess(send("POST", path, body.encode()));
     }
 
     /** Sends a DELETE request and returns the JSON response. */
     public JsonObject delete(String path) throws InterruptedException {
-        return (JsonObject) expect(send("DELETE", path, ""));
+        return (JsonObject) requireSuccess(send("DELETE", path, ""));
     }
 
     /** Returns the body of a successful response. An error response fails the command. */
-    public Object expect(Answer answer) {
+    public Object requireSuccess(Response answer) {
         if (!answer.isOk()) {
-            throw CommandFailure.failed(
-                    "The broker at " + shown + " returned an error: " + EmbeddedMessage.ended(answer.complaint())
-                            + (answer.status() == UNAUTHORIZED ? " " + hintAtLogin() : ""));
+            throw CommandFailure.failed("The broker at " + displayAddress + " returned an error: "
+                    + EmbeddedMessage.asSentence(answer.errorMessage())
+                    + (answer.status() == UNAUTHORIZED ? " " + credentialsHint() : ""));
         }
         return answer.json();
     }
 
-    private String hintAtLogin() {
-        return login.map(known -> "The credentials came from " + known.origin() + ".")
-                .orElse("Set " + HttpCredentials.VARIABLE
+    private String credentialsHint() {
+        return credentials
+                .map(known -> "The credentials came from " + known.origin() + ".")
+                .orElse("Set " + HttpCredentials.ENV_VARIABLE
                         + "=NAME:PASSWORD, use --command-config, or use --http https://NAME@HOST:PORT to be prompted"
                         + " for the password.");
     }
@@ -200,25 +202,25 @@ public final class BrokerHttpClient {
      *
      * @param body the JSON body; empty for none
      */
-    public Answer send(String method, String path, String body) throws InterruptedException {
+    public Response send(String method, String path, String body) throws InterruptedException {
         try {
             HttpResponse<String> response = client().send(
                             request(method, path, body), HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8));
             if (response.body().contains("speaks HTTPS")) {
-                throw CommandFailure.failed("The port at " + shown + " requires HTTPS. Use --http https://"
-                        + shown.replaceFirst(".*//", "") + ". " + HINT_AT_TRUST);
+                throw CommandFailure.failed("The port at " + displayAddress + " requires HTTPS. Use --http https://"
+                        + displayAddress.replaceFirst(".*//", "") + ". " + TRUSTSTORE_HINT);
             }
-            return new Answer(response.statusCode(), Json.decodeValue(response.body()));
+            return new Response(response.statusCode(), Json.decodeValue(response.body()));
         } catch (IOException e) {
             throw CommandFailure.failed(
-                    "No HTTP response from " + shown + " (" + EmbeddedMessage.inside(ClientErrors.reason(e))
+                    "No HTTP response from " + displayAddress + " (" + EmbeddedMessage.asClause(ClientErrors.reason(e))
                             + "). Set --http to the HTTP address that the broker prints at startup."
-                            + (address.startsWith("https") ? " " + HINT_AT_TRUST : ""));
+                            + (address.startsWith("https") ? " " + TRUSTSTORE_HINT : ""));
         } catch (DecodeException e) {
             throw CommandFailure.failed(
-                    "The server at " + shown + " is not a Millrace broker: its response is not JSON.");
+                    "The server at " + displayAddress + " is not a Millrace broker: its response is not JSON.");
         } catch (IllegalArgumentException e) {
-            throw noAddress();
+            throw invalidAddress();
         }
     }
 }

@@ -9,7 +9,7 @@ public final class ByteCount implements ITypeConverter<Long> {
     @Override
     public Long convert(String value) {
         try {
-            return Long.valueOf(Quantity.plain("bytes.per.second", value));
+            return Long.valueOf(Quantity.normalize("bytes.per.second", value));
         } catch (NumberFormatException notNumber) {
             throw new TypeConversionException("'" + value + "' is not a valid size, such as 1000000 or 50MB");
         }

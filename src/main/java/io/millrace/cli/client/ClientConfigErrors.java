@@ -56,9 +56,9 @@ public final class ClientConfigErrors {
             return general;
         }
         List<Source> sources = sources(command);
-        String typos = sources.stream().map(ClientConfigErrors::typos).collect(Collectors.joining());
+        String typos = sources.stream().map(ClientConfigErrors::typoHints).collect(Collectors.joining());
         for (Source source : sources) {
-            Optional<InvalidSetting> found = blame(source.settings(), causes);
+            Optional<InvalidSetting> found = findInvalidSetting(source.settings(), causes);
             if (found.isPresent()) {
                 String key = found.get().key();
                 return CommandFailure.usage(
@@ -77,7 +77,7 @@ public final class ClientConfigErrors {
         boolean ofConnection = has(causes, AuthenticationException.class) || has(causes, TimeoutException.class);
         return ofConnection && !sources.isEmpty()
                 ? CommandFailure.failed(
-                        general.sentence() + " The client configuration was loaded from " + files + "." + typos, thrown)
+                        general.message() + " The client configuration was loaded from " + files + "." + typos, thrown)
                 : general;
     }
 
@@ -104,7 +104,7 @@ public final class ClientConfigErrors {
                 && String.valueOf(cause.getMessage()).contains(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG);
     }
 
-    private static Optional<InvalidSetting> blame(Map<String, String> settings, List<Throwable> causes) {
+    private static Optional<InvalidSetting> findInvalidSetting(Map<String, String> settings, List<Throwable> causes) {
         String message = rootMessage(causes);
         Optional<InvalidSetting> known = causes.stream()
                 .filter(InvalidSetting.class::isInstance)
@@ -113,11 +113,11 @@ public final class ClientConfigErrors {
                 .findFirst();
         boolean ofValue =
                 has(causes, ConfigException.class) || causes.stream().anyMatch(ClientConfigErrors::isRejectedByClient);
-        return known.or(() -> ofValue ? named(settings, message) : Optional.empty())
+        return known.or(() -> ofValue ? findByKey(settings, message) : Optional.empty())
                 .or(() -> SecuritySettings.check(settings))
                 .or(() -> keyOf(causes).filter(settings::containsKey).map(key -> new InvalidSetting(key, message)))
                 .or(() -> causes.stream().anyMatch(ClientConfigErrors::isConstruction)
-                        ? named(settings, message).or(() -> quoted(settings, message))
+                        ? findByKey(settings, message).or(() -> findByValue(settings, message))
                         : Optional.empty());
     }
 
@@ -138,7 +138,7 @@ public final class ClientConfigErrors {
     }
 
     /** Returns the setting whose key appears first in a message. */
-    private static Optional<InvalidSetting> named(Map<String, String> settings, String message) {
+    private static Optional<InvalidSetting> findByKey(Map<String, String> settings, String message) {
         String hint = message.contains(" #") ? " A comment in a properties file must be on its own line." : "";
         return settings.keySet().stream()
                 .filter(key -> Pattern.compile("(?<![\\w.])" + Pattern.quote(key) + "(?!\\.?\\w)")
@@ -149,7 +149,7 @@ public final class ClientConfigErrors {
     }
 
     /** Returns the setting with the longest value that appears in a message, such as a class name. */
-    private static Optional<InvalidSetting> quoted(Map<String, String> settings, String message) {
+    private static Optional<InvalidSetting> findByValue(Map<String, String> settings, String message) {
         return settings.entrySet().stream()
                 .filter(setting -> setting.getValue().length() > 3 && message.contains(setting.getValue()))
                 .max(Comparator.comparingInt(setting -> setting.getValue().length()))
@@ -157,7 +157,7 @@ public final class ClientConfigErrors {
     }
 
     /** The client ignores unknown keys, so a misspelled one shows only as a missing one. */
-    private static String typos(Source source) {
+    private static String typoHints(Source source) {
         Set<String> known = ClientSettings.types().keySet();
         StringBuilder hints = new StringBuilder();
         source.settings().keySet().stream()
@@ -170,7 +170,7 @@ public final class ClientConfigErrors {
     }
 
     private static List<Source> sources(CommandSpec command) {
-        Map<String, String> overrides = ClientSettings.meant(value(command, "-X", Map.of()));
+        Map<String, String> overrides = ClientSettings.normalize(value(command, "-X", Map.of()));
         List<Source> sources = new ArrayList<>();
         for (String option : FILE_OPTIONS) {
             Optional<Path> file = value(command, option, Optional.empty());
@@ -193,7 +193,7 @@ public final class ClientConfigErrors {
     /** An unreadable file is reported separately, so it is ignored here. */
     private static Map<String, String> read(Path file) {
         try {
-            return ClientSettings.meant(PropertiesFile.read(file));
+            return ClientSettings.normalize(PropertiesFile.read(file));
         } catch (IOException unreadable) {
             return Map.of();
         }
@@ -214,7 +214,7 @@ public final class ClientConfigErrors {
 
     private static String rootMessage(List<Throwable> causes) {
         Throwable root = causes.get(causes.size() - 1);
-        String message = EmbeddedMessage.ended(root.getMessage());
+        String message = EmbeddedMessage.asSentence(root.getMessage());
         return root instanceof ClassNotFoundException ? "Class not found: " + message : message;
     }
 }

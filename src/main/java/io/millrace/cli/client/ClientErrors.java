@@ -29,55 +29,55 @@ public final class ClientErrors {
 
     /** Returns the failure to display for {@code thrown}: what happened and, if possible, how to fix it. */
     public static CommandFailure explain(Throwable thrown) {
-        Throwable cause = rootOf(thrown);
+        Throwable cause = rootCause(thrown);
         if (cause instanceof CommandFailure known) {
             return known;
         }
         if (cause instanceof ConfigException) {
-            return CommandFailure.usage("Invalid Kafka client configuration: " + sentence(cause), thrown);
+            return CommandFailure.usage("Invalid Kafka client configuration: " + message(cause), thrown);
         }
-        if (isMisuse(cause)) {
-            return CommandFailure.usage("The broker rejected the request: " + sentence(cause), thrown);
+        if (isUsageError(cause)) {
+            return CommandFailure.usage("The broker rejected the request: " + message(cause), thrown);
         }
-        return CommandFailure.failed(sentenceFor(cause), thrown);
+        return CommandFailure.failed(messageFor(cause), thrown);
     }
 
-    private static String sentenceFor(Throwable cause) {
+    private static String messageFor(Throwable cause) {
         if (cause instanceof UnknownTopicOrPartitionException) {
-            return "The topic or partition does not exist: " + sentence(cause)
+            return "The topic or partition does not exist: " + message(cause)
                     + " Run 'millrace topic list' to list topics.";
         }
         if (cause instanceof TopicExistsException) {
-            return sentence(cause) + " Use --if-not-exists to ignore this error.";
+            return message(cause) + " Use --if-not-exists to ignore this error.";
         }
         if (cause instanceof TimeoutException) {
-            return lateAnswer(cause);
+            return timeoutMessage(cause);
         }
         if (cause instanceof UnsupportedVersionException) {
-            return "The broker version does not support this command: " + sentence(cause);
+            return "The broker version does not support this command: " + message(cause);
         }
         if (cause instanceof SslAuthenticationException) {
-            return "TLS handshake failed: " + sentence(cause) + " "
-                    + (cause.getCause() == null ? "" : sentence(cause.getCause()) + " ")
+            return "TLS handshake failed: " + message(cause) + " "
+                    + (cause.getCause() == null ? "" : message(cause.getCause()) + " ")
                     + "Check ssl.truststore.* in the --command-config file.";
         }
         if (cause instanceof AuthenticationException) {
-            return "The broker rejected the credentials: " + sentence(cause)
+            return "The broker rejected the credentials: " + message(cause)
                     + " Check the username and password in sasl.jaas.config in the --command-config file.";
         }
         if (cause instanceof AuthorizationException) {
-            return "The broker rejected the request: " + sentence(cause)
-                    + (sentence(cause).contains("uthoriz") // Otherwise it is not about permissions.
+            return "The broker rejected the request: " + message(cause)
+                    + (message(cause).contains("uthoriz") // Otherwise it is not about permissions.
                             ? " Run 'millrace acl explain' to find the missing permission."
                             : "");
         }
         if (cause instanceof ApiException) {
-            return "The broker rejected the request: " + sentence(cause);
+            return "The broker rejected the request: " + message(cause);
         }
         if (cause instanceof IOException io) {
             return "I/O error: " + reason(io);
         }
-        return "Unexpected " + cause.getClass().getSimpleName() + ": " + sentence(cause)
+        return "Unexpected " + cause.getClass().getSimpleName() + ": " + message(cause)
                 + " Run the command again with --debug for the stack trace.";
     }
 
@@ -86,11 +86,11 @@ public final class ClientErrors {
      *
      * @param refusal the name of the last Kafka error that a broker returned while the client was retrying
      */
-    public static CommandFailure explainUnwritten(Throwable thrown, Optional<String> refusal) {
+    public static CommandFailure explainSendFailure(Throwable thrown, Optional<String> refusal) {
         return thrown instanceof TimeoutException && refusal.isPresent()
                 ? CommandFailure.failed(
                         "The produce request timed out. Last error from the broker: "
-                                + EmbeddedMessage.ended(
+                                + EmbeddedMessage.asSentence(
                                         Errors.valueOf(refusal.get()).message()) + " (" + refusal.get() + ")",
                         thrown)
                 : explain(thrown);
@@ -100,17 +100,17 @@ public final class ClientErrors {
      * Kafka also classifies authentication, authorization and unsupported version errors as configuration errors, but
      * they are not usage errors.
      */
-    private static boolean isMisuse(Throwable cause) {
+    private static boolean isUsageError(Throwable cause) {
         return cause instanceof InvalidConfigurationException
                 && !(cause instanceof AuthenticationException)
                 && !(cause instanceof AuthorizationException)
                 && !(cause instanceof UnsupportedVersionException);
     }
 
-    private static String lateAnswer(Throwable cause) {
+    private static String timeoutMessage(Throwable cause) {
         String late = String.valueOf(cause.getMessage()).contains("waiting for a node assignment")
                 ? "Timed out waiting for a Kafka response from the bootstrap server."
-                : "The request timed out: " + sentence(cause);
+                : "The request timed out: " + message(cause);
         return late + " Check that the port is a Kafka listener. If it requires TLS or authentication, pass a"
                 + " client configuration with --command-config, such as data/secrets/admin.properties after"
                 + " 'start --listen'. Otherwise, try a longer --timeout.";
@@ -118,33 +118,33 @@ public final class ClientErrors {
 
     /** Describes an I/O error, for use at the end of a sentence. */
     public static String reason(IOException e) {
-        if (isWithoutHost(e)) {
+        if (isUnknownHost(e)) {
             return "unknown host";
         }
         if (e instanceof ConnectException) {
             return "connection refused"; // The JDK's HTTP client gives no message.
         }
-        return EmbeddedMessage.ended(FileErrorMessages.of(e));
+        return EmbeddedMessage.asSentence(FileErrorMessages.describe(e));
     }
 
     /** The JDK's HTTP client wraps this cause in two exceptions without messages. */
-    private static boolean isWithoutHost(@Nullable Throwable thrown) {
-        return thrown instanceof UnresolvedAddressException || (thrown != null && isWithoutHost(thrown.getCause()));
+    private static boolean isUnknownHost(@Nullable Throwable thrown) {
+        return thrown instanceof UnresolvedAddressException || (thrown != null && isUnknownHost(thrown.getCause()));
     }
 
-    private static Throwable rootOf(Throwable thrown) {
+    private static Throwable rootCause(Throwable thrown) {
         Throwable cause = thrown.getCause();
         boolean wrapper = thrown instanceof ExecutionException
                 || thrown instanceof CompletionException
                 || thrown.getClass() == KafkaException.class;
-        return wrapper && cause != null ? rootOf(cause) : thrown;
+        return wrapper && cause != null ? rootCause(cause) : thrown;
     }
 
-    private static String sentence(Throwable cause) {
+    private static String message(Throwable cause) {
         String message = cause.getMessage();
         if (message == null || message.isBlank()) {
             return cause.getClass().getSimpleName() + ".";
         }
-        return EmbeddedMessage.ended(message);
+        return EmbeddedMessage.asSentence(message);
     }
 }

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 /** Options shared by all commands that connect to a broker. Confined to its command. */
 public final class ClientOptions {
     private static final String SERVERS = CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG;
-    private static final String USUAL_BROKER = "127.0.0.1:9092";
+    private static final String DEFAULT_BOOTSTRAP = "127.0.0.1:9092";
     private static final int MAX_TIMEOUT_SECONDS = 86_400;
     /** A healthy broker responds within milliseconds. */
     private static final int PROBE_MS = 2_000;
@@ -32,7 +32,7 @@ public final class ClientOptions {
             names = {"-b", "--bootstrap-server"},
             paramLabel = "host:port",
             description = "Comma-separated list of brokers to connect to. Default: bootstrap.servers from"
-                    + " --command-config, or " + USUAL_BROKER + ".")
+                    + " --command-config, or " + DEFAULT_BOOTSTRAP + ".")
     private Optional<String> bootstrap = Optional.empty();
 
     @Option(
@@ -55,7 +55,7 @@ public final class ClientOptions {
         return bootstrap
                 .or(() -> configFile.map(ClientSettings::load).map(settings -> settings.get(SERVERS)))
                 .filter(servers -> !servers.isBlank())
-                .orElse(USUAL_BROKER);
+                .orElse(DEFAULT_BOOTSTRAP);
     }
 
     public int timeoutMs() {
@@ -67,21 +67,21 @@ public final class ClientOptions {
 
     /** Returns the properties for any client type: the user's settings on top of {@code defaults}. */
     public Map<String, Object> properties(Map<String, Object> defaults) {
-        Map<String, Object> merged = ClientSettings.over(defaults, given());
+        Map<String, Object> merged = ClientSettings.merge(defaults, userSettings());
         merged.put(SERVERS, bootstrap());
         return merged;
     }
 
     /** Returns an HTTP client for a broker or schema registry, with the same credentials and truststore. */
     public BrokerHttpClient http(String address) {
-        return new BrokerHttpClient(address, given());
+        return new BrokerHttpClient(address, userSettings());
     }
 
     /** Returns the user's settings: the file plus command-line overrides. */
-    private Map<String, String> given() {
+    private Map<String, String> userSettings() {
         Map<String, String> given =
                 new LinkedHashMap<>(configFile.map(ClientSettings::load).orElse(Map.of()));
-        given.putAll(ClientSettings.meant(properties));
+        given.putAll(ClientSettings.normalize(properties));
         return given;
     }
 
@@ -90,19 +90,19 @@ public final class ClientOptions {
         Map<String, Object> settings = properties(Map.of(
                 CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, timeoutMs(),
                 CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG, timeoutMs()));
-        settings.put(SERVERS, withoutSilent());
+        settings.put(SERVERS, responsiveBootstrap());
         return Admin.create(settings);
     }
 
     /** The client would spend its whole timeout on the first broker that accepts a connection, even a frozen one. */
-    private String withoutSilent() {
+    private String responsiveBootstrap() {
         List<InetSocketAddress> all = addresses();
         if (all.size() == 1) {
             return bootstrap();
         }
         BrokerProbe probe = probe();
         String answering = all.parallelStream()
-                .filter(probe::answers)
+                .filter(probe::responds)
                 .map(ClientOptions::text)
                 .collect(Collectors.joining(","));
         return answering.isEmpty() ? bootstrap() : answering;
@@ -116,7 +116,8 @@ public final class ClientOptions {
     /** Returns a probe that checks whether a broker responds. */
     public BrokerProbe probe() {
         return new BrokerProbe(
-                given().getOrDefault(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, "")
+                userSettings()
+                        .getOrDefault(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, "")
                         .toUpperCase(Locale.ROOT)
                         .endsWith("SSL"),
                 PROBE_MS);
@@ -155,7 +156,7 @@ public final class ClientOptions {
                 throw CommandFailure.failed("Cannot resolve any host in --bootstrap-server " + servers + ".", e);
             }
             throw CommandFailure.usage("Invalid --bootstrap-server " + servers + " ("
-                    + EmbeddedMessage.inside(e.getMessage()) + "). Expected host:port.");
+                    + EmbeddedMessage.asClause(e.getMessage()) + "). Expected host:port.");
         }
     }
 

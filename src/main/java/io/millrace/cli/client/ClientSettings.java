@@ -23,7 +23,7 @@ import org.apache.kafka.common.config.ConfigDef;
 
 /** Normalizes user-written Kafka client settings into the form that the client expects. Stateless. */
 final class ClientSettings {
-    private static final String REQUEST = CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG;
+    private static final String REQUEST_TIMEOUT = CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG;
     private static final String LINGER = ProducerConfig.LINGER_MS_CONFIG;
 
     private ClientSettings() {}
@@ -31,8 +31,8 @@ final class ClientSettings {
     /** Loads the settings from a file. */
     static Map<String, String> load(Path file) {
         try {
-            UnescapedPathCheck.remark(file).ifPresent(Console.system()::note);
-            return meant(PropertiesFile.read(file));
+            UnescapedPathCheck.warning(file).ifPresent(Console.system()::printErr);
+            return normalize(PropertiesFile.read(file));
         } catch (IOException e) {
             String message = "Cannot read the client configuration " + file + ": " + ClientErrors.reason(e);
             throw e instanceof UnreadableTextException
@@ -45,7 +45,7 @@ final class ClientSettings {
      * Fixes the case of keys, because the client would ignore them and connect without TLS or authentication. Also
      * strips quotes, which the client treats as part of the value, except from passwords.
      */
-    static Map<String, String> meant(Map<String, String> written) {
+    static Map<String, String> normalize(Map<String, String> written) {
         if (written.isEmpty()) {
             return written;
         }
@@ -81,25 +81,27 @@ final class ClientSettings {
      * Applies the given settings on top of a command's defaults, raising default timeouts where the given ones require
      * it.
      */
-    static Map<String, Object> over(Map<String, Object> defaults, Map<String, String> given) {
+    static Map<String, Object> merge(Map<String, Object> defaults, Map<String, String> given) {
         Map<String, Object> merged = new LinkedHashMap<>(defaults);
         merged.putAll(given);
-        makeRoom(CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG, 0, merged, given);
-        makeRoom(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, number(merged.getOrDefault(LINGER, "5")), merged, given);
+        raiseTimeout(CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG, 0, merged, given);
+        raiseTimeout(
+                ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, number(merged.getOrDefault(LINGER, "5")), merged, given);
         return merged;
     }
 
     /** The client requires its overall timeout to be at least the request timeout. */
-    private static void makeRoom(String whole, long besideMs, Map<String, Object> merged, Map<String, String> given) {
+    private static void raiseTimeout(
+            String whole, long besideMs, Map<String, Object> merged, Map<String, String> given) {
         Object wholeMs = merged.get(whole);
-        Object requestMs = merged.get(REQUEST);
+        Object requestMs = merged.get(REQUEST_TIMEOUT);
         if (wholeMs == null || requestMs == null || number(wholeMs) >= number(requestMs) + besideMs) {
             return;
         }
         if (!given.containsKey(whole)) {
             merged.put(whole, Long.toString(Math.min(Integer.MAX_VALUE, number(requestMs) + besideMs)));
-        } else if (!given.containsKey(REQUEST)) {
-            merged.put(REQUEST, Long.toString(Math.max(0, number(wholeMs) - besideMs)));
+        } else if (!given.containsKey(REQUEST_TIMEOUT)) {
+            merged.put(REQUEST_TIMEOUT, Long.toString(Math.max(0, number(wholeMs) - besideMs)));
         }
     }
 

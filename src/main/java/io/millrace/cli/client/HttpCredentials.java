@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The user name and password for a broker's HTTP API. Immutable.
  *
- * @param login the user name and password, separated by a colon
+ * @param userInfo the user name and password, separated by a colon
  * @param origin the source of the credentials, for messages
  */
-record HttpCredentials(Secret login, String origin) {
+record HttpCredentials(Secret userInfo, String origin) {
     /** Every local user can read a command line, but only the owner and root can read the environment. */
-    static final String VARIABLE = "MILLRACE_LOGIN";
+    static final String ENV_VARIABLE = "MILLRACE_LOGIN";
 
     /** The name used by Confluent's schema registry clients. */
     private static final String USER_INFO = "basic.auth.user.info";
@@ -43,29 +43,30 @@ record HttpCredentials(Secret login, String origin) {
             return Optional.of(new HttpCredentials(Secret.of(named), "--http"));
         }
         List<HttpCredentials> known = Stream.of(
-                        given(environment.get(VARIABLE), "the environment variable " + VARIABLE),
+                        given(environment.get(ENV_VARIABLE), "the environment variable " + ENV_VARIABLE),
                         given(settings.get(USER_INFO), USER_INFO),
-                        isPrivate(node) ? ofKafka(settings) : Optional.<HttpCredentials>empty())
+                        isPrivate(node) ? fromSasl(settings) : Optional.<HttpCredentials>empty())
                 .flatMap(Optional::stream)
                 .toList();
         if (named == null) {
             return known.stream().findFirst();
         }
         return known.stream()
-                .filter(login -> login.login().reveal().startsWith(named + ":"))
+                .filter(login -> login.userInfo().reveal().startsWith(named + ":"))
                 .findFirst()
-                .or(() -> Optional.of(asked(named, ask)));
+                .or(() -> Optional.of(prompt(named, ask)));
     }
 
-    private static HttpCredentials asked(String name, Function<String, Optional<String>> ask) {
+    private static HttpCredentials prompt(String name, Function<String, Optional<String>> ask) {
         String password = ask.apply(name)
-                .orElseThrow(() -> CommandFailure.usage("Cannot prompt for the password of " + name
-                        + " without a terminal. Set " + VARIABLE + "=" + name + ":PASSWORD, or use --command-config."));
+                .orElseThrow(() ->
+                        CommandFailure.usage("Cannot prompt for the password of " + name + " without a terminal. Set "
+                                + ENV_VARIABLE + "=" + name + ":PASSWORD, or use --command-config."));
         return new HttpCredentials(Secret.of(name + ":" + password), "the password prompt");
     }
 
-    private static Optional<HttpCredentials> given(@Nullable String login, String origin) {
-        Optional<String> found = Optional.ofNullable(login).filter(not(String::isBlank));
+    private static Optional<HttpCredentials> given(@Nullable String userInfo, String origin) {
+        Optional<String> found = Optional.ofNullable(userInfo).filter(not(String::isBlank));
         found.filter(text -> text.indexOf(':') < 1).ifPresent(wrong -> {
             throw CommandFailure.usage(
                     "Invalid credentials in " + origin + ". Expected NAME:PASSWORD.",
@@ -78,7 +79,7 @@ record HttpCredentials(Secret login, String origin) {
      * Returns the Kafka SASL credentials, which belong to the same user. They must not be sent where they could be
      * intercepted.
      */
-    private static Optional<HttpCredentials> ofKafka(Map<String, String> settings) {
+    private static Optional<HttpCredentials> fromSasl(Map<String, String> settings) {
         String module = settings.get(SaslConfigs.SASL_JAAS_CONFIG);
         if (module == null) {
             return Optional.empty();

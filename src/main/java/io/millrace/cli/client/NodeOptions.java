@@ -23,18 +23,18 @@ public final class NodeOptions {
             names = "--command-config",
             paramLabel = "file",
             description = "Kafka client properties file that provides the credentials and truststore. You can also set"
-                    + " the environment variable " + HttpCredentials.VARIABLE + "=NAME:PASSWORD.")
+                    + " the environment variable " + HttpCredentials.ENV_VARIABLE + "=NAME:PASSWORD.")
     private Optional<Path> configFile = Optional.empty();
 
-    private @Nullable BrokerHttpClient node;
+    private @Nullable BrokerHttpClient httpClient;
 
     /** Returns the HTTP client. The first call creates it, and prompts for a password if only a user name was given. */
-    public BrokerHttpClient node() {
-        BrokerHttpClient known = node;
+    public BrokerHttpClient httpClient() {
+        BrokerHttpClient known = httpClient;
         if (known == null) {
             known = new BrokerHttpClient(
                     address, configFile.map(ClientSettings::load).orElse(Map.of()));
-            node = known;
+            httpClient = known;
         }
         return known;
     }

@@ -36,7 +36,7 @@ public final class QuorumProbe {
     public static Set<Integer> responding(ClientOptions client, Collection<Node> nodes) {
         BrokerProbe probe = client.probe();
         return nodes.parallelStream()
-                .filter(node -> !node.isFenced() && probe.answers(new InetSocketAddress(node.host(), node.port())))
+                .filter(node -> !node.isFenced() && probe.responds(new InetSocketAddress(node.host(), node.port())))
                 .map(Node::id)
                 .collect(Collectors.toSet());
     }

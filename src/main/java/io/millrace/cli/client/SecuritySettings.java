@@ -48,8 +48,8 @@ final class SecuritySettings {
     static Optional<InvalidSetting> check(Map<String, String> settings) {
         String protocol = settings.getOrDefault(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, "")
                 .toUpperCase(Locale.ROOT);
-        return (protocol.startsWith("SASL_") ? sasl(settings) : Optional.<InvalidSetting>empty())
-                .or(() -> protocol.endsWith("SSL") ? tls(settings) : Optional.empty());
+        return (protocol.startsWith("SASL_") ? checkSasl(settings) : Optional.<InvalidSetting>empty())
+                .or(() -> protocol.endsWith("SSL") ? checkTls(settings) : Optional.empty());
     }
 
     /** The login module of {@code sasl.jaas.config}. The parser's messages are not shown, because they quote parts of passwords. */
@@ -63,7 +63,7 @@ final class SecuritySettings {
         }
     }
 
-    private static Optional<InvalidSetting> sasl(Map<String, String> settings) {
+    private static Optional<InvalidSetting> checkSasl(Map<String, String> settings) {
         String jaas = settings.get(SASL_JAAS_CONFIG);
         if (jaas == null) {
             return System.getProperty("java.security.auth.login.config") == null
@@ -72,13 +72,14 @@ final class SecuritySettings {
                     : Optional.empty();
         }
         try {
-            return login(loginModule(jaas), settings);
+            return checkLoginModule(loginModule(jaas), settings);
         } catch (InvalidSetting unreadable) {
             return Optional.of(unreadable);
         }
     }
 
-    private static Optional<InvalidSetting> login(AppConfigurationEntry entry, Map<String, String> settings) {
+    private static Optional<InvalidSetting> checkLoginModule(
+            AppConfigurationEntry entry, Map<String, String> settings) {
         String module = entry.getLoginModuleName();
         List<String> mechanisms = MECHANISMS.get(module);
         if (mechanisms == null) {
@@ -113,7 +114,7 @@ final class SecuritySettings {
     }
 
     /** Sets up TLS with each setting alone, and with the settings of each store together. */
-    private static Optional<InvalidSetting> tls(Map<String, String> settings) {
+    private static Optional<InvalidSetting> checkTls(Map<String, String> settings) {
         Map<String, Map<String, String>> parts = new TreeMap<>();
         settings.forEach((key, value) -> {
             if (key.startsWith("ssl.")) {
@@ -141,15 +142,16 @@ final class SecuritySettings {
             List<Throwable> causes = ClientConfigErrors.causes(failure);
             Throwable root = causes.get(causes.size() - 1);
             return part.endsWith(".")
-                    ? Optional.of(ofStore(part, settings, causes))
+                    ? Optional.of(storeError(part, settings, causes))
                     : invalid(
                             part,
-                            "Failed to configure TLS with this value: " + EmbeddedMessage.ended(root.getMessage()));
+                            "Failed to configure TLS with this value: "
+                                    + EmbeddedMessage.asSentence(root.getMessage()));
         }
     }
 
-    private static InvalidSetting ofStore(String store, Map<String, String> settings, List<Throwable> causes) {
-        String reason = EmbeddedMessage.ended(causes.get(causes.size() - 1).getMessage());
+    private static InvalidSetting storeError(String store, Map<String, String> settings, List<Throwable> causes) {
+        String reason = EmbeddedMessage.asSentence(causes.get(causes.size() - 1).getMessage());
         if (causes.stream().anyMatch(KeyStoreException.class::isInstance)) {
             return new InvalidSetting(store + "type", "Set it to JKS, PKCS12 or PEM.");
         }

@@ -57,7 +57,7 @@ public final class Topics implements AutoCloseable {
                 found.put(entry.getKey(), entry.getValue().get());
             } catch (ExecutionException e) {
                 if (e.getCause() instanceof UnknownTopicOrPartitionException) {
-                    throw missing(admin, entry.getKey(), bootstrap);
+                    throw unknownTopicError(admin, entry.getKey(), bootstrap);
                 }
                 throw e;
             }
@@ -66,20 +66,20 @@ public final class Topics implements AutoCloseable {
     }
 
     /** Returns the error for a missing topic, suggesting a similar name if there is one. */
-    public static CommandFailure missing(Admin admin, String topic, String bootstrap)
+    public static CommandFailure unknownTopicError(Admin admin, String topic, String bootstrap)
             throws InterruptedException, ExecutionException {
         String hint = NameSuggestions.hint(topic, admin.listTopics().names().get());
         return hint.isEmpty()
-                ? missing(topic, bootstrap)
+                ? unknownTopicError(topic, bootstrap)
                 : CommandFailure.failed("Topic " + topic + " does not exist at " + bootstrap + "." + hint);
     }
 
-    public static CommandFailure missing(String topic, String bootstrap) {
+    public static CommandFailure unknownTopicError(String topic, String bootstrap) {
         return CommandFailure.failed("Topic " + topic + " does not exist at " + bootstrap
                 + ". Run 'millrace topic list' to list topics, or 'millrace topic create " + topic + "' to create it.");
     }
 
-    public static CommandFailure missingPartition(String topic, int partition, int count) {
+    public static CommandFailure unknownPartitionError(String topic, int partition, int count) {
         return CommandFailure.failed("Topic " + topic + " has no partition " + partition + ". It has "
                 + DisplayFormat.count(count, "partition") + ", numbered from 0.");
     }

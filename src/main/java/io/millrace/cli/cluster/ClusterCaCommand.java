@@ -52,19 +52,20 @@ final class ClusterCaCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         Instant now = Instant.ofEpochMilli(clock.nowMs());
         if (renew) {
-            ClusterCaFile.Step step = read().next(now);
+            ClusterCaFile.RotationStep step = read().rotate(now);
             PrivateFiles.write(file, step.file().secretPem());
-            console.say("Updated " + file + ", " + step.done() + ".");
-            console.note("Copy the file to every broker. Before the next step, wait until every broker logs that it"
+            console.printlnAndFlush("Updated " + file + ", " + step.description() + ".");
+            console.printErr("Copy the file to every broker. Before the next step, wait until every broker logs that it"
                     + " has loaded the new keys.");
         } else if (Files.exists(file)) {
             throw CommandFailure.failed(
                     file + " already exists. Specify another file, or rotate its key with --renew.");
         } else {
             PrivateFiles.write(file, ClusterCaFile.create(now).secretPem());
-            console.say("Wrote " + file + ".");
-            console.note("Keep this file secret: anyone who has it can join the cluster as a broker. Copy it to every"
-                    + " broker, and start each with --set cluster.ca=" + file);
+            console.printlnAndFlush("Wrote " + file + ".");
+            console.printErr(
+                    "Keep this file secret: anyone who has it can join the cluster as a broker. Copy it to every"
+                            + " broker, and start each with --set cluster.ca=" + file);
         }
         return ExitCode.OK;
     }

@@ -5,12 +5,12 @@ import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.common.FileErrorMessages;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.QuorumLossDecisions;
 import io.millrace.metadata.controller.QuorumLossDecisions.Losses;
 import io.millrace.metadata.log.UnsafeQuorumRecovery;
 import io.millrace.metadata.quorum.MetadataLogState;
-import io.millrace.common.FileErrorMessages;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
@@ -64,20 +64,21 @@ final class ClusterRecoverCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         try (UnsafeQuorumRecovery journal = UnsafeQuorumRecovery.open(data)) {
             MetadataLogState state = journal.state();
-            Set<Integer> left = left(state.voters());
-            Decision<Losses> decision = QuorumLossDecisions.goOnWithout(state.state(), lost);
+            Set<Integer> left = survivors(state.voters());
+            Decision<Losses> decision = QuorumLossDecisions.removeLostBrokers(state.state(), lost);
             Confirmation.require(console, plan(journal, left, decision.reply()), yes);
-            journal.goOnWithout(lost, decision.changes());
-            console.say("Recovered the cluster with " + nodes(left) + ". Start " + (left.size() == 1 ? "it" : "them")
-                    + " as usual. Replacement brokers can rejoin with the IDs of the lost brokers and empty log"
-                    + " directories. Their replicas are then rebuilt.");
+            journal.removeLostVoters(lost, decision.changes());
+            console.printlnAndFlush(
+                    "Recovered the cluster with " + nodes(left) + ". Start " + (left.size() == 1 ? "it" : "them")
+                            + " as usual. Replacement brokers can rejoin with the IDs of the lost brokers and empty log"
+                            + " directories. Their replicas are then rebuilt.");
             return ExitCode.OK;
         } catch (IOException unusable) {
-            throw CommandFailure.failed(FileErrorMessages.of(unusable), unusable);
+            throw CommandFailure.failed(FileErrorMessages.describe(unusable), unusable);
         }
     }
 
-    private Set<Integer> left(Set<Integer> voters) {
+    private Set<Integer> survivors(Set<Integer> voters) {
         Set<Integer> left = new TreeSet<>(voters);
         if (!voters.containsAll(lost)) {
             lost.removeAll(voters);
@@ -94,9 +95,9 @@ final class ClusterRecoverCommand implements Callable<Integer> {
         return left;
     }
 
-    private List<String> plan(UnsafeQuorumRecovery journal, Set<Integer> left, Losses losses) {
+    private List<String> plan(UnsafeQuorumRecovery journal, Set<Integer> survivors, Losses losses) {
         List<String> plan = new ArrayList<>();
-        plan.add("The cluster will continue with " + nodes(left) + " and without " + nodes(lost)
+        plan.add("The cluster will continue with " + nodes(survivors) + " and without " + nodes(lost)
                 + ", using the metadata in " + data.toAbsolutePath() + " as of "
                 + journal.lastWritten().truncatedTo(ChronoUnit.SECONDS) + ".");
         plan.add("Records and metadata changes that the lost brokers committed after that time without this"
@@ -110,7 +111,7 @@ final class ClusterRecoverCommand implements Callable<Integer> {
             plan.add(DisplayFormat.count(losses.gone().size(), "partition")
                     + " will be empty, because no replica survives: " + DisplayFormat.names(losses.gone()) + ".");
         }
-        if (left.size() > 1) {
+        if (survivors.size() > 1) {
             plan.add("Confirm only on the surviving broker that shows the latest time above. Nothing is changed"
                     + " unless you confirm.");
         }

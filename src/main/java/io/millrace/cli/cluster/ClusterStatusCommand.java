@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
         description = "Show the brokers, the controller, the metadata quorum and unhealthy partitions.")
 final class ClusterStatusCommand implements Callable<Integer> {
     /** A disk is low on space if less than 1/20 of it is free. */
-    private static final int LOW_PART = 20;
+    private static final int LOW_SPACE_DIVISOR = 20;
 
     private static final String UNKNOWN = "unknown";
 
@@ -68,13 +68,13 @@ final class ClusterStatusCommand implements Callable<Integer> {
             QuorumInfo quorum = admin.describeMetadataQuorum().quorumInfo().get();
             boolean stale = QuorumProbe.isLost(answering, quorum);
             if (stale) {
-                console.line(QuorumProbe.NO_QUORUM);
+                console.println(QuorumProbe.NO_QUORUM);
             }
-            console.line("Cluster " + cluster.clusterId().get() + ", " + DisplayFormat.count(nodes.size(), "broker")
+            console.println("Cluster " + cluster.clusterId().get() + ", " + DisplayFormat.count(nodes.size(), "broker")
                     + ", controller "
                     + (stale ? UNKNOWN : cluster.controller().get().idString()));
             nodes(nodes, answering, described, stale).print(console);
-            console.line(journals(answering, quorum));
+            console.println(quorumSummary(answering, quorum));
             boolean available = partitions(described, stale);
             disks(admin.describeLogDirs(answering).allDescriptions().get());
             return check && !available ? ExitCode.FAILED : ExitCode.OK;
@@ -106,7 +106,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
         return table;
     }
 
-    private static String journals(Set<Integer> answering, QuorumInfo quorum) {
+    private static String quorumSummary(Set<Integer> answering, QuorumInfo quorum) {
         long there = QuorumProbe.reachableVoters(answering, quorum);
         int voters = quorum.voters().size();
         int needed = QuorumProbe.majority(quorum);
@@ -119,7 +119,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
                         there < needed
                                 ? ". If the other voters are down rather than only unreachable from this machine, metadata"
                                         + " cannot be changed and this output may be stale"
-                                : advice(voters));
+                                : voterCountAdvice(voters));
     }
 
     private void disks(Map<Integer, Map<String, LogDirDescription>> nodes) {
@@ -128,11 +128,12 @@ final class ClusterStatusCommand implements Callable<Integer> {
                     long total = directory.totalBytes().orElse(0);
                     long free = directory.usableBytes().orElse(total);
                     if (directory.error() != null) {
-                        console.line("Broker " + node + ": log directory " + path + " is offline: "
+                        console.println("Broker " + node + ": log directory " + path + " is offline: "
                                 + directory.error().getMessage());
-                    } else if (free < total / LOW_PART) {
-                        console.line("Broker " + node + " is low on disk space: " + DisplayFormat.bytes((double) free)
-                                + " of " + DisplayFormat.bytes((double) total) + " free in " + path);
+                    } else if (free < total / LOW_SPACE_DIVISOR) {
+                        console.println(
+                                "Broker " + node + " is low on disk space: " + DisplayFormat.bytes((double) free)
+                                        + " of " + DisplayFormat.bytes((double) total) + " free in " + path);
                     }
                 }));
     }
@@ -141,7 +142,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
      * Points out that an even number of voters tolerates no more failures than one fewer would. Empty for an odd
      * number.
      */
-    static String advice(int voters) {
+    static String voterCountAdvice(int voters) {
         return voters % 2 == 1
                 ? ""
                 : ". An odd number of brokers is recommended: %d brokers tolerate %s, and %d would tolerate %d"
@@ -169,10 +170,10 @@ final class ClusterStatusCommand implements Callable<Integer> {
             }
         }
         if (stale) {
-            console.line(DisplayFormat.count(count, "partition") + ", leader and ISR state unknown");
+            console.println(DisplayFormat.count(count, "partition") + ", leader and ISR state unknown");
             return false;
         }
-        console.line("%s, %d without a leader, %d under-replicated"
+        console.println("%s, %d without a leader, %d under-replicated"
                 .formatted(DisplayFormat.count(count, "partition"), offline.size(), underReplicated.size()));
         list("without a leader", offline);
         list("under-replicated", underReplicated);
@@ -181,7 +182,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
 
     private void list(String what, List<String> names) {
         if (!names.isEmpty()) {
-            console.line("  " + what + ": " + DisplayFormat.names(names));
+            console.println("  " + what + ": " + DisplayFormat.names(names));
         }
     }
 }

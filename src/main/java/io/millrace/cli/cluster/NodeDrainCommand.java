@@ -73,19 +73,20 @@ final class NodeDrainCommand implements Callable<Integer> {
                     .map(Node::id)
                     .collect(Collectors.toSet());
             if (running.contains(node)) {
-                ask(topics, running);
+                requestDrain(topics, running);
             } else if (undo) {
                 throw CommandFailure.failed(
                         "Broker " + node + " is down. It accepts replicas again when it rejoins the cluster.");
             } else {
-                replace(topics, running);
+                reassignReplicas(topics, running);
             }
         }
         return ExitCode.OK;
     }
 
     /** Requests the drain from the broker itself, which continues until it has no replicas left. */
-    private void ask(Topics topics, Set<Integer> running) throws InterruptedException, ExecutionException, IOException {
+    private void requestDrain(Topics topics, Set<Integer> running)
+            throws InterruptedException, ExecutionException, IOException {
         if (!undo) {
             ReplicaDrainPlan replicas = replicas(topics, running);
             Confirmation.require(
@@ -103,7 +104,7 @@ final class NodeDrainCommand implements Callable<Integer> {
                 .incrementalAlterConfigs(Map.of(resource, List.of(change)))
                 .all()
                 .get();
-        console.say(
+        console.printlnAndFlush(
                 undo
                         ? "Broker " + node + " accepts replicas again."
                         : "Draining broker " + node
@@ -112,7 +113,7 @@ final class NodeDrainCommand implements Callable<Integer> {
     }
 
     /** A broker that is down cannot drain itself. Its replicas are rebuilt elsewhere from the in-sync replicas. */
-    private void replace(Topics topics, Set<Integer> running)
+    private void reassignReplicas(Topics topics, Set<Integer> running)
             throws InterruptedException, ExecutionException, IOException {
         ReplicaDrainPlan replicas = replicas(topics, running);
         List<String> plan = plan(
@@ -120,13 +121,13 @@ final class NodeDrainCommand implements Callable<Integer> {
                         + DisplayFormat.count(replicas.moves().size(), "partition"),
                 replicas);
         if (replicas.moves().isEmpty()) {
-            plan.forEach(console::note);
-            console.say("No more replicas can be moved at this time.");
+            plan.forEach(console::printErr);
+            console.printlnAndFlush("No more replicas can be moved at this time.");
             return;
         }
         Confirmation.require(console, plan, yes);
         topics.admin().alterPartitionReassignments(replicas.moves()).all().get();
-        console.say("Rebuilding the replicas of broker " + node
+        console.printlnAndFlush("Rebuilding the replicas of broker " + node
                 + " on other brokers. Run 'millrace cluster status' to check progress. When it has no replicas"
                 + " left, run 'millrace broker remove " + node + "'.");
     }
@@ -151,14 +152,14 @@ final class NodeDrainCommand implements Callable<Integer> {
     private static List<String> plan(String moving, ReplicaDrainPlan replicas) {
         List<String> plan = new ArrayList<>();
         plan.add(moving);
-        if (!replicas.onTheWay().isEmpty()) {
-            plan.add("  " + DisplayFormat.count(replicas.onTheWay().size(), "partition") + " already being reassigned: "
-                    + DisplayFormat.names(replicas.onTheWay()));
+        if (!replicas.inProgress().isEmpty()) {
+            plan.add("  " + DisplayFormat.count(replicas.inProgress().size(), "partition")
+                    + " already being reassigned: " + DisplayFormat.names(replicas.inProgress()));
         }
-        if (!replicas.staying().isEmpty()) {
-            plan.add("  " + DisplayFormat.count(replicas.staying().size(), "partition")
+        if (!replicas.unmovable().isEmpty()) {
+            plan.add("  " + DisplayFormat.count(replicas.unmovable().size(), "partition")
                     + " cannot be moved until another broker joins, because every other live broker already has a"
-                    + " replica: " + DisplayFormat.names(replicas.staying()));
+                    + " replica: " + DisplayFormat.names(replicas.unmovable()));
         }
         if (!replicas.offline().isEmpty()) {
             plan.add("  " + DisplayFormat.count(replicas.offline().size(), "partition")

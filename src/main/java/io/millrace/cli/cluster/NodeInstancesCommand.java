@@ -55,7 +55,7 @@ final class NodeInstancesCommand implements Callable<Integer> {
                         .all()
                         .get();
             }
-            console.say("Broker " + node + " uses "
+            console.printlnAndFlush("Broker " + node + " uses "
                     + DisplayFormat.count(instances(topics.admin(), resource), "partition thread") + ".");
         }
         return ExitCode.OK;

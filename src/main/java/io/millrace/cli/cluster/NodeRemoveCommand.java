@@ -30,7 +30,7 @@ final class NodeRemoveCommand implements Callable<Integer> {
         try (Topics topics = Topics.connect(client)) {
             topics.admin().unregisterBroker(node).all().get();
         }
-        console.say("Removed broker " + node + " from the cluster.");
+        console.printlnAndFlush("Removed broker " + node + " from the cluster.");
         return ExitCode.OK;
     }
 }

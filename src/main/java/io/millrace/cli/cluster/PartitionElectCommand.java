@@ -64,7 +64,7 @@ final class PartitionElectCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException, ExecutionException, IOException {
         try (Topics topics = Topics.connect(client)) {
-            @Nullable Set<TopicPartition> chosen = chosen(topics);
+            @Nullable Set<TopicPartition> chosen = selectedPartitions(topics);
             if (unclean) {
                 String which = chosen == null ? "every partition without a leader" : chosen.toString();
                 Confirmation.require(
@@ -83,7 +83,8 @@ final class PartitionElectCommand implements Callable<Integer> {
     }
 
     /** Returns null, as the admin client expects, to select all partitions of all topics. */
-    private @Nullable Set<TopicPartition> chosen(Topics topics) throws InterruptedException, ExecutionException {
+    private @Nullable Set<TopicPartition> selectedPartitions(Topics topics)
+            throws InterruptedException, ExecutionException {
         if (topic.isEmpty()) {
             return null;
         }
@@ -105,9 +106,9 @@ final class PartitionElectCommand implements Callable<Integer> {
                 failed.add(partition + ": " + failure.get().getMessage());
             }
         });
-        console.say("Completed leader election for " + DisplayFormat.count(elected.size(), "partition")
+        console.printlnAndFlush("Completed leader election for " + DisplayFormat.count(elected.size(), "partition")
                 + (elected.isEmpty() ? "." : ": " + String.join(", ", elected) + "."));
-        failed.forEach(console::note);
+        failed.forEach(console::printErr);
         return failed.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
     }
 }

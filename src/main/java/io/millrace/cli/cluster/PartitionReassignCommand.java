@@ -98,19 +98,19 @@ final class PartitionReassignCommand implements Callable<Integer> {
             List<TopicPartitionInfo> chosen = topic.partitions().stream()
                     .filter(partition -> only.isEmpty() || only.contains(partition.partition()))
                     .toList();
-            Map<TopicPartition, PartitionReassignment> underWay = underWay(topics, chosen);
+            Map<TopicPartition, PartitionReassignment> underWay = inProgress(topics, chosen);
             if (cancel) {
                 cancel(topics, underWay);
             } else if (replicas.isEmpty()) {
                 show(topics, underWay);
             } else {
-                move(topics, chosen, underWay.keySet());
+                reassign(topics, chosen, underWay.keySet());
             }
         }
         return ExitCode.OK;
     }
 
-    private Map<TopicPartition, PartitionReassignment> underWay(Topics topics, List<TopicPartitionInfo> chosen)
+    private Map<TopicPartition, PartitionReassignment> inProgress(Topics topics, List<TopicPartitionInfo> chosen)
             throws InterruptedException, ExecutionException {
         Map<TopicPartition, PartitionReassignment> all =
                 topics.admin().listPartitionReassignments().reassignments().get();
@@ -126,35 +126,36 @@ final class PartitionReassignCommand implements Callable<Integer> {
         return wanted;
     }
 
-    private void show(Topics topics, Map<TopicPartition, PartitionReassignment> underWay)
+    private void show(Topics topics, Map<TopicPartition, PartitionReassignment> inProgress)
             throws InterruptedException, ExecutionException {
-        if (underWay.isEmpty()) {
-            console.note("No reassignments are in progress for topic " + name + ".");
-            takeOffThrottle(topics);
+        if (inProgress.isEmpty()) {
+            console.printErr("No reassignments are in progress for topic " + name + ".");
+            removeThrottle(topics);
             return;
         }
         Table table = new Table("partition", "replicas", "adding", "removing");
-        underWay.forEach((partition, move) ->
+        inProgress.forEach((partition, move) ->
                 table.row(partition.partition(), move.replicas(), move.addingReplicas(), move.removingReplicas()));
         table.print(console);
     }
 
-    private void cancel(Topics topics, Map<TopicPartition, PartitionReassignment> underWay)
+    private void cancel(Topics topics, Map<TopicPartition, PartitionReassignment> inProgress)
             throws InterruptedException, ExecutionException {
         Map<TopicPartition, Optional<NewPartitionReassignment>> changes = new HashMap<>();
-        underWay.keySet().forEach(partition -> changes.put(partition, Optional.empty()));
+        inProgress.keySet().forEach(partition -> changes.put(partition, Optional.empty()));
         topics.admin().alterPartitionReassignments(changes).all().get();
-        console.say("Canceled " + DisplayFormat.count(changes.size(), "reassignment") + " of topic " + name + ".");
-        takeOffThrottle(topics);
+        console.printlnAndFlush(
+                "Canceled " + DisplayFormat.count(changes.size(), "reassignment") + " of topic " + name + ".");
+        removeThrottle(topics);
     }
 
-    private void takeOffThrottle(Topics topics) throws InterruptedException, ExecutionException {
+    private void removeThrottle(Topics topics) throws InterruptedException, ExecutionException {
         if (only.isEmpty() && new ReassignmentThrottle(topics.admin(), name).remove()) {
-            console.say("Removed the replication throttle of topic " + name + ".");
+            console.printlnAndFlush("Removed the replication throttle of topic " + name + ".");
         }
     }
 
-    private void move(Topics topics, List<TopicPartitionInfo> chosen, Set<TopicPartition> underWay)
+    private void reassign(Topics topics, List<TopicPartitionInfo> chosen, Set<TopicPartition> inProgress)
             throws InterruptedException, ExecutionException, IOException {
         List<String> plan = new ArrayList<>();
         plan.add("These partitions will be reassigned while they stay online:");
@@ -162,14 +163,14 @@ final class PartitionReassignCommand implements Callable<Integer> {
         for (TopicPartitionInfo partition : chosen) {
             List<Integer> present = partition.replicas().stream().map(Node::id).toList();
             TopicPartition key = new TopicPartition(name, partition.partition());
-            if (present.equals(replicas) && !underWay.contains(key)) {
+            if (present.equals(replicas) && !inProgress.contains(key)) {
                 continue;
             }
             plan.add("  " + name + "-" + partition.partition() + " from " + present + " to " + replicas);
             changes.put(key, Optional.of(new NewPartitionReassignment(replicas)));
         }
         if (changes.isEmpty()) {
-            console.say("Nothing to reassign: the partitions are already assigned to " + replicas + ".");
+            console.printlnAndFlush("Nothing to reassign: the partitions are already assigned to " + replicas + ".");
             return;
         }
         Set<Integer> running = topics.admin().describeCluster().nodes().get().stream()
@@ -193,12 +194,12 @@ final class PartitionReassignCommand implements Callable<Integer> {
         try {
             topics.admin().alterPartitionReassignments(changes).all().get();
         } catch (ExecutionException refused) {
-            if (throttle.isPresent() && underWay(topics, chosen).isEmpty()) {
-                takeOffThrottle(topics);
+            if (throttle.isPresent() && inProgress(topics, chosen).isEmpty()) {
+                removeThrottle(topics);
             }
             throw refused;
         }
-        console.say("Started reassigning " + DisplayFormat.count(changes.size(), "partition") + " of topic " + name
-                + ". Run 'millrace partition reassign " + name + "' to check progress.");
+        console.printlnAndFlush("Started reassigning " + DisplayFormat.count(changes.size(), "partition") + " of topic "
+                + name + ". Run 'millrace partition reassign " + name + "' to check progress.");
     }
 }

@@ -31,7 +31,7 @@ final class ReassignmentThrottle {
     private static final String FOLLOWER_REPLICAS = "follower.replication.throttled.replicas";
 
     /** Kafka's resource name for the cluster-wide broker default. */
-    private static final String EVERY_NODE = "";
+    private static final String CLUSTER_DEFAULT = "";
 
     private final Admin admin;
     private final ConfigResource topic;
@@ -68,7 +68,7 @@ final class ReassignmentThrottle {
                         set(FOLLOWER_REPLICAS, String.join(",", followers))));
         String rate = Long.toString(bytesPerSecond);
         nodes.forEach(node -> changes.put(
-                running.contains(node) ? broker(Integer.toString(node)) : broker(EVERY_NODE),
+                running.contains(node) ? broker(Integer.toString(node)) : broker(CLUSTER_DEFAULT),
                 List.of(set(LEADER_RATE, rate), set(FOLLOWER_RATE, rate))));
         admin.incrementalAlterConfigs(changes).all().get();
     }
@@ -85,7 +85,7 @@ final class ReassignmentThrottle {
             for (Node node : admin.describeCluster().nodes().get()) {
                 removals(broker(Integer.toString(node.id())), LEADER_RATE, FOLLOWER_RATE, changes);
             }
-            removals(broker(EVERY_NODE), LEADER_RATE, FOLLOWER_RATE, changes);
+            removals(broker(CLUSTER_DEFAULT), LEADER_RATE, FOLLOWER_RATE, changes);
         }
         if (!changes.isEmpty()) {
             admin.incrementalAlterConfigs(changes).all().get();

@@ -18,9 +18,9 @@ import org.apache.kafka.common.TopicPartitionInfo;
 /** A plan for moving the replicas off one broker. Effectively immutable: its lists are never modified. */
 final class ReplicaDrainPlan {
     private final Map<TopicPartition, Optional<NewPartitionReassignment>> moves = new HashMap<>();
-    private final List<String> staying = new ArrayList<>();
+    private final List<String> unmovable = new ArrayList<>();
     private final List<String> offline = new ArrayList<>();
-    private final List<String> onTheWay = new ArrayList<>();
+    private final List<String> inProgress = new ArrayList<>();
 
     /**
      * Computes the plan.
@@ -41,15 +41,15 @@ final class ReplicaDrainPlan {
                         partition.replicas().stream().map(Node::id).toList();
                 TopicPartition name = new TopicPartition(topic.name(), partition.partition());
                 if (replicas.contains(node) && moving.contains(name)) {
-                    onTheWay.add(name.toString());
+                    inProgress.add(name.toString());
                 } else if (replicas.contains(node)) {
-                    place(node, name, partition, replicas, load);
+                    planPartition(node, name, partition, replicas, load);
                 }
             }
         }
     }
 
-    private void place(
+    private void planPartition(
             int node,
             TopicPartition partition,
             TopicPartitionInfo state,
@@ -63,7 +63,7 @@ final class ReplicaDrainPlan {
         if (state.leader() == null) {
             offline.add(partition.toString());
         } else if (home.isEmpty()) {
-            staying.add(partition.toString());
+            unmovable.add(partition.toString());
         } else {
             load.merge(home.get(), 1, Integer::sum);
             moves.put(
@@ -80,13 +80,13 @@ final class ReplicaDrainPlan {
     }
 
     /** Returns the partitions that are already being reassigned. */
-    List<String> onTheWay() {
-        return onTheWay;
+    List<String> inProgress() {
+        return inProgress;
     }
 
     /** Returns the partitions that cannot move because every other running broker has a replica. */
-    List<String> staying() {
-        return staying;
+    List<String> unmovable() {
+        return unmovable;
     }
 
     /** Returns the partitions that cannot move because no in-sync replica is available. */

@@ -78,20 +78,20 @@ final class GroupDeadLetterCommand implements Callable<Integer> {
                 .put("offsets", new JsonArray(offsets))
                 .put("error", error)
                 .put("advance", !stay);
-        String path = "/admin/groups/" + BrokerHttpClient.escaped(groupId) + "/dead-letters"
+        String path = "/admin/groups/" + BrokerHttpClient.urlEncode(groupId) + "/dead-letters"
                 + (execute ? "" : "?dry_run=true");
-        JsonObject done = http.node().post(path, wish);
+        JsonObject done = http.httpClient().post(path, wish);
         JsonObject position = done.getJsonObject("position");
-        console.line(DisplayFormat.count(done.getLong("letters"), "record") + " to "
+        console.println(DisplayFormat.count(done.getLong("letters"), "record") + " to "
                 + done.getString("dead_letter_topic")
                 + "; committed offset of " + groupId + " for " + place + ": " + shown(position, "before") + " -> "
                 + shown(position, "after"));
         if (!done.getJsonArray("missing").isEmpty()) {
-            console.note("No records found at offsets "
+            console.printErr("No records found at offsets "
                     + done.getJsonArray("missing").encode() + ".");
         }
         if (!execute) {
-            console.say("Nothing was changed. Add --execute to apply this plan.");
+            console.printlnAndFlush("Nothing was changed. Add --execute to apply this plan.");
         }
         return ExitCode.OK;
     }

@@ -44,7 +44,7 @@ final class GroupDeleteCommand implements Callable<Integer> {
             List<String> plan =
                     new ArrayList<>(List.of("These groups and their committed offsets will be permanently deleted:"));
             for (ConsumerGroupDescription group : groups.describe(groupIds).values()) {
-                int offsets = groups.committed(group.groupId()).size();
+                int offsets = groups.committedOffsets(group.groupId()).size();
                 plan.add("  " + group.groupId() + ": " + DisplayFormat.count(offsets, "committed offset"));
                 StreamsState kept = StreamsState.of(group.groupId(), List.of(), groups.admin());
                 if (!kept.isEmpty()) {
@@ -63,7 +63,7 @@ final class GroupDeleteCommand implements Callable<Integer> {
                     }
                     throw e;
                 }
-                console.say("Deleted group " + groupId + ".");
+                console.printlnAndFlush("Deleted group " + groupId + ".");
             }
         }
         return ExitCode.OK;

@@ -54,8 +54,8 @@ final class GroupDescribeCommand implements Callable<Integer> {
         boolean complete = true;
         try (Groups groups = Groups.connect(client)) {
             for (ConsumerGroupDescription group : groups.describe(groupIds).values()) {
-                heading(group);
-                complete &= positions(groups, group);
+                printHeading(group);
+                complete &= printOffsets(groups, group);
             }
         }
         if (!complete) {
@@ -64,23 +64,24 @@ final class GroupDescribeCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private void heading(ConsumerGroupDescription group) {
+    private void printHeading(ConsumerGroupDescription group) {
         String assignor = group.partitionAssignor().isEmpty() ? "" : ", assignor " + group.partitionAssignor();
-        console.line("Group " + group.groupId() + ", " + group.type() + ", " + group.groupState() + ", "
+        console.println("Group " + group.groupId() + ", " + group.type() + ", " + group.groupState() + ", "
                 + DisplayFormat.count(group.members().size(), "member") + assignor + ", coordinator "
                 + group.coordinator().idString());
     }
 
     /** Prints the table, and returns whether all of its values are known. */
-    private boolean positions(Groups groups, ConsumerGroupDescription group)
+    private boolean printOffsets(Groups groups, ConsumerGroupDescription group)
             throws InterruptedException, ExecutionException {
-        SortedMap<TopicPartition, OffsetAndMetadata> committed = groups.committed(group.groupId());
+        SortedMap<TopicPartition, OffsetAndMetadata> committed = groups.committedOffsets(group.groupId());
         Map<TopicPartition, String> owners = Groups.owners(group);
         SortedMap<TopicPartition, String> partitions = Groups.byName();
         committed.keySet().forEach(partition -> partitions.put(partition, NOTHING));
         partitions.putAll(owners);
-        Map<TopicPartition, Long> ends = lag ? groups.stableEnds(partitions.keySet()) : Map.<TopicPartition, Long>of();
-        UnreadAges.Unread unread = new UnreadAges(client).behind(unread(committed, ends), ends);
+        Map<TopicPartition, Long> ends =
+                lag ? groups.lastStableOffsets(partitions.keySet()) : Map.<TopicPartition, Long>of();
+        UnreadAges.Unread unread = new UnreadAges(client).readFirstUnread(unread(committed, ends), ends);
         Table table = lag
                 ? new Table("topic", "partition", "committed", "end", "lag", "seconds", "owner")
                 : new Table("topic", "partition", "committed", "owner");
@@ -95,8 +96,9 @@ final class GroupDescribeCommand implements Callable<Integer> {
             } else if (lag) {
                 long end = Groups.known(ends, partition);
                 cells.add(end);
-                long records =
-                        position == null || unread.nothing().contains(partition) ? 0 : lag(position.offset(), end);
+                long records = position == null || unread.emptyPartitions().contains(partition)
+                        ? 0
+                        : lag(position.offset(), end);
                 cells.add(position == null ? NOTHING : records);
                 cells.add(
                         position == null
@@ -110,11 +112,11 @@ final class GroupDescribeCommand implements Callable<Integer> {
         table.print(console);
         int unknown = lag ? partitions.size() - ends.size() : 0;
         if (unknown > 0) {
-            console.line("Total lag: unknown, at least " + DisplayFormat.count(total, "record")
+            console.println("Total lag: unknown, at least " + DisplayFormat.count(total, "record")
                     + ". No leader responded for " + DisplayFormat.count(unknown, "partition") + ".");
         } else if (lag) {
             int uncommitted = partitions.size() - committed.size();
-            console.line("Total lag: " + DisplayFormat.count(total, "record")
+            console.println("Total lag: " + DisplayFormat.count(total, "record")
                     + (uncommitted > 0
                             ? ", not counting " + DisplayFormat.count(uncommitted, "partition")
                                     + " without a committed offset"

@@ -36,15 +36,15 @@ final class GroupHistoryCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        BrokerHttpClient node = http.node();
-        BrokerHttpClient.Answer answer =
-                node.send("GET", "/admin/groups/" + BrokerHttpClient.escaped(groupId) + "/history", "");
+        BrokerHttpClient node = http.httpClient();
+        BrokerHttpClient.Response answer =
+                node.send("GET", "/admin/groups/" + BrokerHttpClient.urlEncode(groupId) + "/history", "");
         if (answer.errorCode() == GROUP_NOT_FOUND) {
             throw CommandFailure.failed(
                     "Group " + groupId + " does not exist. Run 'millrace group list' to list groups.");
         }
-        JsonObject history = (JsonObject) node.expect(answer);
-        console.line("Group " + groupId + ": " + DisplayFormat.count(history.getLong("count", 0L), "rebalance")
+        JsonObject history = (JsonObject) node.requireSuccess(answer);
+        console.println("Group " + groupId + ": " + DisplayFormat.count(history.getLong("count", 0L), "rebalance")
                 + " since the current coordinator loaded the group");
         JsonArray rebalances = history.getJsonArray("rebalances", new JsonArray());
         Table table = new Table("started", "duration", "generation", "members", "expected", "reasons");

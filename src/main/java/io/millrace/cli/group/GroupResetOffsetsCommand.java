@@ -104,7 +104,7 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
         OffsetTarget target = target();
         try (Groups groups = Groups.connect(client)) {
             requireNoMembers(groups);
-            SortedMap<TopicPartition, OffsetAndMetadata> committed = groups.committed(groupId);
+            SortedMap<TopicPartition, OffsetAndMetadata> committed = groups.committedOffsets(groupId);
             Optional<StreamsState> streams = state.isPresent()
                     ? Optional.of(StreamsState.of(groupId, keptTopics, groups.admin()))
                     : Optional.empty();
@@ -122,26 +122,27 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
             }
             SortedMap<TopicPartition, Long> plan = plan(groups, partitions, committed, target);
             show(plan, committed);
-            if (state.isEmpty() && goesBack(plan, committed)) {
-                noteState(groups);
+            if (state.isEmpty() && rewinds(plan, committed)) {
+                warnAboutState(groups);
             }
-            toDelete.ifPresent(deleted -> deleted.plan().forEach(console::say));
+            toDelete.ifPresent(deleted -> deleted.plan().forEach(console::printlnAndFlush));
             if (!execute) {
-                console.say("Nothing was changed. Add --execute to apply this plan.");
+                console.printlnAndFlush("Nothing was changed. Add --execute to apply this plan.");
                 return ExitCode.OK;
             }
-            groups.move(groupId, plan);
-            console.say("Reset " + DisplayFormat.count(plan.size(), "offset") + " of group " + groupId + ".");
+            groups.alterOffsets(groupId, plan);
+            console.printlnAndFlush(
+                    "Reset " + DisplayFormat.count(plan.size(), "offset") + " of group " + groupId + ".");
             if (toDelete.isPresent()) {
-                toDelete.get().delete().forEach(console::say);
+                toDelete.get().delete().forEach(console::printlnAndFlush);
             }
         }
         return ExitCode.OK;
     }
 
-    private void noteState(Groups groups) throws InterruptedException, ExecutionException {
-        if (!StreamsState.namedLike(groupId, groups.admin()).isEmpty()) {
-            console.note("If " + groupId
+    private void warnAboutState(Groups groups) throws InterruptedException, ExecutionException {
+        if (!StreamsState.topicsMatchingName(groupId, groups.admin()).isEmpty()) {
+            console.printErr("If " + groupId
                     + " is a Kafka Streams application, it keeps its state and applies reprocessed records on top"
                     + " of it. Use --state delete to also delete its internal topics.");
         }
@@ -154,7 +155,7 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
         if (shift.isPresent()) {
             return new OffsetTarget.Shift(shift.get());
         }
-        return new OffsetTarget.To(byDuration
+        return new OffsetTarget.Absolute(byDuration
                 .<StartPosition>map(back -> new StartPosition.Since(clock.nowMs() - back.toMillis()))
                 .or(() -> to)
                 .orElseThrow());
@@ -209,7 +210,7 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
         Map<TopicPartition, Long> starts = groups.offsets(partitions, OffsetSpec.earliest());
         Map<TopicPartition, Long> ends = groups.offsets(partitions, OffsetSpec.latest());
         Map<TopicPartition, Long> since =
-                target instanceof OffsetTarget.To place && place.position() instanceof StartPosition.Since time
+                target instanceof OffsetTarget.Absolute place && place.position() instanceof StartPosition.Since time
                         ? groups.offsets(partitions, OffsetSpec.forTimestamp(time.timestampMs()))
                         : Map.of();
         SortedMap<TopicPartition, Long> plan = Groups.byName();
@@ -226,7 +227,7 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
         return plan;
     }
 
-    private static boolean goesBack(
+    private static boolean rewinds(
             SortedMap<TopicPartition, Long> plan, Map<TopicPartition, OffsetAndMetadata> committed) {
         return plan.entrySet().stream().anyMatch(move -> {
             @Nullable OffsetAndMetadata now = committed.get(move.getKey());

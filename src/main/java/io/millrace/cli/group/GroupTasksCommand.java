@@ -64,7 +64,7 @@ final class GroupTasksCommand implements Callable<Integer> {
             }
             show(group.get());
             if (group.get().groupState() == GroupState.NOT_READY) {
-                console.line(waitsFor(
+                console.println(waitsFor(
                         group.get(), groups.admin().listTopics().names().get()));
             }
         }
@@ -72,19 +72,19 @@ final class GroupTasksCommand implements Callable<Integer> {
     }
 
     private void show(StreamsGroupDescription group) {
-        console.line("Group " + group.groupId() + ", " + group.groupState());
+        console.println("Group " + group.groupId() + ", " + group.groupState());
         Table parts = new Table("subtopology", "sources", "repartition sinks", "changelogs");
         group.subtopologies().stream()
                 .sorted(Comparator.comparing(StreamsGroupSubtopologyDescription::subtopologyId))
                 .forEach(part -> parts.row(
                         part.subtopologyId(),
-                        named(together(
+                        named(concat(
                                 part.sourceTopics(),
                                 part.repartitionSourceTopics().keySet())),
                         named(part.repartitionSinkTopics()),
                         named(part.stateChangelogTopics().keySet())));
         parts.print(console);
-        console.line("");
+        console.println("");
         Table tasks = new Table("task", "role", "instance", "client", "host", "lag");
         rows(group).forEach((task, rows) -> rows.forEach(row -> tasks.row(row.toArray())));
         tasks.print(console);
@@ -103,7 +103,7 @@ final class GroupTasksCommand implements Callable<Integer> {
                         + ". If they do exist, you are not authorized to describe them.";
     }
 
-    private static List<String> together(Collection<String> some, Collection<String> others) {
+    private static List<String> concat(Collection<String> some, Collection<String> others) {
         List<String> all = new ArrayList<>(some);
         all.addAll(others);
         return all;

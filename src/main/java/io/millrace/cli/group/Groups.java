@@ -35,12 +35,12 @@ import org.jspecify.annotations.Nullable;
 final class Groups implements AutoCloseable {
     private final Admin admin;
     private final String bootstrap;
-    private final ShareGroupAdmin shared;
+    private final ShareGroupAdmin shareGroups;
 
     private Groups(Admin admin, String bootstrap) {
         this.admin = admin;
         this.bootstrap = bootstrap;
-        this.shared = new ShareGroupAdmin(admin);
+        this.shareGroups = new ShareGroupAdmin(admin);
     }
 
     static Groups connect(ClientOptions client) {
@@ -58,7 +58,7 @@ final class Groups implements AutoCloseable {
         for (String groupId : groupIds) {
             Optional<ConsumerGroupDescription> group = find(groupId);
             if (group.isEmpty()) {
-                throw missing(groupId);
+                throw unknownGroupError(groupId);
             }
             found.put(groupId, group.get());
         }
@@ -73,16 +73,17 @@ final class Groups implements AutoCloseable {
         } catch (ExecutionException e) {
             if (e.getCause() instanceof GroupIdNotFoundException) {
                 Optional<ConsumerGroupDescription> streams = new StreamsGroupAdmin(admin).find(groupId);
-                return streams.isPresent() ? streams : shared.find(groupId);
+                return streams.isPresent() ? streams : shareGroups.find(groupId);
             }
             throw e;
         }
     }
 
     /** Sets the committed offsets of a group. The group must have been looked up first. */
-    void move(String groupId, Map<TopicPartition, Long> offsets) throws InterruptedException, ExecutionException {
-        if (shared.knows(groupId)) {
-            shared.move(groupId, offsets);
+    void alterOffsets(String groupId, Map<TopicPartition, Long> offsets)
+            throws InterruptedException, ExecutionException {
+        if (shareGroups.isKnown(groupId)) {
+            shareGroups.alterOffsets(groupId, offsets);
             return;
         }
         Map<TopicPartition, OffsetAndMetadata> committed = new HashMap<>();
@@ -92,14 +93,14 @@ final class Groups implements AutoCloseable {
 
     /** Deletes a group. The group must have been looked up first. */
     void delete(String groupId) throws InterruptedException, ExecutionException {
-        if (shared.knows(groupId)) {
-            shared.delete(groupId);
+        if (shareGroups.isKnown(groupId)) {
+            shareGroups.delete(groupId);
         } else {
             admin.deleteConsumerGroups(List.of(groupId)).all().get();
         }
     }
 
-    private CommandFailure missing(String groupId) throws InterruptedException, ExecutionException {
+    private CommandFailure unknownGroupError(String groupId) throws InterruptedException, ExecutionException {
         List<String> known = admin.listGroups().all().get().stream()
                 .map(GroupListing::groupId)
                 .toList();
@@ -108,10 +109,10 @@ final class Groups implements AutoCloseable {
     }
 
     /** Returns the committed offsets of a group, sorted by partition. The group must have been looked up first. */
-    SortedMap<TopicPartition, OffsetAndMetadata> committed(String groupId)
+    SortedMap<TopicPartition, OffsetAndMetadata> committedOffsets(String groupId)
             throws InterruptedException, ExecutionException {
-        if (shared.knows(groupId)) {
-            return shared.starts(groupId);
+        if (shareGroups.isKnown(groupId)) {
+            return shareGroups.startOffsets(groupId);
         }
         Map<TopicPartition, @Nullable OffsetAndMetadata> answer =
                 new HashMap<>(admin.listConsumerGroupOffsets(Map.of(groupId, new ListConsumerGroupOffsetsSpec()))
@@ -150,7 +151,7 @@ final class Groups implements AutoCloseable {
      * Returns the last stable offsets, which are the end offsets for read-committed consumers. A partition whose leader
      * does not respond is omitted.
      */
-    Map<TopicPartition, Long> stableEnds(Collection<TopicPartition> partitions)
+    Map<TopicPartition, Long> lastStableOffsets(Collection<TopicPartition> partitions)
             throws InterruptedException, ExecutionException {
         Map<TopicPartition, OffsetSpec> wanted = new HashMap<>();
         partitions.forEach(partition -> wanted.put(partition, OffsetSpec.latest()));
@@ -199,7 +200,7 @@ final class Groups implements AutoCloseable {
                     .size();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof UnknownTopicOrPartitionException) {
-                throw Topics.missing(admin, topic, bootstrap);
+                throw Topics.unknownTopicError(admin, topic, bootstrap);
             }
             throw e;
         }

@@ -5,7 +5,7 @@ import io.millrace.cli.client.StartPosition;
 /** The target of an offset reset in each partition. */
 sealed interface OffsetTarget {
     /** An absolute position, independent of the committed offset. */
-    record To(StartPosition position) implements OffsetTarget {}
+    record Absolute(StartPosition position) implements OffsetTarget {}
 
     /** A shift from the committed offset, backward if negative. */
     record Shift(long records) implements OffsetTarget {}
@@ -25,12 +25,12 @@ sealed interface OffsetTarget {
             long from = bounds.committed() < 0 ? bounds.start() : bounds.committed();
             wanted = from + shift.records();
         } else {
-            wanted = place(((To) this).position(), bounds);
+            wanted = offsetFor(((Absolute) this).position(), bounds);
         }
         return Math.max(bounds.start(), Math.min(wanted, bounds.endExclusive()));
     }
 
-    private static long place(StartPosition position, Bounds bounds) {
+    private static long offsetFor(StartPosition position, Bounds bounds) {
         if (position instanceof StartPosition.At at) {
             return at.offset();
         }

@@ -30,7 +30,7 @@ final class ShareGroupAdmin {
     }
 
     /** Returns whether an earlier lookup found a share group with this ID. */
-    boolean knows(String groupId) {
+    boolean isKnown(String groupId) {
         return known.contains(groupId);
     }
 
@@ -40,7 +40,7 @@ final class ShareGroupAdmin {
             Optional<ShareGroupDescription> group = Optional.ofNullable(
                     admin.describeShareGroups(List.of(groupId)).all().get().get(groupId));
             group.ifPresent(found -> known.add(groupId));
-            return group.map(ShareGroupAdmin::inOtherWords);
+            return group.map(ShareGroupAdmin::toConsumerView);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof GroupIdNotFoundException
                     || e.getCause() instanceof UnsupportedVersionException) {
@@ -50,11 +50,11 @@ final class ShareGroupAdmin {
         }
     }
 
-    private static ConsumerGroupDescription inOtherWords(ShareGroupDescription group) {
+    private static ConsumerGroupDescription toConsumerView(ShareGroupDescription group) {
         return new ConsumerGroupDescription(
                 group.groupId(),
                 false,
-                group.members().stream().map(ShareGroupAdmin::inOtherWords).toList(),
+                group.members().stream().map(ShareGroupAdmin::toConsumerView).toList(),
                 "",
                 GroupType.SHARE,
                 group.groupState(),
@@ -64,7 +64,7 @@ final class ShareGroupAdmin {
                 Optional.of(group.targetAssignmentEpoch()));
     }
 
-    private static MemberDescription inOtherWords(ShareMemberDescription member) {
+    private static MemberDescription toConsumerView(ShareMemberDescription member) {
         return new MemberDescription(
                 member.consumerId(),
                 Optional.empty(),
@@ -78,7 +78,7 @@ final class ShareGroupAdmin {
     }
 
     /** Returns the share-partition start offsets, sorted by partition. */
-    SortedMap<TopicPartition, OffsetAndMetadata> starts(String groupId)
+    SortedMap<TopicPartition, OffsetAndMetadata> startOffsets(String groupId)
             throws InterruptedException, ExecutionException {
         SortedMap<TopicPartition, OffsetAndMetadata> starts = Groups.byName();
         admin.listShareGroupOffsets(Map.of(groupId, new ListShareGroupOffsetsSpec()))
@@ -92,7 +92,8 @@ final class ShareGroupAdmin {
         return starts;
     }
 
-    void move(String groupId, Map<TopicPartition, Long> offsets) throws InterruptedException, ExecutionException {
+    void alterOffsets(String groupId, Map<TopicPartition, Long> offsets)
+            throws InterruptedException, ExecutionException {
         admin.alterShareGroupOffsets(groupId, offsets).all().get();
     }
 

@@ -71,7 +71,7 @@ final class StreamsGroupAdmin {
                 group.groupId(),
                 false,
                 group.members().stream()
-                        .map(member -> inOtherWords(member, sources, counts))
+                        .map(member -> toConsumerView(member, sources, counts))
                         .toList(),
                 "",
                 GroupType.STREAMS,
@@ -106,7 +106,7 @@ final class StreamsGroupAdmin {
         return counts;
     }
 
-    private static MemberDescription inOtherWords(
+    private static MemberDescription toConsumerView(
             StreamsGroupMemberDescription member, Map<String, Set<String>> sources, Map<String, Integer> counts) {
         Set<TopicPartition> partitions = new HashSet<>();
         for (TaskIds tasks : member.assignment().activeTasks()) {

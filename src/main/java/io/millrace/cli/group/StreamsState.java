@@ -22,7 +22,7 @@ record StreamsState(String application, List<String> topics, List<String> foreig
     /** The topology of a streams group names its topics. A classic group has none, so its topics are found by name. */
     static StreamsState of(String groupId, List<String> kept, Admin admin)
             throws InterruptedException, ExecutionException {
-        List<String> named = namedLike(groupId, admin);
+        List<String> named = topicsMatchingName(groupId, admin);
         List<String> own = new ArrayList<>(named);
         for (String topic : kept) {
             if (!named.contains(topic)) {
@@ -50,7 +50,8 @@ record StreamsState(String application, List<String> topics, List<String> foreig
     }
 
     /** Returns the topics whose names match the application, regardless of their owner. */
-    static List<String> namedLike(String groupId, Admin admin) throws InterruptedException, ExecutionException {
+    static List<String> topicsMatchingName(String groupId, Admin admin)
+            throws InterruptedException, ExecutionException {
         return StreamsInternalTopics.of(groupId, admin.listTopics().names().get());
     }
 
@@ -81,8 +82,9 @@ record StreamsState(String application, List<String> topics, List<String> foreig
                         : List.of(
                                 "These internal topics will be permanently deleted: " + String.join(", ", topics) + ".",
                                 localState()));
-        List<String> ambiguous =
-                topics.stream().filter(topic -> byName && fitsLongerId(topic)).toList();
+        List<String> ambiguous = topics.stream()
+                .filter(topic -> byName && matchesLongerId(topic))
+                .toList();
         if (!ambiguous.isEmpty()) {
             plan.add("Warning: these topics could also belong to an application with a longer ID whose group has"
                     + " expired or is not visible to you: " + String.join(", ", ambiguous)
@@ -95,9 +97,9 @@ record StreamsState(String application, List<String> topics, List<String> foreig
         return plan;
     }
 
-    private boolean fitsLongerId(String topic) {
+    private boolean matchesLongerId(String topic) {
         String longer = topic.substring(0, topic.indexOf('-', application.length() + 1));
-        return !longer.matches(".*-(COGROUP)?K(STREAM|TABLE)") && StreamsInternalTopics.isOf(longer, topic);
+        return !longer.matches(".*-(COGROUP)?K(STREAM|TABLE)") && StreamsInternalTopics.belongsTo(longer, topic);
     }
 
     /** Deletes the topics and returns the remaining manual steps. */

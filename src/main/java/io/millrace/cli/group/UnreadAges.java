@@ -15,7 +15,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** Reads the first unconsumed record of a group in each partition to determine its age. Confined to its command. */
 final class UnreadAges {
-    private static final Duration TURN = Duration.ofMillis(200);
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(200);
     private static final int FETCH_BYTES = 64 * 1024;
 
     private final ClientOptions client;
@@ -28,16 +28,16 @@ final class UnreadAges {
      * The unconsumed records at a set of offsets.
      *
      * @param timestampsMs the timestamp of the first record in each partition; partitions that timed out are omitted
-     * @param nothing the partitions in which only markers and aborted records remain
+     * @param emptyPartitions the partitions in which only markers and aborted records remain
      */
-    record Unread(Map<TopicPartition, Long> timestampsMs, Set<TopicPartition> nothing) {}
+    record Unread(Map<TopicPartition, Long> timestampsMs, Set<TopicPartition> emptyPartitions) {}
 
     /**
      * Reads the first record at or after each offset.
      *
      * @param ends the last stable offset of each partition
      */
-    Unread behind(Map<TopicPartition, Long> positions, Map<TopicPartition, Long> ends) {
+    Unread readFirstUnread(Map<TopicPartition, Long> positions, Map<TopicPartition, Long> ends) {
         Unread unread = new Unread(new HashMap<>(), new HashSet<>());
         if (positions.isEmpty()) {
             return unread;
@@ -46,9 +46,9 @@ final class UnreadAges {
                 new KafkaConsumer<>(properties(), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             consumer.assign(positions.keySet());
             positions.forEach(consumer::seek);
-            long turns = Math.max(1, client.timeoutMs() / TURN.toMillis());
+            long turns = Math.max(1, client.timeoutMs() / POLL_TIMEOUT.toMillis());
             for (long turn = 0; turn < turns && !consumer.paused().containsAll(positions.keySet()); turn++) {
-                for (ConsumerRecord<byte[], byte[]> record : consumer.poll(TURN)) {
+                for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL_TIMEOUT)) {
                     TopicPartition partition = new TopicPartition(record.topic(), record.partition());
                     if (unread.timestampsMs().putIfAbsent(partition, record.timestamp()) == null) {
                         consumer.pause(List.of(partition));
@@ -57,7 +57,7 @@ final class UnreadAges {
                 for (TopicPartition partition : positions.keySet()) {
                     if (!consumer.paused().contains(partition)
                             && consumer.position(partition) >= Groups.known(ends, partition)) {
-                        unread.nothing().add(partition);
+                        unread.emptyPartitions().add(partition);
                         consumer.pause(List.of(partition));
                     }
                 }

@@ -49,7 +49,7 @@ final class QuotaDeleteCommand implements Callable<Integer> {
                     .all()
                     .get();
         }
-        console.note("Deleted the quotas of " + QuotaEntityOptions.describe(entity) + ".");
+        console.printErr("Deleted the quotas of " + QuotaEntityOptions.describe(entity) + ".");
         return ExitCode.OK;
     }
 }

@@ -4,8 +4,8 @@ import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.common.text.Whitespace;
 import io.millrace.common.config.Quantity;
+import io.millrace.common.text.Whitespace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -49,7 +49,7 @@ final class QuotaSetCommand implements Callable<Integer> {
         ClientQuotaEntity entity = owner.entity();
         entity.entries().values().stream()
                 .filter(Objects::nonNull) // The default has no name.
-                .flatMap(name -> Whitespace.complaint(name).stream())
+                .flatMap(name -> Whitespace.validationError(name).stream())
                 .findFirst()
                 .ifPresent(why -> {
                     throw CommandFailure.usage(why);
@@ -61,7 +61,8 @@ final class QuotaSetCommand implements Callable<Integer> {
                     .all()
                     .get();
         }
-        console.note("Updated the quotas of " + QuotaEntityOptions.describe(entity) + ": " + String.join(", ", limits));
+        console.printErr(
+                "Updated the quotas of " + QuotaEntityOptions.describe(entity) + ": " + String.join(", ", limits));
         return ExitCode.OK;
     }
 
@@ -71,8 +72,8 @@ final class QuotaSetCommand implements Callable<Integer> {
         try {
             return new ClientQuotaAlteration.Op(
                     quota,
-                    Double.valueOf(
-                            Quantity.plain(quota, limit.substring(equals + 1).strip())));
+                    Double.valueOf(Quantity.normalize(
+                            quota, limit.substring(equals + 1).strip())));
         } catch (NumberFormatException notNumber) {
             throw CommandFailure.usage(
                     "Invalid quota '" + limit + "'. Expected QUOTA=RATE, such as producer_byte_rate=1MB.");

@@ -181,7 +181,7 @@ public final class ConsumeCommand implements Callable<Integer> {
         List<Integer> all = partitionsOf(consumer);
         for (Integer wanted : partitions) {
             if (!all.contains(wanted)) {
-                throw Topics.missingPartition(topic, wanted, all.size());
+                throw Topics.unknownPartitionError(topic, wanted, all.size());
             }
         }
         return (partitions.isEmpty() ? all : partitions)
@@ -193,10 +193,10 @@ public final class ConsumeCommand implements Callable<Integer> {
         try {
             found = consumer.partitionsFor(topic);
         } catch (UnknownTopicOrPartitionException e) {
-            throw Topics.missing(topic, client.bootstrap());
+            throw Topics.unknownTopicError(topic, client.bootstrap());
         }
         if (found == null || found.isEmpty()) {
-            throw Topics.missing(topic, client.bootstrap());
+            throw Topics.unknownTopicError(topic, client.bootstrap());
         }
         return found.stream().map(PartitionInfo::partition).sorted().toList();
     }

@@ -41,7 +41,7 @@ public final class DumpLogCommand implements Callable<Integer> {
         int faults = 0;
         for (Path path : paths) {
             for (Path file : filesOf(path)) {
-                console.line(file.toString());
+                console.println(file.toString());
                 faults += dump(file);
             }
         }
@@ -74,9 +74,9 @@ public final class DumpLogCommand implements Callable<Integer> {
 
     private int text(Path file, String name) throws IOException {
         if (name.endsWith("checkpoint") || name.endsWith(".metadata") || name.endsWith(".properties")) {
-            Files.readAllLines(file).forEach(line -> console.line("  " + line));
+            Files.readAllLines(file).forEach(line -> console.println("  " + line));
         } else {
-            console.line("  (unrecognized file type; " + DisplayFormat.count(Files.size(file), "byte") + ")");
+            console.println("  (unrecognized file type; " + DisplayFormat.count(Files.size(file), "byte") + ")");
         }
         return 0;
     }

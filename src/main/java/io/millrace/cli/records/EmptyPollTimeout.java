@@ -7,20 +7,20 @@ import io.millrace.common.Clock;
 final class EmptyPollTimeout {
     private final Clock clock;
     private final int maxSilenceMs;
-    private long lastHeardNanos;
+    private long lastRecordNanos;
 
     EmptyPollTimeout(Clock clock, int maxSilenceMs) {
         this.clock = clock;
         this.maxSilenceMs = maxSilenceMs;
-        this.lastHeardNanos = clock.nowNanos();
+        this.lastRecordNanos = clock.nowNanos();
     }
 
     /** Records whether the last poll was empty, and throws if polls have been empty for too long. */
     void check(boolean nothingCame, String bootstrap) {
         long nowNanos = clock.nowNanos();
         if (!nothingCame) {
-            lastHeardNanos = nowNanos;
-        } else if ((nowNanos - lastHeardNanos) / 1_000_000 > maxSilenceMs) {
+            lastRecordNanos = nowNanos;
+        } else if ((nowNanos - lastRecordNanos) / 1_000_000 > maxSilenceMs) {
             throw CommandFailure.failed("No records were received from " + bootstrap + " for " + maxSilenceMs / 1000
                     + " s, although the end offset has not been reached. Check that the broker is running, or try a"
                     + " longer --timeout. If the records are in tiered storage, check the cluster's alerts for"

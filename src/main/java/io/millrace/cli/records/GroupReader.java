@@ -22,7 +22,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
  * one. Confined to its command.
  */
 final class GroupReader {
-    private static final Duration TURN = Duration.ofMillis(200);
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(200);
 
     private final ClientOptions client;
     private final PrintStream out;
@@ -51,7 +51,7 @@ final class GroupReader {
             long remaining = maxMessages;
             while (remaining > 0 && (follow || !isDone(consumer))) {
                 Map<TopicPartition, OffsetAndMetadata> printed = new HashMap<>();
-                for (ConsumerRecord<byte[], byte[]> record : consumer.poll(TURN)) {
+                for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL_TIMEOUT)) {
                     if (remaining > 0) {
                         printer.print(record);
                         remaining--;

@@ -43,14 +43,14 @@ final class IndexDump {
         try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
             if (kind.equals("snapshot") && left >= SNAPSHOT_HEADER_BYTES) {
                 ByteBuffer header = ByteBuffer.wrap(in.readNBytes(SNAPSHOT_HEADER_BYTES));
-                console.line(
+                console.println(
                         "  version " + header.getShort(0) + ", " + DisplayFormat.count(header.getInt(6), "producer"));
                 left -= SNAPSHOT_HEADER_BYTES;
             }
             for (; left >= entryBytes; left -= entryBytes) {
                 ByteBuffer entry = ByteBuffer.wrap(in.readNBytes(entryBytes));
-                if (isAllocatedAhead(entry)) {
-                    console.line("  (" + left + " preallocated bytes follow)");
+                if (isPreallocated(entry)) {
+                    console.println("  (" + left + " preallocated bytes follow)");
                     return 0;
                 }
                 if (!printEntry(entry, baseOffset)) {
@@ -59,7 +59,7 @@ final class IndexDump {
             }
         }
         if (left > 0) {
-            console.line("  CORRUPT: the last " + left + " bytes are not a complete entry");
+            console.println("  CORRUPT: the last " + left + " bytes are not a complete entry");
             return 1;
         }
         return 0;
@@ -85,20 +85,20 @@ final class IndexDump {
         boolean ascending = key >= previousKey || kind.equals("snapshot");
         previousKey = key;
         if (!ascending) {
-            console.line("  CORRUPT: this entry is lower than the previous entry");
+            console.println("  CORRUPT: this entry is lower than the previous entry");
         }
         return ascending;
     }
 
     private long offsetEntry(ByteBuffer entry, long baseOffset) {
         long offset = baseOffset + entry.getInt();
-        console.line("  offset " + offset + " position " + entry.getInt());
+        console.println("  offset " + offset + " position " + entry.getInt());
         return offset;
     }
 
     private long timeEntry(ByteBuffer entry, long baseOffset) {
         long timestampMs = entry.getLong();
-        console.line("  timestamp " + timestampMs + " offset " + (baseOffset + entry.getInt()));
+        console.println("  timestamp " + timestampMs + " offset " + (baseOffset + entry.getInt()));
         return timestampMs;
     }
 
@@ -107,14 +107,14 @@ final class IndexDump {
         long producerId = entry.getLong();
         long firstOffset = entry.getLong();
         long lastOffset = entry.getLong();
-        console.line("  aborted producer " + producerId + " offsets " + firstOffset + "-" + lastOffset
+        console.println("  aborted producer " + producerId + " offsets " + firstOffset + "-" + lastOffset
                 + " last stable offset " + entry.getLong());
         return lastOffset;
     }
 
     private long producerEntry(ByteBuffer entry) {
         long producerId = entry.getLong();
-        console.line("  producer " + producerId + " epoch " + entry.getShort() + " last sequence " + entry.getInt()
+        console.println("  producer " + producerId + " epoch " + entry.getShort() + " last sequence " + entry.getInt()
                 + " last offset " + entry.getLong() + " offset delta " + entry.getInt() + " timestamp "
                 + entry.getLong() + " coordinator epoch " + entry.getInt() + " open transaction from "
                 + entry.getLong());
@@ -125,7 +125,7 @@ final class IndexDump {
      * Kafka preallocates the offset and time indexes of an active segment. A real entry is never all zeros there, but
      * may be in other files.
      */
-    private boolean isAllocatedAhead(ByteBuffer entry) {
+    private boolean isPreallocated(ByteBuffer entry) {
         if (!kind.equals("index") && !kind.equals("timeindex")) {
             return false;
         }

@@ -26,7 +26,7 @@ final class InputText {
     @Option(names = "--raw", description = "Split the input at line feeds and leave all other bytes unchanged.")
     private boolean raw;
 
-    private boolean complained;
+    private boolean warned;
 
     ByteLines lines(InputStream input, int maxLineBytes) {
         if (raw && encoding.isPresent()) {
@@ -48,18 +48,18 @@ final class InputText {
     }
 
     /** Warns once if a line is not valid text. The line is still produced, because a record may contain any bytes. */
-    void look(byte[] line, long number, Console console) {
-        if (raw || complained) {
+    void warnIfNotText(byte[] line, long number, Console console) {
+        if (raw || warned) {
             return;
         }
         if (!isUtf8(line)) {
-            complained = true;
-            console.note("millrace: Line " + number
+            warned = true;
+            console.printErr("millrace: Line " + number
                     + " is not valid UTF-8. Its bytes are produced unchanged. If the input is text, specify its"
                     + " --encoding, such as windows-1252. Use --raw to suppress this warning.");
         } else if (hasCarriageReturn(line)) {
-            complained = true;
-            console.note("millrace: Line " + number
+            warned = true;
+            console.printErr("millrace: Line " + number
                     + " contains a carriage return, which is kept in the record. If the input uses classic Mac line"
                     + " endings, convert them first with tr '\\r' '\\n'. Use --raw to suppress this warning.");
         }

@@ -7,8 +7,8 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.common.text.UnreadableTextException;
 import io.millrace.common.logging.ProducerErrorCapture;
+import io.millrace.common.text.UnreadableTextException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -135,7 +135,8 @@ public final class ProduceCommand implements Callable<Integer> {
             SendTracker sendTracker = new SendTracker(refusals);
             send(recordHeaders, sendTracker);
             sendTracker.requireNoFailure();
-            console.say("Produced " + DisplayFormat.count(sendTracker.written(), "record") + " to " + topic + ".");
+            console.printlnAndFlush(
+                    "Produced " + DisplayFormat.count(sendTracker.written(), "record") + " to " + topic + ".");
         }
         return ExitCode.OK;
     }
@@ -163,7 +164,7 @@ public final class ProduceCommand implements Callable<Integer> {
                     continue;
                 }
                 requireNoneEmpty(emptyLine);
-                inputText.look(line.get(), lines.lineNumber(), console);
+                inputText.warnIfNotText(line.get(), lines.lineNumber(), console);
                 String where = "Line " + lines.lineNumber();
                 send(producer, encoding.encode(format.parse(line.get(), where), where), recordHeaders, sendTracker);
             }
@@ -195,7 +196,7 @@ public final class ProduceCommand implements Callable<Integer> {
             SendTracker sendTracker) {
         var record = new ProducerRecord<>(
                 topic, partition.orElse(null), timestampMs.orElse(null), line.key(), line.value(), recordHeaders);
-        producer.send(record, sendTracker.next());
+        producer.send(record, sendTracker.nextCallback());
         sendTracker.requireNoFailure();
     }
 
@@ -228,12 +229,12 @@ public final class ProduceCommand implements Callable<Integer> {
         try {
             int count = producer.partitionsFor(topic).size();
             if (partition.isPresent() && (partition.get() < 0 || partition.get() >= count)) {
-                throw Topics.missingPartition(topic, partition.get(), count);
+                throw Topics.unknownPartitionError(topic, partition.get(), count);
             }
         } catch (TimeoutException e) {
             // The client waits for missing topics to appear, and reports the last error when it times out.
             throw e.getCause() instanceof UnknownTopicOrPartitionException
-                    ? Topics.missing(topic, client.bootstrap())
+                    ? Topics.unknownTopicError(topic, client.bootstrap())
                     : e;
         }
     }

@@ -4,12 +4,12 @@ import io.millrace.cli.terminal.Console;
 import io.millrace.common.Outcome;
 import io.millrace.common.Outcome.Done;
 import io.millrace.common.Outcome.Refused;
+import io.millrace.feature.schemas.format.SchemaFormats;
 import io.millrace.feature.schemas.type.FramedPayload;
 import io.millrace.feature.schemas.type.JsonForm;
 import io.millrace.feature.schemas.type.ParsedSchema;
 import io.millrace.feature.schemas.type.SchemaTag;
 import io.millrace.feature.schemas.type.WireFormat;
-import io.millrace.feature.schemas.format.SchemaFormats;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 final class RecordSchemas {
     private final SchemaClient registry;
     private final Console console;
-    private final Map<SchemaTag, Optional<ParsedSchema>> known = new HashMap<>();
-    private final Set<String> said = new HashSet<>();
+    private final Map<SchemaTag, Optional<ParsedSchema>> schemaCache = new HashMap<>();
+    private final Set<String> warned = new HashSet<>();
 
     RecordSchemas(SchemaClient registry, Console console) {
         this.registry = registry;
@@ -62,11 +62,11 @@ final class RecordSchemas {
             return bytes;
         }
         boolean mayBeNumber = WireFormat.mayBeNumber(payload, framed.get());
-        Optional<ParsedSchema> schema = known.computeIfAbsent(framed.get().tag(), this::find);
+        Optional<ParsedSchema> schema = schemaCache.computeIfAbsent(framed.get().tag(), this::find);
         if (schema.isEmpty()) {
             return mayBeNumber
                     ? bytes
-                    : SchemaFormats.withoutSchema(framed.get())
+                    : SchemaFormats.decodeWithoutSchema(framed.get())
                             .map(RecordSchemas::utf8)
                             .orElse(bytes);
         }
@@ -77,11 +77,11 @@ final class RecordSchemas {
         if (mayBeNumber) {
             return bytes;
         }
-        say(
+        warnOnce(
                 what + framed.get().tag(),
                 "Cannot decode the " + what + " of " + record.topic() + "-" + record.partition() + " at offset "
                         + record.offset() + ", so it is printed unchanged. "
-                        + ((Refused<String>) json).refusal().message());
+                        + ((Refused<String>) json).error().message());
         return bytes;
     }
 
@@ -89,16 +89,16 @@ final class RecordSchemas {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private void say(String subject, String sentence) {
-        if (said.add(subject)) {
-            console.note(sentence);
+    private void warnOnce(String subject, String sentence) {
+        if (warned.add(subject)) {
+            console.printErr(sentence);
         }
     }
 
     private Optional<ParsedSchema> find(SchemaTag tag) {
         Optional<Outcome<ParsedSchema>> found = registry.find(tag);
         if (found.isEmpty()) {
-            say(
+            warnOnce(
                     tag.toString(),
                     "No schema with " + tag + " was found in the registry. Records that use it are printed unchanged.");
             return Optional.empty();
@@ -106,7 +106,7 @@ final class RecordSchemas {
         if (found.get() instanceof Done<ParsedSchema> done) {
             return Optional.of(done.value());
         }
-        say(tag.toString(), ((Refused<ParsedSchema>) found.get()).refusal().message());
+        warnOnce(tag.toString(), ((Refused<ParsedSchema>) found.get()).error().message());
         return Optional.empty();
     }
 }

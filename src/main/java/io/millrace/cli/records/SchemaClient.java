@@ -1,14 +1,14 @@
 package io.millrace.cli.records;
 
 import io.millrace.cli.client.BrokerHttpClient;
-import io.millrace.cli.client.BrokerHttpClient.Answer;
+import io.millrace.cli.client.BrokerHttpClient.Response;
 import io.millrace.common.Outcome;
+import io.millrace.feature.schemas.format.SchemaFormats;
 import io.millrace.feature.schemas.type.ParsedSchema;
 import io.millrace.feature.schemas.type.SchemaReference;
 import io.millrace.feature.schemas.type.SchemaTag;
 import io.millrace.feature.schemas.type.SchemaText;
 import io.millrace.feature.schemas.type.SchemaType;
-import io.millrace.feature.schemas.format.SchemaFormats;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ final class SchemaClient {
      * it.
      */
     Optional<Outcome<ParsedSchema>> find(SchemaTag tag) {
-        return ask(tag instanceof SchemaTag.Id named
+        return get(tag instanceof SchemaTag.Id named
                         ? "/schemas/ids/" + named.id()
                         : "/schemas/guids/" + ((SchemaTag.Guid) tag).guid())
                 .map(this::parsed);
@@ -43,23 +43,25 @@ final class SchemaClient {
 
     /** Returns the latest schema of a subject, or empty if the subject does not exist. */
     Optional<Latest> latest(String subject) {
-        return ask("/subjects/" + BrokerHttpClient.escaped(subject) + "/versions/latest")
+        return get("/subjects/" + BrokerHttpClient.urlEncode(subject) + "/versions/latest")
                 .map(found -> new Latest(found.getInteger("id"), parsed(found)));
     }
 
     private Outcome<ParsedSchema> parsed(JsonObject schema) {
         return SchemaFormats.parseRegistered(
                 text(schema),
-                reference -> ask("/subjects/" + BrokerHttpClient.escaped(reference.subject()) + "/versions/"
+                reference -> get("/subjects/" + BrokerHttpClient.urlEncode(reference.subject()) + "/versions/"
                                 + reference.version() + "?deleted=true")
                         .map(SchemaClient::text));
     }
 
     /** Any response other than a schema or "not found" fails the command with the registry's error. */
-    private Optional<JsonObject> ask(String path) {
+    private Optional<JsonObject> get(String path) {
         try {
-            Answer answer = registry.send("GET", path, "");
-            return answer.status() == NOT_FOUND ? Optional.empty() : Optional.of((JsonObject) registry.expect(answer));
+            Response answer = registry.send("GET", path, "");
+            return answer.status() == NOT_FOUND
+                    ? Optional.empty()
+                    : Optional.of((JsonObject) registry.requireSuccess(answer));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("The command was interrupted", interrupted);
@@ -74,7 +76,7 @@ final class SchemaClient {
                     reference.getString("name"), reference.getString("subject"), reference.getInteger("version")));
         }
         SchemaType type =
-                SchemaType.named(schema.getString("schemaType", "AVRO")).orElse(SchemaType.AVRO);
+                SchemaType.fromName(schema.getString("schemaType", "AVRO")).orElse(SchemaType.AVRO);
         return new SchemaText(type, schema.getString("schema"), references);
     }
 }

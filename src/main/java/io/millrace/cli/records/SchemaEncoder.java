@@ -17,24 +17,25 @@ import org.jspecify.annotations.Nullable;
  * no key schema. Immutable.
  */
 final class SchemaEncoder {
-    private final Optional<Chosen> key;
-    private final Optional<Chosen> value;
+    private final Optional<RegisteredSchema> key;
+    private final Optional<RegisteredSchema> value;
 
-    private record Chosen(int id, ParsedSchema schema) {}
+    private record RegisteredSchema(int id, ParsedSchema schema) {}
 
     /** Fetches the schemas of a topic. Fails the command if there is no value schema. */
     SchemaEncoder(SchemaClient registry, String topic) {
-        this.value = chosen(registry, topic + "-value");
-        this.key = chosen(registry, topic + "-key");
+        this.value = latestSchema(registry, topic + "-value");
+        this.key = latestSchema(registry, topic + "-key");
         if (value.isEmpty()) {
             throw CommandFailure.failed("Subject " + topic
                     + "-value has no schema. Register one with: millrace schema register " + topic + "-value FILE");
         }
     }
 
-    private static Optional<Chosen> chosen(SchemaClient registry, String subject) {
+    private static Optional<RegisteredSchema> latestSchema(SchemaClient registry, String subject) {
         return registry.latest(subject)
-                .map(latest -> new Chosen(latest.id(), orFailure(latest.schema(), "Subject " + subject + ": ", "")));
+                .map(latest ->
+                        new RegisteredSchema(latest.id(), orFailure(latest.schema(), "Subject " + subject + ": ", "")));
     }
 
     /** @param where the location of the JSON, used at the start of an error message */
@@ -42,16 +43,17 @@ final class SchemaEncoder {
         return new KeyValue(encode(json.key(), key, where), encode(json.value(), value, where));
     }
 
-    private static byte @Nullable [] encode(byte @Nullable [] json, Optional<Chosen> chosen, String where) {
-        if (json == null || chosen.isEmpty()) {
+    private static byte @Nullable [] encode(
+            byte @Nullable [] json, Optional<RegisteredSchema> latestSchema, String where) {
+        if (json == null || latestSchema.isEmpty()) {
             return json;
         }
         String text = new String(json, StandardCharsets.UTF_8);
         byte[] encoded = orFailure(
-                chosen.get().schema().encode(text, JsonForm.PLAIN),
+                latestSchema.get().schema().encode(text, JsonForm.PLAIN),
                 where + ": cannot serialize " + LineFormat.shortened(json) + ". ",
                 " This record and the following records were not produced.");
-        return WireFormat.withId(chosen.get().id(), encoded);
+        return WireFormat.withId(latestSchema.get().id(), encoded);
     }
 
     private static <T> T orFailure(Outcome<T> outcome, String before, String after) {
@@ -59,7 +61,7 @@ final class SchemaEncoder {
             return done.value();
         }
         // Each document is one line, and the message already starts with the input line number.
-        String why = ((Refused<T>) outcome).refusal().message().replace("(line 1, column ", "(column ");
+        String why = ((Refused<T>) outcome).error().message().replace("(line 1, column ", "(column ");
         throw CommandFailure.failed(before + why + after);
     }
 }

@@ -31,7 +31,7 @@ final class SegmentDump {
     private final boolean deep;
     private final RecordBatch batch = new RecordBatch();
     private long expectedOffset = -1;
-    private int faults;
+    private int errorCount;
 
     SegmentDump(Console console, boolean deep) {
         this.console = console;
@@ -46,7 +46,7 @@ final class SegmentDump {
         try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
             while (position < sizeBytes) {
                 if (sizeBytes % PAGE_BYTES == 0 && beginsWithZeros(in)) {
-                    prepared = zeros(in, position, sizeBytes - position);
+                    prepared = preallocatedBytes(in, position, sizeBytes - position);
                     break;
                 }
                 int read = printBatch(in, position, sizeBytes - position);
@@ -56,9 +56,9 @@ final class SegmentDump {
                 position += read;
             }
         }
-        console.line("  " + position + " of " + sizeBytes + " bytes are complete batches"
+        console.println("  " + position + " of " + sizeBytes + " bytes are complete batches"
                 + (prepared == 0 ? "" : ", the rest is preallocated"));
-        return faults;
+        return errorCount;
     }
 
     /** Returns whether zeros follow. They cannot start a batch, because no batch has size zero. */
@@ -70,10 +70,10 @@ final class SegmentDump {
     }
 
     /** Returns the number of preallocated bytes. Reports an error and returns 0 if data follows the zeros. */
-    private long zeros(DataInputStream in, long position, long remaining) throws IOException {
+    private long preallocatedBytes(DataInputStream in, long position, long remaining) throws IOException {
         for (byte[] next = in.readNBytes(CHUNK_BYTES); next.length > 0; next = in.readNBytes(CHUNK_BYTES)) {
             if (!isZeros(next)) {
-                return damaged(position, "zero bytes are followed by more data");
+                return reportCorruption(position, "zero bytes are followed by more data");
             }
         }
         return remaining;
@@ -97,19 +97,20 @@ final class SegmentDump {
                 ? Optional.empty()
                 : LegacyRecordReader.sizeOf(ByteBuffer.wrap(prefix), 0, remaining);
         if (oldBytes.isPresent()) {
-            return printOld(in.readNBytes(oldBytes.get()), position);
+            return printLegacy(in.readNBytes(oldBytes.get()), position);
         }
         if (remaining < RecordBatch.HEADER_BYTES) {
-            return damaged(position, "the remaining " + remaining + " bytes are too few for a batch header");
+            return reportCorruption(position, "the remaining " + remaining + " bytes are too few for a batch header");
         }
         byte[] header = in.readNBytes(RecordBatch.HEADER_BYTES);
         batch.wrap(ByteBuffer.wrap(header), 0);
         int sizeBytes = batch.sizeBytes();
         if (sizeBytes < RecordBatch.HEADER_BYTES || sizeBytes > remaining) {
-            return damaged(position, "the batch size is " + sizeBytes + " bytes, but " + remaining + " bytes remain");
+            return reportCorruption(
+                    position, "the batch size is " + sizeBytes + " bytes, but " + remaining + " bytes remain");
         }
         if (batch.magic() != RecordBatch.MAGIC) {
-            return damaged(position, "invalid magic byte " + batch.magic() + ", expected 0, 1 or 2");
+            return reportCorruption(position, "invalid magic byte " + batch.magic() + ", expected 0, 1 or 2");
         }
         ByteBuffer whole = ByteBuffer.allocate(sizeBytes);
         whole.put(header);
@@ -124,7 +125,7 @@ final class SegmentDump {
     }
 
     /** Prints an entry in a legacy message format: one record, or a compressed message set. */
-    private int printOld(byte[] entry, long position) {
+    private int printLegacy(byte[] entry, long position) {
         List<String> lines = new ArrayList<>();
         long first = -1;
         long last = -1;
@@ -135,7 +136,7 @@ final class SegmentDump {
                 lines.add("    " + last + " timestamp " + records.timestampMs() + " key " + text(records.key())
                         + " value " + text(records.value()));
             }
-            console.line(String.format(
+            console.println(String.format(
                     Locale.ROOT,
                     "  offsets %d-%d position %d size %d records %d format %d%s %s",
                     first,
@@ -147,17 +148,17 @@ final class SegmentDump {
                     records.isLogAppendTime() ? " (append time)" : "",
                     records.compression().name().toLowerCase(Locale.ROOT)));
             if (deep) {
-                lines.forEach(console::line);
+                lines.forEach(console::println);
             }
         } catch (CorruptRecordException e) {
-            damaged(position, String.valueOf(e.getMessage()));
+            reportCorruption(position, String.valueOf(e.getMessage()));
         }
         expectedOffset = Math.max(expectedOffset, last + 1);
         return entry.length;
     }
 
     private void printHeader(long position) {
-        console.line(String.format(
+        console.println(String.format(
                 Locale.ROOT,
                 "  offsets %d-%d position %d size %d records %d epoch %d timestamp %d%s %s producer %d epoch %d sequence %d%s%s",
                 batch.baseOffset(),
@@ -180,7 +181,7 @@ final class SegmentDump {
 
     private void check(long position) {
         if (!batch.crcIsValid()) {
-            damaged(
+            reportCorruption(
                     position,
                     String.format(
                             Locale.ROOT,
@@ -189,7 +190,7 @@ final class SegmentDump {
                             batch.computeCrc()));
         }
         if (batch.baseOffset() < expectedOffset) {
-            damaged(position, "non-monotonic offsets: expected a base offset of at least " + expectedOffset);
+            reportCorruption(position, "non-monotonic offsets: expected a base offset of at least " + expectedOffset);
         }
         expectedOffset = batch.nextOffset();
     }
@@ -198,11 +199,11 @@ final class SegmentDump {
         try (RecordReader records = RecordReader.open(batch)) {
             while (records.next()) {
                 String headers = headers(records);
-                console.line("    " + records.offset() + " timestamp " + records.timestampMs() + headers + " key "
+                console.println("    " + records.offset() + " timestamp " + records.timestampMs() + headers + " key "
                         + text(records.key()) + " value " + value(records));
             }
         } catch (CorruptRecordException e) {
-            damaged(position, String.valueOf(e.getMessage()));
+            reportCorruption(position, String.valueOf(e.getMessage()));
         }
     }
 
@@ -230,9 +231,9 @@ final class SegmentDump {
                 : StandardCharsets.UTF_8.decode(bytes.duplicate()).toString();
     }
 
-    private int damaged(long position, String what) {
-        faults++;
-        console.line("  CORRUPT at position " + position + ": " + what);
+    private int reportCorruption(long position, String what) {
+        errorCount++;
+        console.println("  CORRUPT at position " + position + ": " + what);
         return 0;
     }
 }

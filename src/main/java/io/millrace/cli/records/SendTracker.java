@@ -15,26 +15,26 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe because all state is atomic.
  */
 final class SendTracker {
-    private final AtomicLong handedOver = new AtomicLong();
+    private final AtomicLong sent = new AtomicLong();
     private final AtomicLong written = new AtomicLong();
     private final AtomicReference<@Nullable Failure> firstFailure = new AtomicReference<>();
 
-    private final ProducerErrorCapture refusals;
+    private final ProducerErrorCapture producerErrors;
 
     private record Failure(long recordNumber, Exception cause) {}
 
     /**
      * Creates a tracker with no records sent.
      *
-     * @param refusals captures the errors that brokers return to the producer; owned by the caller
+     * @param producerErrors captures the errors that brokers return to the producer; owned by the caller
      */
-    SendTracker(ProducerErrorCapture refusals) {
-        this.refusals = refusals;
+    SendTracker(ProducerErrorCapture producerErrors) {
+        this.producerErrors = producerErrors;
     }
 
     /** Returns the callback for the next record sent. */
-    Callback next() {
-        long recordNumber = handedOver.incrementAndGet();
+    Callback nextCallback() {
+        long recordNumber = sent.incrementAndGet();
         return (RecordMetadata metadata, Exception failure) -> {
             if (failure == null) {
                 written.incrementAndGet();
@@ -56,8 +56,8 @@ final class SendTracker {
                     "Failed to produce record " + failure.recordNumber() + " ("
                             + DisplayFormat.count(written.get(), "record")
                             + " produced). "
-                            + ClientErrors.explainUnwritten(failure.cause(), refusals.last())
-                                    .sentence(),
+                            + ClientErrors.explainSendFailure(failure.cause(), producerErrors.last())
+                                    .message(),
                     failure.cause());
         }
     }

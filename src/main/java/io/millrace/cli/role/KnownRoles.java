@@ -22,15 +22,15 @@ record KnownRoles(SortedMap<String, Role> byName) {
      * One role.
      *
      * @param members the members, sorted
-     * @param rules the ACLs that apply to its members
+     * @param acls the ACLs that apply to its members
      */
-    record Role(List<String> members, List<AclEntry> rules) {
+    record Role(List<String> members, List<AclEntry> acls) {
         private static Role none() {
             return new Role(new ArrayList<>(), new ArrayList<>());
         }
     }
 
-    static KnownRoles ask(Admin admin) throws InterruptedException, ExecutionException {
+    static KnownRoles fetch(Admin admin) throws InterruptedException, ExecutionException {
         SortedMap<String, Role> roles = new TreeMap<>();
         admin.describeAcls(AclBindingFilter.ANY).values().get().stream()
                 .map(AclConversions::of)
@@ -41,8 +41,8 @@ record KnownRoles(SortedMap<String, Role> byName) {
                                     .members()
                                     .add(member.member()));
                     if (Roles.isRole(rule.principal())) {
-                        roles.computeIfAbsent(RoleNames.read(rule.principal()), name -> Role.none())
-                                .rules()
+                        roles.computeIfAbsent(RoleNames.parse(rule.principal()), name -> Role.none())
+                                .acls()
                                 .add(rule);
                     }
                 });

@@ -22,18 +22,18 @@ final class RoleArguments {
     private List<String> who = List.of();
 
     /** Returns the members to add. */
-    List<RoleMember> gaining() {
-        return members(RoleMember::complaintOfGrant);
+    List<RoleMember> membersToAdd() {
+        return members(RoleMember::validateGrant);
     }
 
     /** Returns the members to remove. Also accepts names that are not valid for new members. */
-    List<RoleMember> losing() {
-        return members(RoleMember::complaint);
+    List<RoleMember> membersToRemove() {
+        return members(RoleMember::validate);
     }
 
     private List<RoleMember> members(Function<RoleMember, Optional<String>> complaint) {
         List<RoleMember> members = who.stream()
-                .map(name -> new RoleMember(RoleNames.read(role), PrincipalParser.read(name)))
+                .map(name -> new RoleMember(RoleNames.parse(role), PrincipalParser.parse(name)))
                 .distinct()
                 .toList();
         members.stream()

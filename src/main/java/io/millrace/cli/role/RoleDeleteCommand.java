@@ -52,9 +52,9 @@ final class RoleDeleteCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, ExecutionException, IOException {
-        String name = RoleNames.read(typed);
+        String name = RoleNames.parse(typed);
         try (Admin admin = client.admin()) {
-            Role role = KnownRoles.ask(admin).byName().get(name);
+            Role role = KnownRoles.fetch(admin).byName().get(name);
             if (role == null) {
                 throw CommandFailure.failed(
                         "Role " + name + " does not exist. Run 'millrace role list' to list roles.");
@@ -62,7 +62,7 @@ final class RoleDeleteCommand implements Callable<Integer> {
             Confirmation.require(console, plan(name, role), yes);
             admin.deleteAcls(filters(name)).all().get();
         }
-        console.note("Deleted role " + name + ".");
+        console.printErr("Deleted role " + name + ".");
         return ExitCode.OK;
     }
 
@@ -71,8 +71,8 @@ final class RoleDeleteCommand implements Callable<Integer> {
         plan.add("Role " + name + " will be revoked from "
                 + DisplayFormat.count(role.members().size(), "member")
                 + (role.members().isEmpty() ? "" : " (" + DisplayFormat.names(role.members()) + ")")
-                + " and deleted with its " + DisplayFormat.count(role.rules().size(), "ACL") + ":");
-        role.rules().stream().map(AclEntry::toString).sorted().forEach(rule -> plan.add("  " + rule));
+                + " and deleted with its " + DisplayFormat.count(role.acls().size(), "ACL") + ":");
+        role.acls().stream().map(AclEntry::toString).sorted().forEach(rule -> plan.add("  " + rule));
         return plan;
     }
 

@@ -35,15 +35,15 @@ final class RoleGrantCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, ExecutionException {
-        List<RoleMember> members = subject.gaining();
+        List<RoleMember> members = subject.membersToAdd();
         try (Admin admin = client.admin()) {
             admin.createAcls(members.stream()
-                            .map(member -> AclConversions.of(member.asRule()))
+                            .map(member -> AclConversions.of(member.toAcl()))
                             .toList())
                     .all()
                     .get();
         }
-        members.forEach(member -> console.note(member + "."));
+        members.forEach(member -> console.printErr(member + "."));
         return ExitCode.OK;
     }
 }

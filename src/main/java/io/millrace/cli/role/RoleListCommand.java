@@ -25,14 +25,14 @@ final class RoleListCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException, ExecutionException {
         try (Admin admin = client.admin()) {
-            KnownRoles roles = KnownRoles.ask(admin);
+            KnownRoles roles = KnownRoles.fetch(admin);
             if (roles.byName().isEmpty()) {
-                console.note("No roles found. Create one with: millrace role grant ROLE USER");
+                console.printErr("No roles found. Create one with: millrace role grant ROLE USER");
                 return ExitCode.OK;
             }
             Table table = new Table("role", "acls", "members");
             roles.byName()
-                    .forEach((name, role) -> table.row(name, role.rules().size(), String.join(", ", role.members())));
+                    .forEach((name, role) -> table.row(name, role.acls().size(), String.join(", ", role.members())));
             table.print(console);
         }
         return ExitCode.OK;

@@ -8,8 +8,8 @@ final class RoleNames {
     private RoleNames() {}
 
     /** Also accepts the form used in ACLs, such as {@code role:analyst}. */
-    static String read(String typed) {
-        String principal = PrincipalParser.read(typed);
+    static String parse(String typed) {
+        String principal = PrincipalParser.parse(typed);
         return Roles.isRole(principal) ? principal.substring(Roles.principal("").length()) : typed;
     }
 }

@@ -35,19 +35,19 @@ final class RoleRevokeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, ExecutionException {
-        List<RoleMember> members = subject.losing();
+        List<RoleMember> members = subject.membersToRemove();
         try (Admin admin = client.admin()) {
             Set<AclBinding> removed = new HashSet<>(admin.deleteAcls(members.stream()
-                            .map(member -> AclConversions.of(member.asRule()).toFilter())
+                            .map(member -> AclConversions.of(member.toAcl()).toFilter())
                             .toList())
                     .all()
                     .get());
             members.stream()
-                    .filter(member -> removed.contains(AclConversions.of(member.asRule())))
-                    .forEach(
-                            member -> console.note("Revoked role " + member.role() + " from " + member.member() + "."));
+                    .filter(member -> removed.contains(AclConversions.of(member.toAcl())))
+                    .forEach(member ->
+                            console.printErr("Revoked role " + member.role() + " from " + member.member() + "."));
             List<String> without = members.stream()
-                    .filter(member -> !removed.contains(AclConversions.of(member.asRule())))
+                    .filter(member -> !removed.contains(AclConversions.of(member.toAcl())))
                     .map(RoleMember::member)
                     .toList();
             if (!without.isEmpty()) {

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 /**
  * Runs a broker until the process is asked to exit, and restarts the broker when it requests that.
  *
- * <p>Thread-safe: {@link #run} blocks the command's thread, and {@link #end} is called from the JVM shutdown hook. The
+ * <p>Thread-safe: {@link #run} blocks the command's thread, and {@link #shutdown} is called from the JVM shutdown hook. The
  * thread that holds the lock stops the broker, and the other finds none running.
  */
 final class BrokerSupervisor {
@@ -40,40 +40,40 @@ final class BrokerSupervisor {
         long sinceMs = beganMs;
         while (true) {
             RunningNode node = starter.get();
-            hold(node);
-            console.say(readyLine(node, clock.nowMs() - sinceMs));
-            tellLogin(node, console);
-            String why = awaitRestartWanted(node);
-            console.note("Millrace is restarting automatically: " + why + ".");
+            setRunning(node);
+            console.printlnAndFlush(readyLine(node, clock.nowMs() - sinceMs));
+            printInitialCredentials(node, console);
+            String why = awaitRestartRequest(node);
+            console.printErr("Millrace is restarting automatically: " + why + ".");
             sinceMs = clock.nowMs();
-            if (end().orElse(ExitCode.OK) != ExitCode.OK) {
+            if (shutdown().orElse(ExitCode.OK) != ExitCode.OK) {
                 return ExitCode.FAILED;
             }
         }
     }
 
-    private synchronized void hold(RunningNode node) {
+    private synchronized void setRunning(RunningNode node) {
         running = Optional.of(node);
     }
 
     /** Shuts the broker down cleanly and returns the exit code, or empty if no broker is running. */
-    synchronized Optional<Integer> end() {
+    synchronized Optional<Integer> shutdown() {
         Optional<Integer> exitCode = running.map(new GracefulShutdown(console)::run);
         running = Optional.empty();
         return exitCode;
     }
 
-    private static String awaitRestartWanted(RunningNode node) throws InterruptedException {
+    private static String awaitRestartRequest(RunningNode node) throws InterruptedException {
         try {
-            return node.restartWanted().toCompletableFuture().get();
+            return node.restartRequested().toCompletableFuture().get();
         } catch (ExecutionException impossible) {
             throw new IllegalStateException(
                     "a restart request must complete with a reason, not an exception", impossible);
         }
     }
 
-    static void tellLogin(RunningNode node, Console console) {
-        node.newLogin().ifPresent(login -> console.say(login.text(Console.isTerminal())));
+    static void printInitialCredentials(RunningNode node, Console console) {
+        node.initialCredentials().ifPresent(login -> console.printlnAndFlush(login.text(Console.isTerminal())));
     }
 
     static String readyLine(RunningNode node, long tookMs) {

@@ -36,8 +36,8 @@ import picocli.CommandLine.Option;
         name = "dev-cluster",
         description = "Start a local development cluster, by default with three brokers. Press Ctrl-C to stop it.")
 public final class DevClusterCommand implements Callable<Integer> {
-    private static final int STOP_PATIENCE_SECONDS = 30;
-    private static final int LAST_WORDS_MS = 1_000;
+    private static final int STOP_TIMEOUT_SECONDS = 30;
+    private static final int OUTPUT_DRAIN_MS = 1_000;
 
     private final Console console;
     private final Clock clock;
@@ -91,16 +91,16 @@ public final class DevClusterCommand implements Callable<Integer> {
     }
 
     /** The CA file with which the brokers authenticate each other, created on the first run. */
-    private Path authority() {
+    private Path caFile() {
         return data.resolve("cluster-ca.pem");
     }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         Files.createDirectories(data);
-        if (!Files.exists(authority())) {
+        if (!Files.exists(caFile())) {
             PrivateFiles.write(
-                    authority(),
+                    caFile(),
                     ClusterCaFile.create(Instant.ofEpochMilli(clock.nowMs())).secretPem());
         }
         CountDownLatch ready = new CountDownLatch(nodes);
@@ -113,7 +113,7 @@ public final class DevClusterCommand implements Callable<Integer> {
                     .start();
             processes.add(process);
             int number = node;
-            Thread relay = new Thread(() -> relay(number, process, ready), "node-" + node);
+            Thread relay = new Thread(() -> relayOutput(number, process, ready), "node-" + node);
             relay.start();
             relays.add(relay);
         }
@@ -127,7 +127,8 @@ public final class DevClusterCommand implements Callable<Integer> {
                 .mapToObj(index -> "127.0.0.1:" + (port + index))
                 .collect(Collectors.joining(","));
         if (processes.stream().allMatch(Process::isAlive)) {
-            console.say("Millrace cluster of " + DisplayFormat.count(nodes, "node") + " ready: " + bootstrap);
+            console.printlnAndFlush(
+                    "Millrace cluster of " + DisplayFormat.count(nodes, "node") + " ready: " + bootstrap);
         }
         for (Process process : processes) {
             process.waitFor();
@@ -154,7 +155,7 @@ public final class DevClusterCommand implements Callable<Integer> {
                 "--data",
                 data.resolve("node-" + node).toString(),
                 "--set",
-                "cluster.ca=" + authority(),
+                "cluster.ca=" + caFile(),
                 "--set",
                 "cluster.listen=127.0.0.1:" + (clusterPort + node - 1),
                 "--set",
@@ -172,20 +173,20 @@ public final class DevClusterCommand implements Callable<Integer> {
         return fatJar ? List.of("-jar", classPath) : List.of("-cp", classPath, "io.millrace.Main");
     }
 
-    private void relay(int node, Process process, CountDownLatch ready) {
+    private void relayOutput(int node, Process process, CountDownLatch ready) {
         boolean counted = false;
         try (BufferedReader lines =
                 new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                console.note("broker " + node + "| " + line.replace("\t", "    "));
+                console.printErr("broker " + node + "| " + line.replace("\t", "    "));
                 if (!counted && line.contains(" ready in ")) {
                     counted = true;
                     ready.countDown();
                 }
             }
         } catch (IOException closed) {
-            console.note("broker " + node + "| (output closed: " + EmbeddedMessage.inside(ClientErrors.reason(closed))
-                    + ")");
+            console.printErr("broker " + node + "| (output closed: "
+                    + EmbeddedMessage.asClause(ClientErrors.reason(closed)) + ")");
         }
         if (!counted) {
             incomplete = true;
@@ -201,21 +202,21 @@ public final class DevClusterCommand implements Callable<Integer> {
         processes.forEach(process -> process.toHandle().destroy()); // Process.destroy would close the output streams.
         for (Process process : processes) {
             try {
-                if (!process.waitFor(STOP_PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+                if (!process.waitFor(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                     process.destroyForcibly();
                 }
             } catch (InterruptedException interrupted) {
                 process.destroyForcibly();
             }
         }
-        relays.forEach(DevClusterCommand::awaitLastWords);
+        relays.forEach(DevClusterCommand::awaitOutputDrained);
         // After a signal the JVM would exit with 128 + the signal number, but a requested clean shutdown is a success.
         Runtime.getRuntime().halt(exitCode);
     }
 
-    private static void awaitLastWords(Thread relay) {
+    private static void awaitOutputDrained(Thread relayOutput) {
         try {
-            relay.join(LAST_WORDS_MS);
+            relayOutput.join(OUTPUT_DRAIN_MS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

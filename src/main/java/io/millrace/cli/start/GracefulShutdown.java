@@ -12,14 +12,14 @@ import java.time.Duration;
  * thread that stops the process; the broker stops on a separate thread.
  */
 final class GracefulShutdown {
-    private static final Duration BETWEEN_REPORTS = Duration.ofSeconds(10);
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
     private static final int REPORTS_PER_STEP = 12;
 
     private final Console console;
-    private final long betweenReportsMs;
+    private final long reportIntervalMs;
 
     GracefulShutdown(Console console) {
-        this(console, BETWEEN_REPORTS);
+        this(console, REPORT_INTERVAL);
     }
 
     /**
@@ -27,7 +27,7 @@ final class GracefulShutdown {
      */
     GracefulShutdown(Console console, Duration betweenReports) {
         this.console = console;
-        this.betweenReportsMs = betweenReports.toMillis();
+        this.reportIntervalMs = betweenReports.toMillis();
     }
 
     /** Stops the broker and returns the process exit code. */
@@ -40,7 +40,7 @@ final class GracefulShutdown {
             return await(closing, attempt, node);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            console.note("Shutdown was interrupted while stopping " + node.stopping()
+            console.printErr("Shutdown was interrupted while stopping " + node.stoppingComponent()
                     + ". Log recovery will run on the next start.");
             return ExitCode.FAILED;
         }
@@ -49,19 +49,19 @@ final class GracefulShutdown {
     private int await(Thread closing, CloseAttempt attempt, RunningNode node) throws InterruptedException {
         String step = "";
         int reports = 0;
-        closing.join(betweenReportsMs);
+        closing.join(reportIntervalMs);
         while (closing.isAlive()) {
-            String now = node.stopping();
+            String now = node.stoppingComponent();
             reports = now.equals(step) ? reports + 1 : 1;
             step = now;
             if (reports >= REPORTS_PER_STEP) {
-                console.note("Clean shutdown timed out while stopping " + step
+                console.printErr("Clean shutdown timed out while stopping " + step
                         + ". Check the disks of the log directories, and the kernel log for hung I/O. No acknowledged"
                         + " records are lost. Log recovery will run on the next start.");
                 return ExitCode.FAILED;
             }
-            console.note("Still stopping " + step + ".");
-            closing.join(betweenReportsMs);
+            console.printErr("Still stopping " + step + ".");
+            closing.join(reportIntervalMs);
         }
         return attempt.report(console);
     }
@@ -86,10 +86,11 @@ final class GracefulShutdown {
 
         int report(Console console) {
             if (failure.isEmpty()) {
-                console.say("Millrace stopped.");
+                console.printlnAndFlush("Millrace stopped.");
                 return ExitCode.OK;
             }
-            console.note("Millrace did not stop cleanly: " + failure + ". Log recovery will run on the next start.");
+            console.printErr(
+                    "Millrace did not stop cleanly: " + failure + ". Log recovery will run on the next start.");
             return ExitCode.FAILED;
         }
     }

@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
         description = "Start brokers on free ports and exit when they are ready.")
 public final class LoadClassesCommand implements Callable<Integer> {
     private static final int NODES = 3; // A cluster forms only once a majority of three brokers is up.
-    private static final int PATIENCE_SECONDS = 120;
+    private static final int TIMEOUT_SECONDS = 120;
 
     private final NodeStarter starter;
 
@@ -53,7 +53,7 @@ public final class LoadClassesCommand implements Callable<Integer> {
         for (int index = 0; index < NODES; index++) {
             nodes[index] = start(index, addresses);
         }
-        CompletableFuture.anyOf(nodes).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        CompletableFuture.anyOf(nodes).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         return ExitCode.OK;
     }
 

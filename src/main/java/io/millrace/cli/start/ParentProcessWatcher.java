@@ -21,12 +21,12 @@ final class ParentProcessWatcher {
     private ParentProcessWatcher() {}
 
     static void attach(InputStream input, Path directory) {
-        Thread thread = new Thread(() -> follow(input, directory), "leash");
+        Thread thread = new Thread(() -> awaitEofAndExit(input, directory), "leash");
         thread.setDaemon(true);
         thread.start();
     }
 
-    private static void follow(InputStream input, Path directory) {
+    private static void awaitEofAndExit(InputStream input, Path directory) {
         try {
             input.transferTo(OutputStream.nullOutputStream());
         } catch (IOException broken) {

@@ -8,7 +8,7 @@ public interface Restoration extends AutoCloseable {
     List<String> plan();
 
     /** Returns one line for each range of records that is missing from the bucket. */
-    List<String> missing();
+    List<String> missingRanges();
 
     /**
      * Restores the broker's directories and verifies them.
@@ -17,14 +17,14 @@ public interface Restoration extends AutoCloseable {
      * @return the result of the verification
      * @throws io.millrace.cli.terminal.CommandFailure with a user-facing message; the restore can be run again
      */
-    List<String> carryOut(boolean allowMissing);
+    List<String> execute(boolean allowMissing);
 
     @Override
     void close();
 
     /** Plans a restore. Provided by the composition root. */
     @FunctionalInterface
-    interface Maker {
+    interface Planner {
         /**
          * Builds the plan without changing anything.
          *

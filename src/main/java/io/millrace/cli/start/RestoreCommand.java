@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
         })
 public final class RestoreCommand implements Callable<Integer> {
     private final Console console;
-    private final Restoration.Maker maker;
+    private final Restoration.Planner planner;
 
     @Option(names = "--set", paramLabel = "key=value", description = "Set a broker config, as for 'start'. Repeatable.")
     private Map<String, String> settings = new LinkedHashMap<>();
@@ -49,28 +49,28 @@ public final class RestoreCommand implements Callable<Integer> {
             description = "Restore the remaining data even if records are missing from the bucket.")
     private boolean allowMissing;
 
-    public RestoreCommand(Console console, Restoration.Maker maker) {
+    public RestoreCommand(Console console, Restoration.Planner planner) {
         this.console = console;
-        this.maker = maker;
+        this.planner = planner;
     }
 
     @Override
     public Integer call() throws IOException {
-        try (Restoration restoration = maker.plan(new StartRequest(configFile, settings, false), cluster)) {
+        try (Restoration restoration = planner.plan(new StartRequest(configFile, settings, false), cluster)) {
             List<String> plan = new ArrayList<>(restoration.plan());
-            if (!restoration.missing().isEmpty()) {
+            if (!restoration.missingRanges().isEmpty()) {
                 plan.add("Missing from the bucket:");
-                restoration.missing().forEach(line -> plan.add("  " + line));
+                restoration.missingRanges().forEach(line -> plan.add("  " + line));
                 if (!allowMissing) {
-                    plan.forEach(console::say);
+                    plan.forEach(console::printlnAndFlush);
                     throw CommandFailure.failed(
                             "Nothing was restored, because records are missing from the bucket. Recover the missing"
                                     + " objects, or use --allow-missing to restore the remaining data.");
                 }
             }
             Confirmation.require(console, plan, yes);
-            restoration.carryOut(allowMissing).forEach(console::say);
-            console.say("Restore complete. You can now start the broker.");
+            restoration.execute(allowMissing).forEach(console::printlnAndFlush);
+            console.printlnAndFlush("Restore complete. You can now start the broker.");
             return ExitCode.OK;
         }
     }

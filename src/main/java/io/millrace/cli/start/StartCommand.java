@@ -98,13 +98,13 @@ public final class StartCommand implements Callable<Integer> {
         long beganMs = ManagementFactory.getRuntimeMXBean().getStartTime();
         if (stopWhenReady) {
             try (RunningNode node = starter.start(request)) {
-                console.say(BrokerSupervisor.readyLine(node, clock.nowMs() - beganMs));
-                BrokerSupervisor.tellLogin(node, console);
+                console.printlnAndFlush(BrokerSupervisor.readyLine(node, clock.nowMs() - beganMs));
+                BrokerSupervisor.printInitialCredentials(node, console);
             }
             return ExitCode.OK;
         }
         BrokerSupervisor keeper = new BrokerSupervisor(console, () -> starter.start(request), clock);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> end(keeper), "shutdown"));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> shutdown(keeper), "shutdown"));
         try {
             return keeper.run(beganMs); // Normally the shutdown hook exits the process.
         } catch (Error broken) {
@@ -132,25 +132,25 @@ public final class StartCommand implements Callable<Integer> {
 
     StartRequest request() {
         Map<String, String> merged = new LinkedHashMap<>(settings);
-        dataDirectory.ifPresent(directory -> shortFor(merged, "--data", "log.dirs", directory.toString()));
-        nodeId.ifPresent(number -> shortFor(merged, "--node-id", "node.id", number.toString()));
-        cluster.ifPresent(addresses -> shortFor(merged, "--cluster", "cluster", addresses));
+        dataDirectory.ifPresent(directory -> applyShorthand(merged, "--data", "log.dirs", directory.toString()));
+        nodeId.ifPresent(number -> applyShorthand(merged, "--node-id", "node.id", number.toString()));
+        cluster.ifPresent(addresses -> applyShorthand(merged, "--cluster", "cluster", addresses));
         if (listen.isPresent() && merged.containsKey("listeners")) {
             throw CommandFailure.usage("--listen and --set listeners cannot be used together.");
         }
         return new StartRequest(configFile, merged, listen, dev);
     }
 
-    private static void shortFor(Map<String, String> settings, String option, String key, String value) {
+    private static void applyShorthand(Map<String, String> settings, String option, String key, String value) {
         if (settings.putIfAbsent(key, value) != null) {
             throw CommandFailure.usage(option + " is shorthand for --set " + key + ". Specify only one of them.");
         }
     }
 
-    private static void end(BrokerSupervisor keeper) {
+    private static void shutdown(BrokerSupervisor keeper) {
         Optional<Integer> exitCode = Optional.of(ExitCode.FAILED);
         try {
-            exitCode = keeper.end();
+            exitCode = keeper.shutdown();
         } finally {
             // After a signal the JVM would exit with 128 + the signal number, but a requested clean shutdown is a
             // success.

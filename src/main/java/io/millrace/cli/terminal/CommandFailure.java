@@ -56,7 +56,7 @@ public final class CommandFailure extends RuntimeException {
         return exitCode;
     }
 
-    public String sentence() {
+    public String message() {
         String message = getMessage();
         return message == null ? "" : message;
     }

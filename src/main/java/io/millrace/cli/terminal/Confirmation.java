@@ -18,11 +18,11 @@ public final class Confirmation {
      * @throws CommandFailure on any other answer or none; the caller must then change nothing
      */
     public static void require(Console console, List<String> plan, boolean agreedInAdvance) throws IOException {
-        plan.forEach(console::note);
+        plan.forEach(console::printErr);
         if (agreedInAdvance) {
             return;
         }
-        console.ask("Type yes to continue: ");
+        console.prompt("Type yes to continue: ");
         String answer = firstLine(console);
         if (!answer.strip().toLowerCase(Locale.ROOT).equals("yes")) {
             String why = answer.isEmpty()

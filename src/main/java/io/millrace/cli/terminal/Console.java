@@ -46,11 +46,11 @@ public final class Console {
                 new FileInputStream(FileDescriptor.in),
                 new PrintStream(out, false, StandardCharsets.UTF_8),
                 new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8),
-                isRead());
+                isInteractive());
     }
 
     /** Java detects a terminal only if standard input is one too. */
-    private static boolean isRead() {
+    private static boolean isInteractive() {
         try {
             String target = Files.readSymbolicLink(Path.of("/proc/self/fd/1")).toString();
             return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty") || target.equals("/dev/console");
@@ -67,7 +67,7 @@ public final class Console {
     }
 
     /** Prompts for a password without echo. Returns empty without a terminal or if nothing is entered. */
-    public static Optional<String> askPassword(String question) {
+    public static Optional<String> promptPassword(String question) {
         return Optional.ofNullable(isTerminal() ? System.console() : null)
                 .map(terminal -> terminal.readPassword("%s", question))
                 .filter(password -> password.length > 0)
@@ -79,34 +79,34 @@ public final class Console {
     }
 
     /** Prints one result line. */
-    public void line(String line) {
-        out.println(OneLine.of(line));
+    public void println(String println) {
+        out.println(OneLine.of(println));
     }
 
     /** Prints one result line and flushes. */
-    public void say(String line) {
-        line(line);
+    public void printlnAndFlush(String println) {
+        println(println);
         out.flush();
     }
 
     /** Prints one diagnostic line. */
-    public void note(String line) {
-        err.println(OneLine.of(line));
+    public void printErr(String println) {
+        err.println(OneLine.of(println));
     }
 
     /** Erases the last diagnostic lines from a terminal so that they can be redrawn. */
-    public void takeBack(int lines) {
+    public void eraseLines(int lines) {
         err.print("\u001b[" + lines + "A\u001b[J");
     }
 
     /** Prints a prompt without a newline. */
-    void ask(String question) {
+    void prompt(String question) {
         err.print(OneLine.of(question));
         err.flush();
     }
 
     /** Prints a stack trace. */
-    public void trace(Throwable thrown) {
+    public void printStackTrace(Throwable thrown) {
         StringWriter trace = new StringWriter();
         thrown.printStackTrace(new PrintWriter(trace));
         trace.toString()
@@ -124,12 +124,12 @@ public final class Console {
     }
 
     /** Returns the writer for command help, which may be colored. */
-    public PrintWriter help() {
+    public PrintWriter helpWriter() {
         return new PrintWriter(out, true, StandardCharsets.UTF_8);
     }
 
     /** Returns the writer for usage errors. */
-    public PrintWriter mistakes() {
+    public PrintWriter usageErrorWriter() {
         return new PrintWriter(err, true, StandardCharsets.UTF_8);
     }
 

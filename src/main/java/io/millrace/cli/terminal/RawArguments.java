@@ -11,7 +11,7 @@ import java.util.Arrays;
  * ASCII and replaces every other byte, but Linux still has the raw bytes. Stateless.
  */
 public final class RawArguments {
-    private static final Path OF_THIS_PROCESS = Path.of("/proc/self/cmdline");
+    private static final Path PROC_CMDLINE = Path.of("/proc/self/cmdline");
     private static final String REPLACEMENT = "\uFFFD";
 
     private RawArguments() {}
@@ -22,7 +22,7 @@ public final class RawArguments {
             return arguments;
         }
         try {
-            return of(Files.readAllBytes(OF_THIS_PROCESS), arguments);
+            return of(Files.readAllBytes(PROC_CMDLINE), arguments);
         } catch (IOException otherSystem) {
             return arguments;
         }

@@ -26,7 +26,7 @@ public final class Table {
     }
 
     public void print(Console console) {
-        lines().forEach(console::line);
+        lines().forEach(console::println);
     }
 
     public List<String> lines() {

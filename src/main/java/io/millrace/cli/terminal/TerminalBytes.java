@@ -12,10 +12,10 @@ import java.io.OutputStream;
  * thread-safe.
  */
 final class TerminalBytes extends FilterOutputStream {
-    private static final int FIRST_OF_TWO = 0xc2;
+    private static final int UTF8_LEAD_BYTE = 0xc2;
     private static final int DELETE = 0x7f;
 
-    private boolean waits;
+    private boolean leadBytePending;
 
     TerminalBytes(OutputStream terminal) {
         super(terminal);
@@ -24,24 +24,24 @@ final class TerminalBytes extends FilterOutputStream {
     @Override
     public void write(int value) throws IOException {
         int one = value & 0xff;
-        if (waits) {
-            waits = false;
+        if (leadBytePending) {
+            leadBytePending = false;
             if (one >= 0x80 && one <= 0x9f) {
-                show(one);
+                writeEscaped(one);
                 return;
             }
-            out.write(FIRST_OF_TWO);
+            out.write(UTF8_LEAD_BYTE);
         }
-        if (one == FIRST_OF_TWO) {
-            waits = true;
+        if (one == UTF8_LEAD_BYTE) {
+            leadBytePending = true;
         } else if ((one < ' ' && one != '\n' && one != '\t') || one == DELETE) {
-            show(one);
+            writeEscaped(one);
         } else {
             out.write(one);
         }
     }
 
-    private void show(int control) throws IOException {
+    private void writeEscaped(int control) throws IOException {
         out.write(String.format("\\u%04x", control).getBytes(US_ASCII));
     }
 

@@ -21,7 +21,7 @@ final class RetentionChange {
      * @param now the current effective values
      * @param next the new values, for the changed keys only
      */
-    static List<String> losses(Map<String, String> now, Map<String, String> next) {
+    static List<String> dataLossWarnings(Map<String, String> now, Map<String, String> next) {
         List<String> losses = new ArrayList<>();
         next.forEach((key, value) -> {
             String before = now.getOrDefault(key, "");
@@ -37,7 +37,7 @@ final class RetentionChange {
                 losses.add("cleanup.policy adds compact: only the latest record for each key will be kept.");
             }
         });
-        if (leavesTheStore(now, next)) {
+        if (disablesTiering(now, next)) {
             losses.add("remote.storage.enable is disabled with remote.log.delete.on.disable=true: all records that"
                     + " exist only in remote storage will be deleted. To keep them, use"
                     + " remote.log.copy.disable=true instead.");
@@ -46,7 +46,7 @@ final class RetentionChange {
         return losses;
     }
 
-    private static boolean leavesTheStore(Map<String, String> now, Map<String, String> next) {
+    private static boolean disablesTiering(Map<String, String> now, Map<String, String> next) {
         Map<String, String> then = new HashMap<>(now);
         then.putAll(next);
         return isOn(now, "remote.storage.enable")

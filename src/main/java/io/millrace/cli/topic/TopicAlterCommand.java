@@ -71,7 +71,7 @@ final class TopicAlterCommand implements Callable<Integer> {
         if (partitions.isEmpty() && configs.isEmpty() && deletedConfigs.isEmpty()) {
             throw CommandFailure.usage("Nothing to change. Specify --partitions, --config or --delete-config.");
         }
-        configs = Quantity.plain(configs);
+        configs = Quantity.normalize(configs);
         try (Topics topics = Topics.connect(client)) {
             topics.describe(List.of(name));
             if (!configs.isEmpty() || !deletedConfigs.isEmpty()) {
@@ -80,14 +80,15 @@ final class TopicAlterCommand implements Callable<Integer> {
             if (partitions.isPresent()) {
                 NewPartitions total = NewPartitions.increaseTo(partitions.get());
                 topics.admin().createPartitions(Map.of(name, total)).all().get();
-                console.say("Topic " + name + " now has " + DisplayFormat.count(partitions.get(), "partition") + ".");
+                console.printlnAndFlush(
+                        "Topic " + name + " now has " + DisplayFormat.count(partitions.get(), "partition") + ".");
             }
         }
         return ExitCode.OK;
     }
 
     private void alterConfigs(Topics topics) throws InterruptedException, ExecutionException, IOException {
-        List<String> losses = losses(topics.config(name));
+        List<String> losses = dataLossWarnings(topics.config(name));
         if (!losses.isEmpty()) {
             List<String> plan = new ArrayList<>();
             plan.add("This change to topic " + name + " can permanently delete records:");
@@ -101,24 +102,25 @@ final class TopicAlterCommand implements Callable<Integer> {
                 .incrementalAlterConfigs(Map.of(Topics.resource(name), operations))
                 .all()
                 .get();
-        console.say("Updated " + DisplayFormat.count(operations.size(), "config") + " of topic " + name + ".");
+        console.printlnAndFlush(
+                "Updated " + DisplayFormat.count(operations.size(), "config") + " of topic " + name + ".");
     }
 
-    private List<String> losses(Config current) {
+    private List<String> dataLossWarnings(Config current) {
         Map<String, String> now = new HashMap<>();
         current.entries().forEach(entry -> now.put(entry.name(), String.valueOf(entry.value())));
         Map<String, String> next = new HashMap<>(configs);
         for (String key : deletedConfigs) {
             ConfigEntry entry = current.get(key);
             if (entry != null) {
-                valueUnder(entry).ifPresent(value -> next.put(key, value));
+                fallbackValue(entry).ifPresent(value -> next.put(key, value));
             }
         }
-        return RetentionChange.losses(now, next);
+        return RetentionChange.dataLossWarnings(now, next);
     }
 
     /** Returns the value that applies once the topic's override is removed. */
-    private static Optional<String> valueUnder(ConfigEntry entry) {
+    private static Optional<String> fallbackValue(ConfigEntry entry) {
         return entry.synonyms().stream()
                 .filter(synonym -> synonym.source() != ConfigSource.DYNAMIC_TOPIC_CONFIG)
                 .map(synonym -> String.valueOf(synonym.value()))

@@ -61,7 +61,7 @@ final class TopicCreateCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException, ExecutionException {
         try (Topics topics = Topics.connect(client)) {
             List<NewTopic> wanted = names.stream()
-                    .map(name -> new NewTopic(name, partitions, replicationFactor).configs(Quantity.plain(configs)))
+                    .map(name -> new NewTopic(name, partitions, replicationFactor).configs(Quantity.normalize(configs)))
                     .toList();
             CreateTopicsResult result = topics.admin().createTopics(wanted);
             for (String name : names) {
@@ -74,9 +74,9 @@ final class TopicCreateCommand implements Callable<Integer> {
     private void report(String name, CreateTopicsResult result) throws InterruptedException, ExecutionException {
         try {
             int count = result.numPartitions(name).get();
-            console.say("Created topic " + name + " with " + DisplayFormat.count(count, "partition") + ".");
+            console.printlnAndFlush("Created topic " + name + " with " + DisplayFormat.count(count, "partition") + ".");
             if (names.indexOf(name) > 0 && name.matches("\\d+")) {
-                console.note("If you meant " + name + " as the partition count, use --partitions " + name
+                console.printErr("If you meant " + name + " as the partition count, use --partitions " + name
                         + ". Run 'millrace topic delete " + name + "' to delete this topic.");
             }
         } catch (ExecutionException e) {
@@ -87,7 +87,7 @@ final class TopicCreateCommand implements Callable<Integer> {
                 throw CommandFailure.failed("Topic " + name + " already exists at " + client.bootstrap()
                         + ". Use --if-not-exists to ignore this error, or 'millrace topic alter' to change the topic.");
             }
-            console.say("Topic " + name + " already exists. Nothing was changed.");
+            console.printlnAndFlush("Topic " + name + " already exists. Nothing was changed.");
         }
     }
 }

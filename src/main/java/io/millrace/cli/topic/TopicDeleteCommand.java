@@ -53,9 +53,9 @@ final class TopicDeleteCommand implements Callable<Integer> {
             }
             Confirmation.require(console, plan(List.copyOf(described.values()), counts, stored), yes);
             topics.admin().deleteTopics(described.keySet()).all().get();
-            described.keySet().forEach(name -> console.say("Deleted topic " + name + "."));
+            described.keySet().forEach(name -> console.printlnAndFlush("Deleted topic " + name + "."));
             if (!stored.isEmpty()) {
-                console.say("The remote data of " + DisplayFormat.names(stored)
+                console.printlnAndFlush("The remote data of " + DisplayFormat.names(stored)
                         + " is retained for remote.deleted.topics.ms. Run 'millrace topic restore' to see how long it"
                         + " can be restored.");
             }

@@ -51,7 +51,7 @@ final class TopicDescribeCommand implements Callable<Integer> {
                 heading(topic, topics.config(topic.name()));
                 partitions(topic, starts, ends).print(console);
                 if (Topics.isTiered(topics.config(topic.name()))) {
-                    stored(topics, topic).print(console);
+                    tieredOffsetsTable(topics, topic).print(console);
                 }
             }
         }
@@ -60,13 +60,13 @@ final class TopicDescribeCommand implements Callable<Integer> {
 
     private void heading(TopicDescription topic, Config config) {
         int count = topic.partitions().size();
-        console.line(
+        console.println(
                 "Topic " + topic.name() + ", ID " + topic.topicId() + ", " + DisplayFormat.count(count, "partition"));
         config.entries().stream()
                 .filter(entry -> allConfigs || entry.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG)
                 .map(TopicDescribeCommand::setting)
                 .sorted()
-                .forEach(line -> console.line("  " + line));
+                .forEach(line -> console.println("  " + line));
     }
 
     private static String setting(ConfigEntry entry) {
@@ -96,7 +96,8 @@ final class TopicDescribeCommand implements Callable<Integer> {
     }
 
     /** Shows the remote and local offset ranges, which may overlap. */
-    private static Table stored(Topics topics, TopicDescription topic) throws InterruptedException, ExecutionException {
+    private static Table tieredOffsetsTable(Topics topics, TopicDescription topic)
+            throws InterruptedException, ExecutionException {
         Map<TopicPartition, Long> onDisk = topics.offsets(List.of(topic), OffsetSpec.earliestLocal());
         Map<TopicPartition, Long> inStore = topics.offsets(List.of(topic), OffsetSpec.latestTiered());
         Map<TopicPartition, Long> starts = topics.offsets(List.of(topic), OffsetSpec.earliest());

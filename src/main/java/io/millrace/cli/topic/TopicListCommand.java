@@ -44,7 +44,7 @@ final class TopicListCommand implements Callable<Integer> {
             if (detailed) {
                 table(topics, names).print(console);
             } else {
-                names.forEach(console::line);
+                names.forEach(console::println);
             }
         }
         return ExitCode.OK;

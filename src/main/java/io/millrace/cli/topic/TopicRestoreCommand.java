@@ -59,25 +59,26 @@ final class TopicRestoreCommand implements Callable<Integer> {
             if (id.isPresent() || newName.isPresent()) {
                 throw CommandFailure.usage("--id and --as require a topic name.");
             }
-            list(node.node().ask(DELETED).getJsonArray("topics"));
+            list(node.httpClient().get(DELETED).getJsonArray("topics"));
             return ExitCode.OK;
         }
         List<String> query = Stream.of(
                         allowMissing ? Stream.of("allow_missing=true") : Stream.<String>empty(),
-                        id.stream().map(text -> "id=" + BrokerHttpClient.escaped(text)),
-                        newName.stream().map(text -> "as=" + BrokerHttpClient.escaped(text)))
+                        id.stream().map(text -> "id=" + BrokerHttpClient.urlEncode(text)),
+                        newName.stream().map(text -> "as=" + BrokerHttpClient.urlEncode(text)))
                 .flatMap(parameter -> parameter)
                 .toList();
-        String path = DELETED + "/" + BrokerHttpClient.escaped(topic.get()) + "/restore"
+        String path = DELETED + "/" + BrokerHttpClient.urlEncode(topic.get()) + "/restore"
                 + (query.isEmpty() ? "" : "?" + String.join("&", query));
-        JsonObject restored = node.node().post(path, new JsonObject());
+        JsonObject restored = node.httpClient().post(path, new JsonObject());
         JsonArray missing = restored.getJsonArray("missing", new JsonArray());
         if (!missing.isEmpty()) {
-            console.say("Restored topic " + restored.getString("topic") + ", but these records may be lost:");
-            missing.forEach(line -> console.say("  " + line));
+            console.printlnAndFlush(
+                    "Restored topic " + restored.getString("topic") + ", but these records may be lost:");
+            missing.forEach(line -> console.printlnAndFlush("  " + line));
             return ExitCode.OK;
         }
-        console.say("Restored topic " + restored.getString("topic") + " with "
+        console.printlnAndFlush("Restored topic " + restored.getString("topic") + " with "
                 + DisplayFormat.count(restored.getInteger("partitions"), "partition") + " and "
                 + DisplayFormat.count(restored.getLong("records"), "record") + " from remote storage.");
         return ExitCode.OK;
@@ -85,7 +86,7 @@ final class TopicRestoreCommand implements Callable<Integer> {
 
     private void list(JsonArray topics) {
         if (topics.isEmpty()) {
-            console.say("No deleted topics can be restored.");
+            console.printlnAndFlush("No deleted topics can be restored.");
             return;
         }
         Table table = new Table("topic", "partitions", "records", "restorable until", "id");

@@ -36,14 +36,14 @@ final class TopicStoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        JsonObject stored = node.node().ask("/admin/topics/" + BrokerHttpClient.escaped(topic) + "/store");
+        JsonObject stored = node.httpClient().get("/admin/topics/" + BrokerHttpClient.urlEncode(topic) + "/store");
         if (!stored.getBoolean("enabled") && stored.getLong("store_objects") == 0) {
-            console.say("Topic " + topic
+            console.printlnAndFlush("Topic " + topic
                     + " is stored only on local disks. Set remote.storage.enable=true to enable tiered storage.");
             showRequests(stored);
             return ExitCode.OK;
         }
-        console.line(String.format(
+        console.println(String.format(
                 Locale.ROOT,
                 "Topic %s has %s in remote storage (%s), at a cost of %.2f per month"
                         + " (remote.store.price.gb.month), and %s on its leaders' local disks.",
@@ -54,7 +54,7 @@ final class TopicStoreCommand implements Callable<Integer> {
                 bytes(stored, "disk_bytes")));
         showRequests(stored);
         for (JsonObject away : entries(stored, "away")) {
-            console.line("Broker %d has been unable to access remote storage for %s. %s"
+            console.println("Broker %d has been unable to access remote storage for %s. %s"
                     .formatted(
                             away.getInteger("broker"),
                             Amounts.duration(away.getLong("seconds") * 1_000),
@@ -62,7 +62,7 @@ final class TopicStoreCommand implements Callable<Integer> {
         }
         stored.getJsonArray("unanswered")
                 .forEach(silent ->
-                        console.note("Broker " + silent + " did not respond, so its local data is not included."));
+                        console.printErr("Broker " + silent + " did not respond, so its local data is not included."));
         partitions(stored).print(console);
         return ExitCode.OK;
     }
@@ -72,7 +72,7 @@ final class TopicStoreCommand implements Callable<Integer> {
         if (requests == null) {
             return;
         }
-        console.line(String.format(
+        console.println(String.format(
                 Locale.ROOT,
                 "At the rate of the last %s, the cluster sends %,d write, %,d list and %,d read requests per"
                         + " month for all topics and backups, at a cost of %.2f (remote.store.price.1000.*).",
@@ -82,8 +82,8 @@ final class TopicStoreCommand implements Callable<Integer> {
                 requests.getLong("reads_per_month"),
                 requests.getDouble("cost_per_month")));
         requests.getJsonArray("unanswered")
-                .forEach(
-                        node -> console.note("Broker " + node + " did not respond, so its requests are not included."));
+                .forEach(node ->
+                        console.printErr("Broker " + node + " did not respond, so its requests are not included."));
     }
 
     private static Table partitions(JsonObject stored) {
@@ -97,12 +97,12 @@ final class TopicStoreCommand implements Callable<Integer> {
                     bytes(partition, "store_bytes"),
                     Objects.toString(partition.getLong("disk_start_offset"), "-"),
                     bytes(partition, "disk_bytes"),
-                    nextCopy(partition));
+                    nextUpload(partition));
         }
         return table;
     }
 
-    private static String nextCopy(JsonObject partition) {
+    private static String nextUpload(JsonObject partition) {
         Long dueInMs = partition.getLong("next_copy_in_ms");
         if (dueInMs == null) {
             return "-";

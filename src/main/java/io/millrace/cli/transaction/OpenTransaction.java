@@ -10,7 +10,7 @@ record OpenTransaction(TopicPartition partition, ProducerState producer) {
      * Returns the spec that aborts it on this partition. The coordinator epoch is at least 0, even if no marker has
      * been written yet.
      */
-    AbortTransactionSpec abort() {
+    AbortTransactionSpec abortSpec() {
         return new AbortTransactionSpec(
                 partition,
                 producer.producerId(),

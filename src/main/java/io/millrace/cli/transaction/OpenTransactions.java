@@ -41,7 +41,7 @@ final class OpenTransactions {
     }
 
     /** Returns all open transactions on these partitions. */
-    List<OpenTransaction> on(Collection<TopicPartition> partitions) throws InterruptedException, ExecutionException {
+    List<OpenTransaction> find(Collection<TopicPartition> partitions) throws InterruptedException, ExecutionException {
         List<OpenTransaction> open = new ArrayList<>();
         admin.describeProducers(partitions)
                 .all()
@@ -54,7 +54,8 @@ final class OpenTransactions {
     }
 
     /** Returns the transactions that no coordinator knows about and that will therefore never complete. */
-    List<OpenTransaction> hanging(Collection<OpenTransaction> open) throws InterruptedException, ExecutionException {
+    List<OpenTransaction> findHanging(Collection<OpenTransaction> open)
+            throws InterruptedException, ExecutionException {
         if (open.isEmpty()) {
             return List.of();
         }

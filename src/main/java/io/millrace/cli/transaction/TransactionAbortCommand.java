@@ -80,13 +80,13 @@ final class TransactionAbortCommand implements Callable<Integer> {
         }
         Confirmation.require(console, plan, yes);
         admin.fenceProducers(ids).all().get();
-        ids.forEach(id -> console.say("Aborted any ongoing transaction of " + id + "."));
+        ids.forEach(id -> console.printlnAndFlush("Aborted any ongoing transaction of " + id + "."));
     }
 
     private void abortHanging(Admin admin, TopicPartition partition, long producer)
             throws InterruptedException, ExecutionException, IOException {
         OpenTransaction open = new OpenTransactions(admin)
-                .on(List.of(partition)).stream()
+                .find(List.of(partition)).stream()
                         .filter(each -> each.producer().producerId() == producer)
                         .findFirst()
                         .orElseThrow(() -> CommandFailure.failed(
@@ -96,8 +96,8 @@ final class TransactionAbortCommand implements Callable<Integer> {
                 List.of("The transaction of producer ID " + producer + " on " + partition + ", open since offset "
                         + open.startOffset() + ", will be aborted."),
                 yes);
-        admin.abortTransaction(open.abort()).all().get();
-        console.say("Aborted the transaction of producer ID " + producer + " on " + partition + ".");
+        admin.abortTransaction(open.abortSpec()).all().get();
+        console.printlnAndFlush("Aborted the transaction of producer ID " + producer + " on " + partition + ".");
     }
 
     private static TopicPartition partition(String text) {

@@ -74,7 +74,7 @@ final class TransactionDescribeCommand implements Callable<Integer> {
         if (node.isEmpty()) {
             return "";
         }
-        JsonObject known = node.get().ask("/admin/transactions/" + BrokerHttpClient.escaped(id));
+        JsonObject known = node.get().get("/admin/transactions/" + BrokerHttpClient.urlEncode(id));
         String client = known.getString("client_id");
         return client == null ? "unknown" : client + " (" + known.getString("client_host", "-") + ")";
     }

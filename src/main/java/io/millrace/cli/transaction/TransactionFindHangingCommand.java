@@ -52,12 +52,12 @@ final class TransactionFindHangingCommand implements Callable<Integer> {
         long before = clock.nowMs() - olderThan.toMillis();
         try (Admin admin = client.admin()) {
             OpenTransactions transactions = new OpenTransactions(admin);
-            List<OpenTransaction> old = transactions.on(transactions.partitions(topics)).stream()
+            List<OpenTransaction> old = transactions.find(transactions.partitions(topics)).stream()
                     .filter(open -> open.producer().lastTimestamp() <= before)
                     .toList();
-            List<OpenTransaction> hanging = transactions.hanging(old);
+            List<OpenTransaction> hanging = transactions.findHanging(old);
             if (hanging.isEmpty()) {
-                console.say("No hanging transactions found.");
+                console.printlnAndFlush("No hanging transactions found.");
                 return ExitCode.OK;
             }
             Table table = new Table("partition", "producer id", "epoch", "start offset", "idle for");
@@ -70,7 +70,7 @@ final class TransactionFindHangingCommand implements Callable<Integer> {
                         Amounts.duration(clock.nowMs() - open.producer().lastTimestamp()));
             }
             table.print(console);
-            console.note("To abort one, run 'millrace transaction abort --hanging PARTITION --producer-id ID'.");
+            console.printErr("To abort one, run 'millrace transaction abort --hanging PARTITION --producer-id ID'.");
         }
         return ExitCode.OK;
     }

@@ -20,7 +20,7 @@ final class PasswordOption {
     /** Returns the first line of standard input or a generated password. */
     String password(Console console) throws IOException {
         if (!given) {
-            return PasswordGenerator.make().reveal();
+            return PasswordGenerator.generate().reveal();
         }
         BufferedReader input = new BufferedReader(new InputStreamReader(console.in(), StandardCharsets.UTF_8));
         String line = input.readLine();
@@ -33,8 +33,8 @@ final class PasswordOption {
     /** Prints a generated password on its own line, for scripts. It cannot be retrieved later. */
     void show(Console console, String user, String password) {
         if (!given) {
-            console.note("Password for " + user + " (it will not be shown again):");
-            console.say(password);
+            console.printErr("Password for " + user + " (it will not be shown again):");
+            console.printlnAndFlush(password);
         }
     }
 }

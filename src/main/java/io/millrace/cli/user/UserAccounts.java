@@ -22,7 +22,7 @@ import org.apache.kafka.common.resource.ResourcePatternFilter;
 
 /** Manages the users of a cluster through Kafka's SCRAM credential requests. Owned by its command. */
 record UserAccounts(Admin admin) implements AutoCloseable {
-    private static final int ROUNDS = 8_192;
+    private static final int SCRAM_ITERATIONS = 8_192;
 
     static UserAccounts connect(ClientOptions client) {
         return new UserAccounts(client.admin());
@@ -50,7 +50,8 @@ record UserAccounts(Admin admin) implements AutoCloseable {
      */
     void setPassword(String user, String password) throws InterruptedException, ExecutionException {
         for (ScramMechanism mechanism : List.of(ScramMechanism.SCRAM_SHA_512, ScramMechanism.SCRAM_SHA_256)) {
-            alter(new UserScramCredentialUpsertion(user, new ScramCredentialInfo(mechanism, ROUNDS), password));
+            alter(new UserScramCredentialUpsertion(
+                    user, new ScramCredentialInfo(mechanism, SCRAM_ITERATIONS), password));
         }
     }
 
@@ -61,7 +62,7 @@ record UserAccounts(Admin admin) implements AutoCloseable {
     }
 
     /** Returns the number of ACLs and role memberships of a user, or 0 if authorization is disabled. */
-    int rulesFor(String user) throws InterruptedException, ExecutionException {
+    int aclCount(String user) throws InterruptedException, ExecutionException {
         AccessControlEntryFilter theirs =
                 new AccessControlEntryFilter("User:" + user, null, AclOperation.ANY, AclPermissionType.ANY);
         try {

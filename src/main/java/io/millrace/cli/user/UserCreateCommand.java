@@ -32,7 +32,7 @@ final class UserCreateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, ExecutionException, IOException {
-        Whitespace.complaint(name).ifPresent(why -> {
+        Whitespace.validationError(name).ifPresent(why -> {
             throw CommandFailure.usage(why);
         });
         String password = source.password(console);
@@ -43,7 +43,7 @@ final class UserCreateCommand implements Callable<Integer> {
             }
             users.setPassword(name, password);
         }
-        console.note("Created user " + name + ".");
+        console.printErr("Created user " + name + ".");
         source.show(console, name, password);
         return ExitCode.OK;
     }

@@ -30,10 +30,10 @@ final class UserDeleteCommand implements Callable<Integer> {
         try (UserAccounts users = UserAccounts.connect(client)) {
             UserScramCredentialsDescription user = users.find(name);
             users.delete(user);
-            console.note("Deleted user " + name + ".");
-            int rules = users.rulesFor(name);
+            console.printErr("Deleted user " + name + ".");
+            int rules = users.aclCount(name);
             if (rules > 0) {
-                console.note("The user's ACLs and role memberships (" + rules
+                console.printErr("The user's ACLs and role memberships (" + rules
                         + ") were kept and will apply to a new user with the same name. List them with: millrace acl list "
                         + name);
             }

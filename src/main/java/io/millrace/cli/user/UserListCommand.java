@@ -23,7 +23,7 @@ final class UserListCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException, ExecutionException {
         try (UserAccounts users = UserAccounts.connect(client)) {
-            users.all().keySet().forEach(console::line);
+            users.all().keySet().forEach(console::println);
         }
         return ExitCode.OK;
     }

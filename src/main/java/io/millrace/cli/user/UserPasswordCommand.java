@@ -36,7 +36,7 @@ final class UserPasswordCommand implements Callable<Integer> {
         try (UserAccounts users = UserAccounts.connect(client)) {
             users.setPassword(users.find(name).name(), password);
         }
-        console.note("Changed the password of " + name + ".");
+        console.printErr("Changed the password of " + name + ".");
         source.show(console, name, password);
         return ExitCode.OK;
     }

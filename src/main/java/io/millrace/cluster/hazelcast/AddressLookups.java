@@ -23,34 +23,34 @@ import java.util.function.Supplier;
  * <p>Owned by its context; {@link #find} is callable from any thread. Bounded: no new read starts while one is overdue.
  */
 final class AddressLookups {
-    private static final long PATIENCE_MS = 500;
+    private static final long TIMEOUT_MS = 500;
 
     private final Context context;
     private final BiConsumer<String, Completable<List<RegistrationInfo>>> table;
     private final Supplier<Map<Integer, UUID>> members;
-    private final Consumer<String> forget;
+    private final Consumer<String> invalidate;
     private int overdue;
 
     /**
      * @param table reads the subscription map, and completes on the calling context
      * @param members the incarnations, which Vert.x uses as its node IDs, by broker ID
-     * @param forget evicts an address from the event bus cache, so that the next message looks it up again
+     * @param invalidate evicts an address from the event bus cache, so that the next message looks it up again
      */
     AddressLookups(
             Context context,
             BiConsumer<String, Completable<List<RegistrationInfo>>> table,
             Supplier<Map<Integer, UUID>> members,
-            Consumer<String> forget) {
+            Consumer<String> invalidate) {
         this.context = context;
         this.table = table;
         this.members = members;
-        this.forget = forget;
+        this.invalidate = invalidate;
     }
 
     void find(String address, Completable<List<RegistrationInfo>> asked) {
         context.runOnContext(ignored -> {
             if (overdue > 0) {
-                byMembers(address, asked);
+                resolveFromMembers(address, asked);
             } else {
                 read(address, asked);
             }
@@ -58,9 +58,9 @@ final class AddressLookups {
     }
 
     private void read(String address, Completable<List<RegistrationInfo>> asked) {
-        long timer = context.owner().setTimer(PATIENCE_MS, late -> {
+        long timer = context.owner().setTimer(TIMEOUT_MS, late -> {
             overdue++;
-            byMembers(address, asked);
+            resolveFromMembers(address, asked);
         });
         table.accept(address, (found, failure) -> {
             if (context.owner().cancelTimer(timer)) {
@@ -71,7 +71,7 @@ final class AddressLookups {
         });
     }
 
-    private void byMembers(String address, Completable<List<RegistrationInfo>> asked) {
+    private void resolveFromMembers(String address, Completable<List<RegistrationInfo>> asked) {
         OptionalInt named = BusAddress.nodeOf(address);
         List<RegistrationInfo> hearers = members.get().entrySet().stream()
                 .filter(member -> named.isEmpty() || named.getAsInt() == member.getKey())
@@ -79,7 +79,7 @@ final class AddressLookups {
                 .toList();
         asked.succeed(hearers);
         if (!hearers.isEmpty()) { // An empty result is not cached anyway.
-            forget.accept(address);
+            invalidate.accept(address);
         }
     }
 }

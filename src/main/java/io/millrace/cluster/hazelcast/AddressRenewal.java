@@ -19,13 +19,13 @@ import org.slf4j.LoggerFactory;
 final class AddressRenewal {
     private static final Logger log = LoggerFactory.getLogger(AddressRenewal.class);
 
-    static final long LOOK_MS = 10_000;
+    static final long CHECK_INTERVAL_MS = 10_000;
 
     private static final long[] AFTER_CHANGE_MS = {500, 2_000, 5_000};
 
     private final Vertx vertx;
     private final NodeAddressCache manager;
-    private final AtomicBoolean underWay = new AtomicBoolean();
+    private final AtomicBoolean inProgress = new AtomicBoolean();
 
     AddressRenewal(Vertx vertx, NodeAddressCache manager) {
         this.vertx = vertx;
@@ -53,7 +53,7 @@ final class AddressRenewal {
      * @param anyway whether to renew even if no address is missing
      */
     private void renew(boolean anyway) {
-        if (manager.isActive() && underWay.compareAndSet(false, true)) {
+        if (manager.isActive() && inProgress.compareAndSet(false, true)) {
             vertx.executeBlocking(
                             () -> {
                                 if (anyway || !manager.isListed()) {
@@ -63,7 +63,7 @@ final class AddressRenewal {
                             },
                             false)
                     .onComplete(done -> {
-                        underWay.set(false);
+                        inProgress.set(false);
                         if (done.failed()) {
                             log.info(
                                     "Failed to re-register this broker's event bus addresses, will retry: {}",

@@ -25,21 +25,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClusterNameInterceptor implements ManagedContext {
     private volatile @Nullable Node node;
-    private volatile boolean elects;
+    private volatile boolean usesElections;
 
-    /** @param elects whether this broker's metadata log has already switched to leader election */
-    ClusterNameInterceptor(boolean elects) {
-        this.elects = elects;
+    /** @param usesElections whether this broker's metadata log has already switched to leader election */
+    ClusterNameInterceptor(boolean usesElections) {
+        this.usesElections = usesElections;
     }
 
     /** Starts intercepting join messages for this member. */
-    void begin(Node member) {
+    void attach(Node member) {
         node = member;
     }
 
     /** Called when this broker's metadata log switches to leader election, whatever its members required before. */
     void onElections() {
-        elects = true;
+        usesElections = true;
     }
 
     /** Called by Hazelcast for each object that it deserializes. */
@@ -50,8 +50,8 @@ final class ClusterNameInterceptor implements ManagedContext {
             ConfigCheck own = member.createConfigCheck();
             ConfigCheck other = message.getConfigCheck();
             if (!own.hasSameClusterName(other)
-                    && isOfOneCluster(own.getClusterName(), other.getClusterName())
-                    && (elects || !(hasRegister(member) || asksForOne(message)))) {
+                    && isSameCluster(own.getClusterName(), other.getClusterName())
+                    && (usesElections || !(hasRegister(member) || requestsRegister(message)))) {
                 copy(own, other, member.getSerializationService());
             }
         }
@@ -59,7 +59,7 @@ final class ClusterNameInterceptor implements ManagedContext {
     }
 
     /** Returns whether the names are equal apart from the CP member count suffix. */
-    static boolean isOfOneCluster(String name, String otherName) {
+    static boolean isSameCluster(String name, String otherName) {
         return HazelcastTuning.withoutCpMemberCount(name).equals(HazelcastTuning.withoutCpMemberCount(otherName));
     }
 
@@ -72,7 +72,7 @@ final class ClusterNameInterceptor implements ManagedContext {
      * Only a join request shows whether the sender uses a register. Earlier discovery messages and split-brain probes
      * are non-binding.
      */
-    private static boolean asksForOne(JoinMessage message) {
+    private static boolean requestsRegister(JoinMessage message) {
         return message instanceof JoinRequest request && HazelcastMembership.hasRegister(attributes(request));
     }
 

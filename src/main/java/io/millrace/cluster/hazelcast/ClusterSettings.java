@@ -15,7 +15,7 @@ import java.util.UUID;
  * @param configFile a Hazelcast config file, XML or YAML
  * @param tls mutual TLS between members; empty if members are not authenticated
  * @param register whether this broker participates in a head register
- * @param met the last known addresses of the other brokers, which are also tried if there are seeds
+ * @param knownPeers the last known addresses of the other brokers, which are also tried if there are seeds
  */
 public record ClusterSettings(
         int nodeId,
@@ -27,7 +27,7 @@ public record ClusterSettings(
         Optional<Path> configFile,
         Optional<MemberTls> tls,
         RegisterMode register,
-        Optional<KnownPeersFile> met) {
+        Optional<KnownPeersFile> knownPeers) {
     /** Creates the settings for a cluster without member authentication. */
     public ClusterSettings(
             int nodeId,
@@ -63,13 +63,13 @@ public record ClusterSettings(
      * Returns the minimum number of brokers needed to bootstrap a cluster. It applies regardless of the seed list,
      * since one name may resolve to many hosts.
      */
-    int leastFounders() {
+    int minInitialVoters() {
         return seeds.size() > 1 ? seeds.size() : HazelcastTuning.cpMemberCount(seeds);
     }
 
     /** Returns a copy for joining members that use a head register. */
     ClusterSettings withRegister() {
         return new ClusterSettings(
-                nodeId, incarnation, clusterName, host, port, seeds, configFile, tls, RegisterMode.ALWAYS, met);
+                nodeId, incarnation, clusterName, host, port, seeds, configFile, tls, RegisterMode.ALWAYS, knownPeers);
     }
 }

@@ -21,7 +21,7 @@ final class ForeignMemberFilter {
      * Returns whether to accept a member's message, and logs the first message from each foreign cluster. Either ID is
      * empty if unknown.
      */
-    boolean isOfThisCluster(int sender, @Nullable UUID incarnation, String theirs, String here) {
+    boolean isSameCluster(int sender, @Nullable UUID incarnation, String theirs, String here) {
         if (theirs.isEmpty() || here.isEmpty() || theirs.equals(here)) {
             return true;
         }
@@ -41,7 +41,7 @@ final class ForeignMemberFilter {
      * Returns the reason for waiting, noting any voters that may be missing only because they belong to another
      * cluster.
      */
-    String obstacle(String waitsFor, Collection<UUID> members) {
+    String waitReason(String waitsFor, Collection<UUID> members) {
         return waitsFor.isEmpty() || process == null || !members.contains(process) ? waitsFor : why;
     }
 }

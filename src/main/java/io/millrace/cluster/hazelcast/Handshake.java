@@ -16,7 +16,7 @@ import javax.net.ssl.SSLEngineResult.HandshakeStatus;
  */
 final class Handshake {
     private static final int HEADER_BYTES = 5;
-    private static final int LENGTH_AT = 3;
+    private static final int LENGTH_OFFSET = 3;
     private static final int RECORD_MAX_BYTES = (1 << 14) + 256 + HEADER_BYTES;
 
     /** TLS record content types: alert and handshake. */
@@ -29,7 +29,7 @@ final class Handshake {
     private final OutputStream out;
     private final ByteBuffer received = ByteBuffer.allocate(RECORD_MAX_BYTES);
     private final ByteBuffer sent = ByteBuffer.allocate(2 * RECORD_MAX_BYTES);
-    private final ByteBuffer nothing = ByteBuffer.allocate(0);
+    private final ByteBuffer emptyBuffer = ByteBuffer.allocate(0);
 
     Handshake(SSLEngine engine, Socket socket) throws IOException {
         this.engine = engine;
@@ -38,7 +38,7 @@ final class Handshake {
     }
 
     /** Returns whether the peer responds to a ClientHello with TLS. Does not complete the handshake. */
-    boolean isAnswered() throws IOException {
+    boolean peerSupportsTls() throws IOException {
         engine.beginHandshake();
         send();
         int first = in.read();
@@ -65,7 +65,7 @@ final class Handshake {
 
     private HandshakeStatus send() throws IOException {
         sent.clear();
-        SSLEngineResult result = engine.wrap(nothing, sent);
+        SSLEngineResult result = engine.wrap(emptyBuffer, sent);
         out.write(sent.array(), 0, sent.position());
         if (result.getStatus() == SSLEngineResult.Status.CLOSED) {
             throw new EOFException("the TLS handshake was aborted");
@@ -75,13 +75,13 @@ final class Handshake {
 
     private HandshakeStatus receive() throws IOException {
         read(HEADER_BYTES);
-        int length = received.getShort(LENGTH_AT) & 0xffff;
+        int length = received.getShort(LENGTH_OFFSET) & 0xffff;
         if (length > RECORD_MAX_BYTES - HEADER_BYTES) {
             throw new IOException("the received data is not TLS");
         }
         read(HEADER_BYTES + length);
         received.flip();
-        SSLEngineResult result = engine.unwrap(received, nothing);
+        SSLEngineResult result = engine.unwrap(received, emptyBuffer);
         received.clear();
         return result.getHandshakeStatus();
     }

@@ -1,5 +1,6 @@
 package io.millrace.cluster.hazelcast;
 
+import io.millrace.common.Clock;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.ClusterStore;
 import io.millrace.metadata.CommitOutcome;
@@ -8,7 +9,6 @@ import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.log.FileMetadataLog;
 import io.millrace.metadata.quorum.MetadataLogState;
 import io.millrace.metadata.quorum.Proposal;
-import io.millrace.common.Clock;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
@@ -36,11 +36,11 @@ import org.slf4j.LoggerFactory;
 public final class HazelcastClusterStore implements ClusterStore {
     private static final Logger LOG = LoggerFactory.getLogger(HazelcastClusterStore.class);
     private static final long COMMIT_DEADLINE_MS = 15_000;
-    private static final long ANSWER_GRACE_MS = 5_000;
+    private static final long RESPONSE_GRACE_MS = 5_000;
     private static final long LOG_WAITING_SECONDS = 5;
 
     /** After this many checks, two separate clusters would have merged if they were able to. */
-    private static final int APART_LOOKS = 3;
+    private static final int SPLIT_CLUSTER_CHECKS = 3;
 
     private final Vertx vertx;
     private final HazelcastNode node;
@@ -50,14 +50,14 @@ public final class HazelcastClusterStore implements ClusterStore {
     private final QuorumVerticle quorum;
     private final AtomicBoolean closed = new AtomicBoolean();
     private String deploymentId = "";
-    private volatile ClusterState state = MetadataLogState.BLANK.state();
+    private volatile ClusterState state = MetadataLogState.EMPTY.state();
 
     private HazelcastClusterStore(
             Vertx vertx, HazelcastNode node, FileMetadataLog journal, int nodeId, Clock clock, RandomGenerator random) {
         this.vertx = vertx;
         this.node = node;
         this.clock = clock;
-        this.quorum = new QuorumVerticle(nodeId, node, journal, clock, random, this::onEffective, ready::countDown);
+        this.quorum = new QuorumVerticle(nodeId, node, journal, clock, random, this::onCommitted, ready::countDown);
     }
 
     /**
@@ -90,27 +90,27 @@ public final class HazelcastClusterStore implements ClusterStore {
     }
 
     private void awaitState() throws IOException {
-        node.restartWanted().onSuccess(lost -> ready.countDown());
+        node.restartRequested().onSuccess(lost -> ready.countDown());
         try {
             int apart = 0;
             while (!ready.await(LOG_WAITING_SECONDS, TimeUnit.SECONDS)) {
-                LOG.warn("Waiting for the metadata quorum: {}", quorum.obstacle());
-                Optional<InetSocketAddress> outside = node.namedOutside();
+                LOG.warn("Waiting for the metadata quorum: {}", quorum.waitReason());
+                Optional<InetSocketAddress> outside = node.seedInOtherCluster();
                 apart = outside.isPresent() ? apart + 1 : 0;
-                if (apart >= APART_LOOKS) {
-                    node.wantRestart("the broker at " + outside.get()
+                if (apart >= SPLIT_CLUSTER_CHECKS) {
+                    node.requestRestart("the broker at " + outside.get()
                             + " is reachable but has not admitted this broker; if this persists, check that both have the"
                             + " same cluster.name");
                 }
             }
-            if (quorum.newer().isPresent()) {
+            if (quorum.newerVersionError().isPresent()) {
                 close();
-                throw quorum.newer().get();
+                throw quorum.newerVersionError().get();
             }
-            if (node.restartWanted().isComplete()) {
+            if (node.restartRequested().isComplete()) {
                 close();
                 throw new IOException("This broker failed to join the cluster (%s). Restart it."
-                        .formatted(node.restartWanted().result()));
+                        .formatted(node.restartRequested().result()));
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -121,7 +121,7 @@ public final class HazelcastClusterStore implements ClusterStore {
 
     /** Returns why this broker cannot read or change the metadata, as a sentence fragment; empty if it can. */
     public String waitingFor() {
-        return quorum.obstacle();
+        return quorum.waitReason();
     }
 
     @Override
@@ -141,7 +141,7 @@ public final class HazelcastClusterStore implements ClusterStore {
         quorum.propose(new Proposal(changes, expectedVersion, deadlineMs, answer::add));
         Proposal.Result result;
         try {
-            result = answer.poll(COMMIT_DEADLINE_MS + ANSWER_GRACE_MS, TimeUnit.MILLISECONDS);
+            result = answer.poll(COMMIT_DEADLINE_MS + RESPONSE_GRACE_MS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new IOException(
@@ -150,15 +150,15 @@ public final class HazelcastClusterStore implements ClusterStore {
         if (result instanceof Proposal.Decided decided) {
             return decided.outcome();
         }
-        if (result instanceof Proposal.Refused refused) {
-            throw new IOException("The metadata change was rejected: " + refused.why());
+        if (result instanceof Proposal.Rejected refused) {
+            throw new IOException("The metadata change was rejected: " + refused.reason());
         }
         throw new CommitUnknownException(
-                result instanceof Proposal.Undecided undecided ? undecided.why() : "the request timed out",
-                node.restartWanted().isComplete());
+                result instanceof Proposal.Undecided undecided ? undecided.reason() : "the request timed out",
+                node.restartRequested().isComplete());
     }
 
-    private void onEffective(ClusterState next) {
+    private void onCommitted(ClusterState next) {
         state = next;
         listeners.forEach(listener -> listener.accept(next));
     }

@@ -28,7 +28,7 @@ final class HazelcastMembership implements Membership, MembershipListener {
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
     /** The address of each broker when it last left. */
-    private final Map<Integer, InetSocketAddress> leftAt = new ConcurrentHashMap<>();
+    private final Map<Integer, InetSocketAddress> departedAddresses = new ConcurrentHashMap<>();
 
     HazelcastMembership(Cluster cluster) {
         this.cluster = cluster;
@@ -54,48 +54,48 @@ final class HazelcastMembership implements Membership, MembershipListener {
     }
 
     /** Returns the addresses of the other members by node ID. */
-    public Map<Integer, String> places() {
+    public Map<Integer, String> peerAddresses() {
         Map<Integer, String> places = new LinkedHashMap<>();
         for (Member member : cluster.getMembers()) {
             InetSocketAddress address = member.getSocketAddress();
             if (!member.localMember() && !address.isUnresolved()) {
                 nodeIdOf(member)
                         .ifPresent(nodeId ->
-                                places.put(nodeId, SeedAddress.inNumbers(address.getAddress(), address.getPort())));
+                                places.put(nodeId, SeedAddress.formatNumeric(address.getAddress(), address.getPort())));
             }
         }
         return places;
     }
 
     @Override
-    public Map<Integer, Integer> followed() {
+    public Map<Integer, Integer> supportedLevels() {
         Map<Integer, Integer> followed = new LinkedHashMap<>();
         for (Member member : cluster.getMembers()) {
-            nodeIdOf(member).ifPresent(nodeId -> followed.merge(nodeId, followedBy(member), Math::min));
+            nodeIdOf(member).ifPresent(nodeId -> followed.merge(nodeId, supportedLevelOf(member), Math::min));
         }
         return followed;
     }
 
-    boolean knowsElections(int nodeId) {
+    boolean supportsElections(int nodeId) {
         return cluster.getMembers().stream()
                 .filter(member -> nodeIdOf(member).filter(id -> id == nodeId).isPresent())
-                .allMatch(HazelcastMembership::knowsElections);
+                .allMatch(HazelcastMembership::supportsElections);
     }
 
-    private static boolean knowsElections(Member member) {
+    private static boolean supportsElections(Member member) {
         return member.getAttribute(HazelcastSettings.REGISTER) != null
-                && followedBy(member) >= ChangeKind.JOURNALS_ELECT.number();
+                && supportedLevelOf(member) >= ChangeKind.JOURNALS_ELECT.number();
     }
 
-    private static int followedBy(Member member) {
-        return Optional.ofNullable(member.getAttribute(HazelcastSettings.FOLLOWS))
+    private static int supportedLevelOf(Member member) {
+        return Optional.ofNullable(member.getAttribute(HazelcastSettings.SUPPORTED_LEVEL))
                 .map(Integer::valueOf)
                 .orElse(ChangeKind.FIRST.number());
     }
 
     /** Returns whether all members support leader election. */
-    boolean allKnowElections() {
-        return cluster.getMembers().stream().allMatch(HazelcastMembership::knowsElections);
+    boolean allSupportElections() {
+        return cluster.getMembers().stream().allMatch(HazelcastMembership::supportsElections);
     }
 
     /** Returns whether another member participates in a head register. A member without the attribute does. */
@@ -117,15 +117,15 @@ final class HazelcastMembership implements Membership, MembershipListener {
     @Override
     public Set<Integer> stopped() {
         Set<Integer> members = members().keySet();
-        return leftAt.entrySet().stream()
-                .filter(left -> !members.contains(left.getKey()) && MemberProbe.findsNobodyAt(left.getValue()))
+        return departedAddresses.entrySet().stream()
+                .filter(left -> !members.contains(left.getKey()) && MemberProbe.isConnectionRefused(left.getValue()))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
 
     /** Returns the addresses of the brokers that left and have not rejoined. */
     Set<InetSocketAddress> departed() {
-        Set<InetSocketAddress> departed = new HashSet<>(leftAt.values());
+        Set<InetSocketAddress> departed = new HashSet<>(departedAddresses.values());
         cluster.getMembers().forEach(member -> departed.remove(member.getSocketAddress()));
         return departed;
     }
@@ -141,7 +141,8 @@ final class HazelcastMembership implements Membership, MembershipListener {
     @Override
     public void memberRemoved(MembershipEvent event) {
         nodeIdOf(event.getMember())
-                .ifPresent(nodeId -> leftAt.put(nodeId, event.getMember().getSocketAddress()));
+                .ifPresent(nodeId ->
+                        departedAddresses.put(nodeId, event.getMember().getSocketAddress()));
         log.info(
                 "Broker {} left the cluster",
                 nodeIdOf(event.getMember()).map(Object::toString).orElse("?"));
@@ -149,7 +150,7 @@ final class HazelcastMembership implements Membership, MembershipListener {
     }
 
     /** Returns the older member that has the same node ID as this one, if any. */
-    Optional<Member> elderOf(int nodeId) {
+    Optional<Member> olderDuplicateOf(int nodeId) {
         for (Member member : cluster.getMembers()) {
             if (member.localMember()) {
                 return Optional.empty();

@@ -8,10 +8,10 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.instance.impl.HazelcastInstanceFactory;
-import io.millrace.metadata.log.NewerVersionException;
-import io.millrace.metadata.quorum.InitialVoters;
 import io.millrace.cluster.register.RegisterDriver;
 import io.millrace.common.Clock;
+import io.millrace.metadata.log.NewerVersionException;
+import io.millrace.metadata.quorum.InitialVoters;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -37,16 +37,16 @@ public final class HazelcastNode implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(HazelcastNode.class);
 
     /** A just-killed process with the same node ID remains a member until the others detect its failure. */
-    private static final long DUPLICATE_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(15);
+    private static final long DUPLICATE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(15);
 
     /** A few times the duration of a split-brain merge. */
-    private static final Duration SPLIT_PATIENCE = Duration.ofSeconds(30);
+    private static final Duration SPLIT_BRAIN_TIMEOUT = Duration.ofSeconds(30);
 
     /**
      * A broker that requires TLS rejects the probe immediately. One that is starting concurrently does not respond yet
      * and should not delay startup; {@link SeedJoiner} reports a late rejection.
      */
-    private static final int REFUSAL_MS = 300;
+    private static final int TLS_PROBE_TIMEOUT_MS = 300;
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -55,17 +55,17 @@ public final class HazelcastNode implements AutoCloseable {
     private final HazelcastMembership membership;
     private final NodeAddressCache clusterManager;
     private final Clock clock;
-    private final Promise<String> restartWanted = Promise.promise();
+    private final Promise<String> restartRequested = Promise.promise();
     private volatile boolean closing;
 
     /**
      * Why this broker is terminating its own member. The code that first detects the termination does not know the
      * cause.
      */
-    private volatile Optional<String> endedFor = Optional.empty();
+    private volatile Optional<String> terminationReason = Optional.empty();
 
     private final int cpMemberCount;
-    private final SeedListVoters founders;
+    private final SeedListVoters initialVoters;
     private final Optional<MemberTls> tls;
 
     private HazelcastNode(
@@ -74,11 +74,11 @@ public final class HazelcastNode implements AutoCloseable {
         this.names = names;
         this.clock = clock;
         this.cpMemberCount = settings.cpMemberCount();
-        this.founders = new SeedListVoters(
+        this.initialVoters = new SeedListVoters(
                 instance.getCluster(),
                 settings.seeds(),
                 new InetSocketAddress(settings.host(), settings.port()),
-                settings.leastFounders());
+                settings.minInitialVoters());
         this.tls = settings.tls();
         this.membership = new HazelcastMembership(instance.getCluster());
         this.clusterManager = new NodeAddressCache(instance, membership);
@@ -92,12 +92,12 @@ public final class HazelcastNode implements AutoCloseable {
      */
     public static HazelcastNode start(ClusterSettings settings, Clock clock) throws IOException {
         if (settings.tls().isEmpty()) {
-            refuseToKnock(settings);
+            failIfPeersRequireTls(settings);
         }
         ClusterNameInterceptor names = new ClusterNameInterceptor(settings.register() == RegisterMode.NEVER);
         HazelcastNode node = new HazelcastNode(instance(settings, names), names, settings, clock);
         try {
-            node.refuseDuplicate(settings);
+            node.failIfDuplicateId(settings);
         } catch (IOException refused) {
             node.close();
             throw refused;
@@ -127,27 +127,28 @@ public final class HazelcastNode implements AutoCloseable {
     }
 
     /** Fails fast, because Hazelcast would spend minutes trying to join brokers that require a certificate. */
-    private static void refuseToKnock(ClusterSettings settings) throws IOException {
+    private static void failIfPeersRequireTls(ClusterSettings settings) throws IOException {
         Optional<InetSocketAddress> closed = settings.seeds().parallelStream()
                 .flatMap(seed -> SeedAddress.parse(seed).stream())
-                .flatMap(seed -> seed.machines().stream().map(machine -> new InetSocketAddress(machine, seed.port())))
-                .filter(address -> MemberProbe.of(address, Optional.empty(), REFUSAL_MS) == MemberProbe.REFUSED)
+                .flatMap(seed -> seed.resolve().stream().map(machine -> new InetSocketAddress(machine, seed.port())))
+                .filter(address ->
+                        MemberProbe.of(address, Optional.empty(), TLS_PROBE_TIMEOUT_MS) == MemberProbe.REFUSED)
                 .findFirst();
         if (closed.isPresent()) {
             throw new IOException(
                     ("The broker at %s requires inter-broker mTLS, but this broker has no cluster CA file. Copy"
                                     + " the file from that broker and set cluster.ca to its path.")
-                            .formatted(SeedAddress.inNumbers(
+                            .formatted(SeedAddress.formatNumeric(
                                     closed.get().getAddress(), closed.get().getPort())));
         }
     }
 
-    private void refuseDuplicate(ClusterSettings settings) throws IOException {
-        long deadlineNanos = clock.nowNanos() + DUPLICATE_PATIENCE_NANOS;
-        Optional<Member> elder = membership.elderOf(settings.nodeId());
+    private void failIfDuplicateId(ClusterSettings settings) throws IOException {
+        long deadlineNanos = clock.nowNanos() + DUPLICATE_TIMEOUT_NANOS;
+        Optional<Member> elder = membership.olderDuplicateOf(settings.nodeId());
         while (elder.isPresent() && clock.nowNanos() < deadlineNanos) {
             LockSupport.parkNanos(POLL_NANOS);
-            elder = membership.elderOf(settings.nodeId());
+            elder = membership.olderDuplicateOf(settings.nodeId());
         }
         if (elder.isPresent()) {
             throw new IOException("Node ID %d is already in use by the broker at %s. Set node.id to a different value."
@@ -173,7 +174,7 @@ public final class HazelcastNode implements AutoCloseable {
      * @param onSecured called with the host and port of each remote event bus that accepts TLS, before connecting to it
      */
     public void announceTls(EventBusOptions eventBus, BiConsumer<String, Integer> onSecured) {
-        eventBus.setClusterNodeMetadata(NodeAddressCache.secured());
+        eventBus.setClusterNodeMetadata(NodeAddressCache.tlsMetadata());
         clusterManager.onSecured(onSecured);
     }
 
@@ -181,35 +182,35 @@ public final class HazelcastNode implements AutoCloseable {
      * Keeps this broker reachable over the event bus even after others considered it dead. Call once, with the Vert.x
      * instance that uses {@link #clusterManager}.
      */
-    public void keepWithinReach(Vertx vertx) {
-        keepWithinReach(vertx, SPLIT_PATIENCE);
+    public void keepReachable(Vertx vertx) {
+        keepReachable(vertx, SPLIT_BRAIN_TIMEOUT);
     }
 
-    /** Like {@link #keepWithinReach(Vertx)}, with a custom timeout for a split brain to heal. */
-    void keepWithinReach(Vertx vertx, Duration splitPatience) {
+    /** Like {@link #keepReachable(Vertx)}, with a custom timeout for a split brain to heal. */
+    void keepReachable(Vertx vertx, Duration splitPatience) {
         AddressRenewal renewal = new AddressRenewal(vertx, clusterManager);
         membership.onChange(renewal::onChange);
-        renewal.start(AddressRenewal.LOOK_MS);
+        renewal.start(AddressRenewal.CHECK_INTERVAL_MS);
         new SplitBrainDetector(
                         vertx,
                         () -> membership.members().size(),
                         membership::departed,
                         clock,
                         splitPatience,
-                        why -> endAndRestart(vertx, why),
+                        why -> terminateAndRestart(vertx, why),
                         address -> MemberProbe.of(address, tls) == MemberProbe.ANSWERED)
                 .start();
         new StuckPromotionDetector(
-                        () -> isRunning() && StuckPromotionDetector.isTakingOver(instance),
-                        why -> endAndRestart(vertx, why))
+                        () -> isRunning() && StuckPromotionDetector.isPromoting(instance),
+                        why -> terminateAndRestart(vertx, why))
                 .start(vertx);
     }
 
     /** Persists the addresses of the other brokers for the next start, now and after each membership change. */
-    public void noteWhoIsMet(Vertx vertx, KnownPeersFile met, Supplier<Set<Integer>> registered) {
+    public void persistKnownPeers(Vertx vertx, KnownPeersFile met, Supplier<Set<Integer>> registered) {
         Context inTurn = vertx.getOrCreateContext();
         Runnable note = () -> inTurn.executeBlocking(() -> {
-            met.note(membership.places(), registered.get());
+            met.update(membership.peerAddresses(), registered.get());
             return null;
         });
         membership.onChange(note);
@@ -226,7 +227,7 @@ public final class HazelcastNode implements AutoCloseable {
         try {
             return vertx.await();
         } catch (HazelcastException notTaken) {
-            wantRestart("the other brokers could not admit this broker to the cluster");
+            requestRestart("the other brokers could not admit this broker to the cluster");
             throw new IOException(
                     "The other brokers could not admit this broker to the cluster: " + notTaken.getMessage(), notTaken);
         }
@@ -241,35 +242,35 @@ public final class HazelcastNode implements AutoCloseable {
     }
 
     /** Completes with the reason, as a sentence fragment, when this broker can recover only by restarting. */
-    public Future<String> restartWanted() {
-        return restartWanted.future();
+    public Future<String> restartRequested() {
+        return restartRequested.future();
     }
 
     /**
      * Terminates the member before requesting a restart, because a graceful shutdown would wait for members that are
      * gone.
      */
-    public void endAndRestart(Vertx vertx, String why) {
+    public void terminateAndRestart(Vertx vertx, String why) {
         closing = true;
-        endedFor = Optional.of(why);
+        terminationReason = Optional.of(why);
         vertx.executeBlocking(() -> {
                     instance.getLifecycleService().terminate();
                     return null;
                 })
-                .onComplete(ended -> wantRestart(why));
+                .onComplete(ended -> requestRestart(why));
     }
 
     /** Hazelcast shuts itself down when it runs out of memory. */
     private void onLifecycle(LifecycleEvent event) {
         if (event.getState() == LifecycleEvent.LifecycleState.SHUTDOWN && !closing) {
-            wantRestart("the Hazelcast member shut down unexpectedly");
+            requestRestart("the Hazelcast member shut down unexpectedly");
         }
     }
 
     /** Signals that this broker can recover only by restarting. */
-    void wantRestart(String seen) {
-        String why = endedFor.orElse(seen);
-        if (restartWanted.tryComplete(why)) {
+    void requestRestart(String seen) {
+        String why = terminationReason.orElse(seen);
+        if (restartRequested.tryComplete(why)) {
             log.error("This broker must restart: {}", why);
         }
     }
@@ -294,10 +295,10 @@ public final class HazelcastNode implements AutoCloseable {
                         nodeId,
                         instance,
                         cpMemberCount,
-                        founders,
+                        initialVoters,
                         random,
-                        membership::allKnowElections,
-                        this::wantRestart,
+                        membership::allSupportElections,
+                        this::requestRestart,
                         onNewer));
     }
 
@@ -307,8 +308,8 @@ public final class HazelcastNode implements AutoCloseable {
     }
 
     /** Returns a broker from the seed list that is running but belongs to a separate cluster. Probes sockets. */
-    Optional<InetSocketAddress> namedOutside() {
-        return founders.outside(address -> MemberProbe.of(address, tls) == MemberProbe.ANSWERED);
+    Optional<InetSocketAddress> seedInOtherCluster() {
+        return initialVoters.seedInOtherCluster(address -> MemberProbe.of(address, tls) == MemberProbe.ANSWERED);
     }
 
     /** Called when this broker's metadata log switches to leader election. */
@@ -317,8 +318,8 @@ public final class HazelcastNode implements AutoCloseable {
     }
 
     /** Returns the policy for which brokers may bootstrap a cluster. */
-    InitialVoters founders() {
-        return founders;
+    InitialVoters initialVoters() {
+        return initialVoters;
     }
 
     HazelcastInstance instance() {

@@ -26,7 +26,7 @@ final class HazelcastSettings {
     static final String REGISTER = "millrace.register";
 
     /** Member attribute: the highest feature level that the broker supports. Older versions do not set it. */
-    static final String FOLLOWS = "millrace.follows";
+    static final String SUPPORTED_LEVEL = "millrace.follows";
 
     /** Without this attribute, Vert.x rejects an instance that it did not start itself. */
     private static final String VERTX_NODE_ID = "__vertx.nodeId";
@@ -48,7 +48,7 @@ final class HazelcastSettings {
                 .setAttribute(NODE_ID, Integer.toString(settings.nodeId()))
                 .setAttribute(INCARNATION, settings.incarnation().toString())
                 .setAttribute(REGISTER, Boolean.toString(settings.cpMemberCount() > 0))
-                .setAttribute(FOLLOWS, Integer.toString(ChangeKind.HIGHEST))
+                .setAttribute(SUPPORTED_LEVEL, Integer.toString(ChangeKind.HIGHEST))
                 .setAttribute(VERTX_NODE_ID, settings.incarnation().toString());
         network(config, settings);
         HazelcastTuning.apply(config, settings.cpMemberCount());
@@ -63,7 +63,7 @@ final class HazelcastSettings {
     }
 
     private static void network(Config config, ClusterSettings settings) {
-        ServerSocketEndpointConfig port = MemberPort.only(config);
+        ServerSocketEndpointConfig port = MemberPort.restrictToMembers(config);
         port.setPort(settings.port()).setPortAutoIncrement(false).setSocketConnectTimeoutSeconds(CONNECT_SECONDS);
         // Unless this is enabled, Hazelcast does not request MemberExtension's interceptor.
         port.setSocketInterceptorConfig(

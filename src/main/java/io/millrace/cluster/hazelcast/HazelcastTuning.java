@@ -31,7 +31,7 @@ final class HazelcastTuning {
     private static final String CONNECTION_FAULTS = "2";
 
     /** The maximum backoff between attempts to reach the register's leader during a leader change. */
-    private static final String RETRY_PAUSE_MS = "50";
+    private static final String RETRY_BACKOFF_MS = "50";
 
     /**
      * The minimum interval at which a CP follower checks its leader; Hazelcast adds up to one second of jitter. It
@@ -71,7 +71,7 @@ final class HazelcastTuning {
                         "hazelcast.wait.seconds.before.join",
                         "0") // no need to batch joins: there is little data to migrate
                 .setProperty("hazelcast.connection.monitor.max.faults", CONNECTION_FAULTS)
-                .setProperty("hazelcast.invocation.retry.pause.millis", RETRY_PAUSE_MS)
+                .setProperty("hazelcast.invocation.retry.pause.millis", RETRY_BACKOFF_MS)
                 .setProperty("hazelcast.heartbeat.failuredetector.type", "deadline")
                 .setProperty("hazelcast.heartbeat.interval.seconds", "1")
                 .setProperty("hazelcast.max.no.heartbeat.seconds", "5")

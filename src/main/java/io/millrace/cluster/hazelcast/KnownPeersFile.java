@@ -26,15 +26,15 @@ public final class KnownPeersFile {
     private static final String FILE_NAME = "millrace-nodes";
 
     private final Path file;
-    private volatile Map<Integer, String> places;
+    private volatile Map<Integer, String> addressesByNodeId;
 
-    private KnownPeersFile(Path file, Map<Integer, String> places) {
+    private KnownPeersFile(Path file, Map<Integer, String> addressesByNodeId) {
         this.file = file;
-        this.places = places;
+        this.addressesByNodeId = addressesByNodeId;
     }
 
     /** Loads the addresses stored in a log directory. There are none if the file is missing or not in this format. */
-    public static KnownPeersFile in(Path directory) throws IOException {
+    public static KnownPeersFile load(Path directory) throws IOException {
         Path file = directory.resolve(FILE_NAME);
         Map<Integer, String> places = new TreeMap<>();
         if (Files.exists(file)) {
@@ -53,7 +53,7 @@ public final class KnownPeersFile {
     }
 
     Collection<String> addresses() {
-        return places.values();
+        return addressesByNodeId.values();
     }
 
     /**
@@ -62,11 +62,11 @@ public final class KnownPeersFile {
      * @param members addresses by node ID
      * @param registered all registered brokers; the addresses of any others are dropped
      */
-    public void note(Map<Integer, String> members, Set<Integer> registered) {
-        Map<Integer, String> next = new TreeMap<>(places);
+    public void update(Map<Integer, String> members, Set<Integer> registered) {
+        Map<Integer, String> next = new TreeMap<>(addressesByNodeId);
         next.keySet().retainAll(registered);
         next.putAll(members);
-        if (next.equals(places)) {
+        if (next.equals(addressesByNodeId)) {
             return;
         }
         String lines = next.entrySet().stream()
@@ -75,7 +75,7 @@ public final class KnownPeersFile {
         try {
             // An update lost in a power failure is rewritten on the next change; no guarantee depends on it.
             FileReplacement.write(file, ByteBuffer.wrap(lines.getBytes(StandardCharsets.UTF_8)), Durability.CONTENT);
-            places = next;
+            addressesByNodeId = next;
         } catch (IOException failed) {
             LOG.warn("Failed to save the addresses of the other brokers to {}: {}", file, failed.toString());
         }

@@ -7,9 +7,9 @@ import java.net.InetSocketAddress;
 /**
  * Provides Hazelcast with this broker's bind address and public address. Immutable.
  *
- * @param told the address at which the other brokers reach it, which may differ from the bind address
+ * @param advertised the address at which the other brokers reach it, which may differ from the bind address
  */
-record LocalAddressProvider(InetSocketAddress bound, InetSocketAddress told) implements MemberAddressProvider {
+record LocalAddressProvider(InetSocketAddress bound, InetSocketAddress advertised) implements MemberAddressProvider {
     @Override
     public InetSocketAddress getBindAddress() {
         return bound;
@@ -22,11 +22,11 @@ record LocalAddressProvider(InetSocketAddress bound, InetSocketAddress told) imp
 
     @Override
     public InetSocketAddress getPublicAddress() {
-        return told;
+        return advertised;
     }
 
     @Override
     public InetSocketAddress getPublicAddress(EndpointQualifier qualifier) {
-        return told;
+        return advertised;
     }
 }

@@ -24,10 +24,13 @@ final class MemberContext extends DefaultNodeContext {
 
     @Override
     public Joiner createJoiner(Node node) {
-        names.begin(node);
+        names.attach(node);
         return settings.seeds().isEmpty()
                 ? super.createJoiner(node)
                 : new SeedJoiner(
-                        node, settings.seeds(), settings.met(), settings.tls().isPresent());
+                        node,
+                        settings.seeds(),
+                        settings.knownPeers(),
+                        settings.tls().isPresent());
     }
 }

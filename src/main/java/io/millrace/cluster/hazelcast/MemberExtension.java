@@ -10,21 +10,21 @@ import java.util.function.Function;
 
 /** Routes a Hazelcast member's connections through a {@link MemberTlsInterceptor}, because the open-source edition has no TLS. */
 final class MemberExtension extends DefaultNodeExtension {
-    private final MemberTlsInterceptor door;
+    private final MemberTlsInterceptor tlsInterceptor;
 
-    MemberExtension(Node node, MemberTlsInterceptor door) {
+    MemberExtension(Node node, MemberTlsInterceptor tlsInterceptor) {
         super(node);
-        this.door = door;
+        this.tlsInterceptor = tlsInterceptor;
     }
 
     @Override
     public MemberSocketInterceptor getSocketInterceptor(EndpointQualifier endpoint) {
-        return door;
+        return tlsInterceptor;
     }
 
     @Override
     public Function<EndpointQualifier, ChannelInitializer> createChannelInitializerFn(ServerContext server) {
         Function<EndpointQualifier, ChannelInitializer> hazelcast = super.createChannelInitializerFn(server);
-        return endpoint -> door.before(hazelcast.apply(endpoint));
+        return endpoint -> tlsInterceptor.wrapInitializer(hazelcast.apply(endpoint));
     }
 }

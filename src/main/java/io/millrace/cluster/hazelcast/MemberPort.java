@@ -23,21 +23,21 @@ final class MemberPort {
      * Returns the config of the member port, preserving the settings from a config file in either of Hazelcast's two
      * network formats.
      */
-    static ServerSocketEndpointConfig only(Config config) {
+    static ServerSocketEndpointConfig restrictToMembers(Config config) {
         AdvancedNetworkConfig advanced = config.getAdvancedNetworkConfig();
         if (!advanced.isEnabled()) {
-            takeOver(config.getNetworkConfig(), advanced);
+            copySettings(config.getNetworkConfig(), advanced);
             advanced.setEnabled(true);
         }
-        advanced.getEndpointConfigs().keySet().removeIf(MemberPort::isForOthers);
+        advanced.getEndpointConfigs().keySet().removeIf(MemberPort::isNonMemberEndpoint);
         return (ServerSocketEndpointConfig)
                 Objects.requireNonNull(advanced.getEndpointConfigs().get(EndpointQualifier.MEMBER));
     }
 
-    private static boolean isForOthers(EndpointQualifier endpoint) {
+    private static boolean isNonMemberEndpoint(EndpointQualifier endpoint) {
         boolean others = endpoint.getType() != ProtocolType.MEMBER;
         if (others) {
-            ignored(endpoint.getType().toString());
+            warnIgnored(endpoint.getType().toString());
         }
         return others;
     }
@@ -47,7 +47,7 @@ final class MemberPort {
      * must not run without it.
      */
     @SuppressWarnings("deprecation")
-    private static void takeOver(NetworkConfig from, AdvancedNetworkConfig to) {
+    private static void copySettings(NetworkConfig from, AdvancedNetworkConfig to) {
         ServerSocketEndpointConfig port = new ServerSocketEndpointConfig()
                 .setPublicAddress(from.getPublicAddress())
                 .setReuseAddress(from.isReuseAddress())
@@ -60,14 +60,14 @@ final class MemberPort {
                 .setIcmpFailureDetectorConfig(from.getIcmpFailureDetectorConfig())
                 .setMemberAddressProviderConfig(from.getMemberAddressProviderConfig());
         if (from.getRestApiConfig().isEnabledAndNotEmpty()) {
-            ignored(ProtocolType.REST.toString());
+            warnIgnored(ProtocolType.REST.toString());
         }
         if (from.getMemcacheProtocolConfig().isEnabled()) {
-            ignored(ProtocolType.MEMCACHE.toString());
+            warnIgnored(ProtocolType.MEMCACHE.toString());
         }
     }
 
-    private static void ignored(String protocol) {
+    private static void warnIgnored(String protocol) {
         LOG.warn(
                 "Ignoring the {} endpoint that is enabled in the cluster.config file: any client that reaches"
                         + " it could modify the cluster metadata",

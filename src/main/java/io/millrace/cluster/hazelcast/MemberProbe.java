@@ -20,14 +20,14 @@ enum MemberProbe {
 
     SILENT;
 
-    static final byte[] WORD = "HZC".getBytes(StandardCharsets.US_ASCII);
-    static final byte[] REFUSAL = "HZX".getBytes(StandardCharsets.US_ASCII);
+    static final byte[] PROTOCOL_HEADER = "HZC".getBytes(StandardCharsets.US_ASCII);
+    static final byte[] REJECTION = "HZX".getBytes(StandardCharsets.US_ASCII);
 
-    private static final int ANSWER_WITHIN_MS = 1_000;
+    private static final int RESPONSE_TIMEOUT_MS = 1_000;
 
     /** Probes a broker as a member, with or without TLS. */
     static MemberProbe of(InetSocketAddress address, Optional<MemberTls> tls) {
-        return of(address, tls, ANSWER_WITHIN_MS);
+        return of(address, tls, RESPONSE_TIMEOUT_MS);
     }
 
     /** Probes a broker with the given timeout. */
@@ -35,34 +35,35 @@ enum MemberProbe {
         try (Socket socket = new Socket()) {
             socket.connect(address, withinMs);
             socket.setSoTimeout(withinMs);
-            return tls.isPresent() ? secretly(socket, address, tls.get()) : on(socket);
+            return tls.isPresent() ? probeWithTls(socket, address, tls.get()) : probe(socket);
         } catch (IOException silent) {
             return SILENT;
         }
     }
 
     /** Returns whether the host refuses the connection, which shows that nothing listens on the port. */
-    static boolean findsNobodyAt(InetSocketAddress address) {
+    static boolean isConnectionRefused(InetSocketAddress address) {
         try (Socket socket = new Socket()) {
-            socket.connect(address, ANSWER_WITHIN_MS);
+            socket.connect(address, RESPONSE_TIMEOUT_MS);
             return false;
         } catch (IOException failed) {
             return failed instanceof ConnectException;
         }
     }
 
-    private static MemberProbe secretly(Socket socket, InetSocketAddress address, MemberTls tls) throws IOException {
+    private static MemberProbe probeWithTls(Socket socket, InetSocketAddress address, MemberTls tls)
+            throws IOException {
         try (SSLSocket secured = (SSLSocket) tls.context()
                 .getSocketFactory()
                 .createSocket(socket, address.getHostString(), address.getPort(), true)) {
-            return on(secured);
+            return probe(secured);
         }
     }
 
-    private static MemberProbe on(Socket socket) throws IOException {
-        socket.getOutputStream().write(WORD);
+    private static MemberProbe probe(Socket socket) throws IOException {
+        socket.getOutputStream().write(PROTOCOL_HEADER);
         InputStream in = socket.getInputStream();
-        byte[] answer = in.readNBytes(WORD.length);
-        return Arrays.equals(answer, WORD) ? ANSWERED : Arrays.equals(answer, REFUSAL) ? REFUSED : SILENT;
+        byte[] answer = in.readNBytes(PROTOCOL_HEADER.length);
+        return Arrays.equals(answer, PROTOCOL_HEADER) ? ANSWERED : Arrays.equals(answer, REJECTION) ? REFUSED : SILENT;
     }
 }

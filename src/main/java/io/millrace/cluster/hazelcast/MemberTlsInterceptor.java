@@ -25,23 +25,23 @@ import org.slf4j.LoggerFactory;
  * Requires a certificate from the cluster's CA on every Hazelcast connection. Hazelcast passes each socket here before
  * reading from it. The socket is either rejected, or returned with TLS installed in front of Hazelcast's decoders.
  *
- * <p>Thread-safe because its state is. Bounded by the number of sockets being opened and by {@link #TOLD_MAX}.
+ * <p>Thread-safe because its state is. Bounded by the number of sockets being opened and by {@link #MAX_LOGGED_REJECTIONS}.
  */
 final class MemberTlsInterceptor implements MemberSocketInterceptor {
     private static final Logger LOG = LoggerFactory.getLogger(MemberTlsInterceptor.class);
-    private static final int PATIENCE_MS = 5_000;
-    private static final int TOLD_MAX = 100;
+    private static final int HANDSHAKE_TIMEOUT_MS = 5_000;
+    private static final int MAX_LOGGED_REJECTIONS = 100;
 
     private final MemberTls tls;
-    private final Map<Socket, Entrance> open = Collections.synchronizedMap(new WeakHashMap<>());
-    private final Set<String> told = ConcurrentHashMap.newKeySet();
+    private final Map<Socket, Admission> open = Collections.synchronizedMap(new WeakHashMap<>());
+    private final Set<String> loggedRejections = ConcurrentHashMap.newKeySet();
 
     /** How a socket was admitted. */
-    private sealed interface Entrance {
-        record Private(SSLEngine engine) implements Entrance {}
+    private sealed interface Admission {
+        record Private(SSLEngine engine) implements Admission {}
 
         /** A plaintext connection, with the bytes that were read to detect its protocol. */
-        record Plain(ByteBuffer begun) implements Entrance {}
+        record Plain(ByteBuffer begun) implements Admission {}
     }
 
     MemberTlsInterceptor(MemberTls tls) {
@@ -53,15 +53,15 @@ final class MemberTlsInterceptor implements MemberSocketInterceptor {
 
     @Override
     public void onAccept(Socket socket) throws IOException {
-        socket.setSoTimeout(PATIENCE_MS);
-        byte[] begun = socket.getInputStream().readNBytes(MemberProbe.WORD.length);
+        socket.setSoTimeout(HANDSHAKE_TIMEOUT_MS);
+        byte[] begun = socket.getInputStream().readNBytes(MemberProbe.PROTOCOL_HEADER.length);
         if (begun.length == 0 || begun[0] == Handshake.HANDSHAKE) {
-            shake(socket, false, begun);
-        } else if (!tls.required() && Arrays.equals(begun, MemberProbe.WORD)) {
-            open.put(socket, new Entrance.Plain(ByteBuffer.wrap(begun)));
+            handshake(socket, false, begun);
+        } else if (!tls.required() && Arrays.equals(begun, MemberProbe.PROTOCOL_HEADER)) {
+            open.put(socket, new Admission.Plain(ByteBuffer.wrap(begun)));
         } else {
-            socket.getOutputStream().write(MemberProbe.REFUSAL);
-            throw refused(
+            socket.getOutputStream().write(MemberProbe.REJECTION);
+            throw reject(
                     socket,
                     "it does not use TLS, because cluster.ca is not set on that broker",
                     new IOException("no TLS"));
@@ -71,21 +71,21 @@ final class MemberTlsInterceptor implements MemberSocketInterceptor {
 
     @Override
     public void onConnect(Socket socket) throws IOException {
-        socket.setSoTimeout(PATIENCE_MS);
+        socket.setSoTimeout(HANDSHAKE_TIMEOUT_MS);
         if (tls.required() || speaksTls((InetSocketAddress) socket.getRemoteSocketAddress())) {
-            shake(socket, true, new byte[0]);
+            handshake(socket, true, new byte[0]);
         } else {
-            open.put(socket, new Entrance.Plain(ByteBuffer.allocate(0)));
+            open.put(socket, new Admission.Plain(ByteBuffer.allocate(0)));
         }
         socket.setSoTimeout(0);
     }
 
-    private void shake(Socket socket, boolean client, byte[] begun) throws IOException {
+    private void handshake(Socket socket, boolean client, byte[] begun) throws IOException {
         SSLEngine engine = tls.engine(client);
         try {
             new Handshake(engine, socket).complete(begun);
         } catch (SSLException unbelieved) {
-            throw refused(
+            throw reject(
                     socket,
                     "its certificate is not signed by a CA that this broker trusts (cluster.ca), or it does not"
                             + " trust this broker's certificate: " + unbelieved.getMessage(),
@@ -95,14 +95,14 @@ final class MemberTlsInterceptor implements MemberSocketInterceptor {
         } catch (IOException broken) {
             // A peer that only probes for TLS disconnects this way.
             throw client
-                    ? refused(
+                    ? reject(
                             socket,
                             "it aborted the TLS handshake, because that broker has a different cluster.ca or none",
                             broken)
                     : broken;
         }
-        told.removeIf(message -> message.startsWith(host(socket) + " "));
-        open.put(socket, new Entrance.Private(engine));
+        loggedRejections.removeIf(message -> message.startsWith(host(socket) + " "));
+        open.put(socket, new Admission.Private(engine));
     }
 
     /**
@@ -111,18 +111,18 @@ final class MemberTlsInterceptor implements MemberSocketInterceptor {
      */
     private boolean speaksTls(InetSocketAddress remote) throws IOException {
         try (Socket socket = new Socket()) {
-            socket.connect(remote, PATIENCE_MS);
-            socket.setSoTimeout(PATIENCE_MS);
-            return new Handshake(tls.engine(true), socket).isAnswered();
+            socket.connect(remote, HANDSHAKE_TIMEOUT_MS);
+            socket.setSoTimeout(HANDSHAKE_TIMEOUT_MS);
+            return new Handshake(tls.engine(true), socket).peerSupportsTls();
         } catch (SocketException ended) {
             return false;
         }
     }
 
     /** Logs the rejection once per host and reason, until a broker from that host is admitted. */
-    private IOException refused(Socket socket, String why, IOException cause) {
+    private IOException reject(Socket socket, String why, IOException cause) {
         String message = host(socket) + " is not a member of this cluster: " + why;
-        if (told.size() < TOLD_MAX && told.add(message)) {
+        if (loggedRejections.size() < MAX_LOGGED_REJECTIONS && loggedRejections.add(message)) {
             LOG.warn("{}", message);
         }
         return new IOException(message, cause);
@@ -133,14 +133,14 @@ final class MemberTlsInterceptor implements MemberSocketInterceptor {
     }
 
     /** Installs the TLS handlers in front of Hazelcast's own channel pipeline. */
-    ChannelInitializer before(ChannelInitializer hazelcast) {
+    ChannelInitializer wrapInitializer(ChannelInitializer hazelcast) {
         return channel -> {
-            Entrance entrance = open.remove(channel.socket());
-            if (entrance instanceof Entrance.Private secured) {
+            Admission entrance = open.remove(channel.socket());
+            if (entrance instanceof Admission.Private secured) {
                 channel.inboundPipeline().addLast(new TlsDecoder(secured.engine()));
                 hazelcast.initChannel(channel);
                 channel.outboundPipeline().addLast(new TlsEncoder(secured.engine()));
-            } else if (entrance instanceof Entrance.Plain plain) {
+            } else if (entrance instanceof Admission.Plain plain) {
                 initPlain(channel, plain.begun(), hazelcast);
             } else {
                 throw new IOException("the socket has not passed the handshake handler");

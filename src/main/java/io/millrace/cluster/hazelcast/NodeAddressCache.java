@@ -38,23 +38,23 @@ import org.jspecify.annotations.Nullable;
 final class NodeAddressCache extends HazelcastClusterManager {
     private static final String TLS = "tls";
     private static final String ADDRESSES = "__vertx.subs";
-    private static final String PLACES = "__vertx.nodeInfo";
+    private static final String ENDPOINTS = "__vertx.nodeInfo";
     private static final int READING_THREADS = 2;
 
     /**
      * Bounds the endpoint cache. It keeps entries for former members, because a partitioned process rejoins with the
      * same endpoint.
      */
-    private static final int MOST_PLACES = 256;
+    private static final int MAX_ENDPOINTS = 256;
 
     private final HazelcastInstance instance;
     private final HazelcastMembership membership;
 
     /** This broker's entries in the subscription map. */
-    private final Set<Hearer> own = ConcurrentHashMap.newKeySet();
+    private final Set<Subscription> ownSubscriptions = ConcurrentHashMap.newKeySet();
 
     /** The event bus endpoint of each process, which never changes. */
-    private final Map<String, NodeInfo> places = new ConcurrentHashMap<>();
+    private final Map<String, NodeInfo> endpoints = new ConcurrentHashMap<>();
 
     /** Strong references, because Vert.x shuts down an unreferenced pool. */
     private final List<WorkerExecutorInternal> pools = new CopyOnWriteArrayList<>();
@@ -67,32 +67,32 @@ final class NodeAddressCache extends HazelcastClusterManager {
     private volatile @Nullable Readers readers;
 
     /** The two readers use separate threads, so that overdue subscription lookups do not block endpoint lookups. */
-    private record Readers(AddressLookups addresses, Context places) {}
+    private record Readers(AddressLookups addresses, Context endpoints) {}
 
-    private record Hearer(String address, RegistrationInfo registration) {}
+    private record Subscription(String address, RegistrationInfo registration) {}
 
     NodeAddressCache(HazelcastInstance instance, HazelcastMembership membership) {
         super(instance);
         this.instance = instance;
         this.membership = membership;
         this.members = new AtomicReference<>(membership.members());
-        membership.onChange(this::forgetWhoLeft);
+        membership.onChange(this::evictDeparted);
     }
 
     /**
      * Evicts the cached subscriptions of brokers that left. The superclass does so only after cleaning up the maps,
      * which can take minutes. Routes to the remaining brokers are kept, because they are about to hold an election.
      */
-    private void forgetWhoLeft() {
+    private void evictDeparted() {
         Map<Integer, UUID> now = membership.members();
         Map<Integer, UUID> before = members.getAndSet(now);
         SubscriptionFilter heard = registrations;
         if (heard != null) {
-            heard.forgetOf(node -> !Objects.equals(before.get(node), now.get(node)));
+            heard.invalidateBrokers(node -> !Objects.equals(before.get(node), now.get(node)));
         }
     }
 
-    static JsonObject secured() {
+    static JsonObject tlsMetadata() {
         return new JsonObject().put(TLS, true);
     }
 
@@ -106,9 +106,9 @@ final class NodeAddressCache extends HazelcastClusterManager {
         super.init(vertx);
         AddressLookups addresses = new AddressLookups(
                 reader(vertx, "millrace-addresses"),
-                this::readWhoHears,
+                this::readSubscribers,
                 membership::members,
-                address -> Objects.requireNonNull(registrations).forget(address));
+                address -> Objects.requireNonNull(registrations).invalidate(address));
         readers = new Readers(addresses, reader(vertx, "millrace-places"));
     }
 
@@ -124,22 +124,22 @@ final class NodeAddressCache extends HazelcastClusterManager {
 
     @Override
     public void getNodeInfo(String nodeId, Completable<NodeInfo> asked) {
-        Objects.requireNonNull(readers).places().runOnContext(ignored -> {
-            NodeInfo known = places.get(nodeId);
+        Objects.requireNonNull(readers).endpoints().runOnContext(ignored -> {
+            NodeInfo known = endpoints.get(nodeId);
             if (known != null && isMember(nodeId)) {
                 found(nodeId, known, asked);
             } else {
-                readPlace(nodeId, asked);
+                readEndpoint(nodeId, asked);
             }
         });
     }
 
-    private void readPlace(String nodeId, Completable<NodeInfo> asked) {
+    private void readEndpoint(String nodeId, Completable<NodeInfo> asked) {
         super.getNodeInfo(nodeId, (node, failure) -> {
             if (failure == null) {
                 found(nodeId, node, asked);
             } else {
-                forgetWhoHears(); // The event bus is sending to a departed member, so its cache is stale.
+                invalidateSubscribers(); // The event bus is sending to a departed member, so its cache is stale.
                 asked.fail(failure);
             }
         });
@@ -149,10 +149,10 @@ final class NodeAddressCache extends HazelcastClusterManager {
         if (node.metadata() != null && node.metadata().getBoolean(TLS, false)) {
             onSecured.accept(node.host(), node.port());
         }
-        if (places.size() >= MOST_PLACES) {
-            places.keySet().removeIf(other -> !isMember(other));
+        if (endpoints.size() >= MAX_ENDPOINTS) {
+            endpoints.keySet().removeIf(other -> !isMember(other));
         }
-        places.put(nodeId, node);
+        endpoints.put(nodeId, node);
         asked.succeed(node);
     }
 
@@ -165,7 +165,7 @@ final class NodeAddressCache extends HazelcastClusterManager {
         return membership.incarnations().stream().map(UUID::toString).toList();
     }
 
-    private void forgetWhoHears() {
+    private void invalidateSubscribers() {
         SubscriptionFilter heard = registrations;
         if (heard != null) {
             heard.registrationsLost();
@@ -183,25 +183,26 @@ final class NodeAddressCache extends HazelcastClusterManager {
         Objects.requireNonNull(readers).addresses().find(address, asked);
     }
 
-    private void readWhoHears(String address, Completable<List<RegistrationInfo>> asked) {
+    private void readSubscribers(String address, Completable<List<RegistrationInfo>> asked) {
         SubscriptionFilter heard = Objects.requireNonNull(registrations);
-        heard.reads(address);
+        heard.recordLookup(address);
         super.getRegistrations(
                 address,
-                (found, failure) -> asked.complete(failure == null ? heard.of(address, found) : found, failure));
+                (found, failure) ->
+                        asked.complete(failure == null ? heard.subscribersOf(address, found) : found, failure));
     }
 
     @Override
     public void addRegistration(String address, RegistrationInfo registration, Completable<Void> added) {
         if (!registration.localOnly()) {
-            own.add(new Hearer(address, registration));
+            ownSubscriptions.add(new Subscription(address, registration));
         }
         super.addRegistration(address, registration, added);
     }
 
     @Override
     public void removeRegistration(String address, RegistrationInfo registration, Completable<Void> removed) {
-        own.remove(new Hearer(address, registration));
+        ownSubscriptions.remove(new Subscription(address, registration));
         super.removeRegistration(address, registration, removed);
     }
 
@@ -210,12 +211,12 @@ final class NodeAddressCache extends HazelcastClusterManager {
      * unresponsive.
      */
     boolean isListed() {
-        Set<Hearer> missing = new HashSet<>(own);
+        Set<Subscription> missing = new HashSet<>(ownSubscriptions);
         instance.<String, HazelcastRegistrationInfo>getMultiMap(ADDRESSES)
                 .entrySet()
                 .forEach(entry -> missing.remove(
-                        new Hearer(entry.getKey(), entry.getValue().unwrap())));
-        return missing.isEmpty() && instance.getMap(PLACES).containsKey(getNodeId());
+                        new Subscription(entry.getKey(), entry.getValue().unwrap())));
+        return missing.isEmpty() && instance.getMap(ENDPOINTS).containsKey(getNodeId());
     }
 
     /** A terminated member has already left. */

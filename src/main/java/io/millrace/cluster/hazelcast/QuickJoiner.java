@@ -42,14 +42,14 @@ class QuickJoiner extends TcpIpJoiner {
     private static final int SILENCE_ROUNDS = 50;
 
     /** After this many rounds, stop deferring to a member that has priority to start the cluster. */
-    private static final int TURN_ROUNDS = 2 * SILENCE_ROUNDS;
+    private static final int DEFER_ROUNDS = 2 * SILENCE_ROUNDS;
 
-    private static final int ANSWER_SECONDS = 2;
+    private static final int RESPONSE_TIMEOUT_SECONDS = 2;
 
     /** A member that is not notified of a merge in time finds the other cluster on its own. */
-    private static final int TOLD_WITHIN_SECONDS = 2;
+    private static final int MERGE_NOTIFY_SECONDS = 2;
 
-    private volatile boolean claims;
+    private volatile boolean claimingMastership;
 
     QuickJoiner(Node node) {
         super(node);
@@ -57,7 +57,7 @@ class QuickJoiner extends TcpIpJoiner {
 
     @Override
     public boolean isClaimingMastership() {
-        return claims;
+        return claimingMastership;
     }
 
     /** Returns once this broker has joined a cluster, or the join has timed out. */
@@ -73,7 +73,7 @@ class QuickJoiner extends TcpIpJoiner {
                 if (master.isPresent() && sinceMaster++ % REQUEST_ROUNDS == 0) {
                     clusterJoinManager.sendJoinRequest(master.get());
                 } else if (master.isEmpty()) {
-                    askForMaster(others);
+                    discoverMaster(others);
                 }
                 clusterService.blockOnJoin(ROUND_MS); // or until a master is reported
                 others.removeIf(this::isThisNode);
@@ -83,7 +83,7 @@ class QuickJoiner extends TcpIpJoiner {
                 if (sinceMaster >= MASTER_ROUNDS) {
                     sinceMaster = 0;
                     clusterService.setMasterAddressToJoin(null);
-                } else if (master.isEmpty() && mayBegin(others, round)) {
+                } else if (master.isEmpty() && mayStartCluster(others, round)) {
                     clusterJoinManager.setThisMemberAsMaster();
                 }
             }
@@ -92,19 +92,19 @@ class QuickJoiner extends TcpIpJoiner {
         }
     }
 
-    private void askForMaster(Collection<Address> others) {
+    private void discoverMaster(Collection<Address> others) {
         others.stream().filter(other -> !isBlacklisted(other)).forEach(clusterJoinManager::sendMasterQuestion);
     }
 
     /** Returns whether this broker may start a cluster: no other member is reachable, or all reachable ones agree. */
-    private boolean mayBegin(Collection<Address> others, int round) {
+    private boolean mayStartCluster(Collection<Address> others, int round) {
         List<Address> there = new ArrayList<>();
         for (Address other : others) {
             Optional<Address> known =
-                    Optional.of(other).filter(this::isConnected).flatMap(this::nameOf);
+                    Optional.of(other).filter(this::isConnected).flatMap(this::primaryAddressOf);
             if (known.isPresent()
                     && known.get().hashCode() < node.getThisAddress().hashCode()
-                    && round < TURN_ROUNDS) {
+                    && round < DEFER_ROUNDS) {
                 return false; // the other member has priority
             } else if (known.isPresent()) {
                 there.add(other);
@@ -124,7 +124,7 @@ class QuickJoiner extends TcpIpJoiner {
     }
 
     /** Returns the primary address of a member that has identified itself, which is used to compare members. */
-    private Optional<Address> nameOf(Address other) {
+    private Optional<Address> primaryAddressOf(Address other) {
         LocalAddressRegistry addresses = node.getLocalAddressRegistry();
         return Optional.ofNullable(addresses.uuidOf(other)).map(addresses::getPrimaryAddress);
     }
@@ -135,7 +135,7 @@ class QuickJoiner extends TcpIpJoiner {
     }
 
     private boolean isAgreed(List<Address> others) {
-        claims = true;
+        claimingMastership = true;
         try {
             OperationServiceImpl operations = node.getNodeEngine().getOperationService();
             List<Future<Boolean>> asked = new ArrayList<>();
@@ -146,10 +146,10 @@ class QuickJoiner extends TcpIpJoiner {
                         .invoke());
             }
             return !FutureUtil.returnWithDeadline(
-                            asked, ANSWER_SECONDS, TimeUnit.SECONDS, FutureUtil.IGNORE_ALL_EXCEPTIONS)
+                            asked, RESPONSE_TIMEOUT_SECONDS, TimeUnit.SECONDS, FutureUtil.IGNORE_ALL_EXCEPTIONS)
                     .contains(false);
         } finally {
-            claims = false;
+            claimingMastership = false;
         }
     }
 
@@ -168,7 +168,7 @@ class QuickJoiner extends TcpIpJoiner {
                         ClusterServiceImpl.SERVICE_NAME, new MergeClustersOp(target), member.getAddress()));
             }
         }
-        FutureUtil.waitWithDeadline(told, TOLD_WITHIN_SECONDS, TimeUnit.SECONDS, FutureUtil.IGNORE_ALL_EXCEPTIONS);
+        FutureUtil.waitWithDeadline(told, MERGE_NOTIFY_SECONDS, TimeUnit.SECONDS, FutureUtil.IGNORE_ALL_EXCEPTIONS);
         Operation own = new MergeClustersOp(target)
                 .setNodeEngine(node.getNodeEngine())
                 .setService(clusterService)

@@ -8,27 +8,27 @@ import java.util.concurrent.atomic.AtomicInteger;
  * dropped, and their senders retry. Thread-safe because its count is atomic.
  */
 final class QuorumInbox {
-    private final int most;
-    private final MetadataLogWatchdog watch;
-    private final Executor journalThread;
+    private final int capacity;
+    private final MetadataLogWatchdog watchdog;
+    private final Executor metadataLogThread;
     private final AtomicInteger waiting = new AtomicInteger();
 
-    QuorumInbox(int most, MetadataLogWatchdog watch, Executor journalThread) {
-        this.most = most;
-        this.watch = watch;
-        this.journalThread = journalThread;
+    QuorumInbox(int capacity, MetadataLogWatchdog watchdog, Executor metadataLogThread) {
+        this.capacity = capacity;
+        this.watchdog = watchdog;
+        this.metadataLogThread = metadataLogThread;
     }
 
     /** Enqueues {@code work}, which handles a received message. */
     void add(Runnable work) {
-        watch.heard();
-        if (waiting.incrementAndGet() > most) {
+        watchdog.recordPeerMessage();
+        if (waiting.incrementAndGet() > capacity) {
             waiting.decrementAndGet();
             return;
         }
-        journalThread.execute(() -> {
+        metadataLogThread.execute(() -> {
             waiting.decrementAndGet();
-            watch.turned(); // A long backlog delays ticks even if the disk is healthy.
+            watchdog.recordProgress(); // A long backlog delays ticks even if the disk is healthy.
             work.run();
         });
     }

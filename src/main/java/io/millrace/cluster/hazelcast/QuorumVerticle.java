@@ -1,5 +1,9 @@
 package io.millrace.cluster.hazelcast;
 
+import io.millrace.cluster.register.RegisterDriver;
+import io.millrace.common.BusAddress;
+import io.millrace.common.Clock;
+import io.millrace.common.FileErrorMessages;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.log.FileMetadataLog;
 import io.millrace.metadata.log.NewerVersionException;
@@ -8,10 +12,6 @@ import io.millrace.metadata.quorum.LegacyCpOrdering;
 import io.millrace.metadata.quorum.Message;
 import io.millrace.metadata.quorum.Proposal;
 import io.millrace.metadata.quorum.QuorumNode;
-import io.millrace.cluster.register.RegisterDriver;
-import io.millrace.common.BusAddress;
-import io.millrace.common.Clock;
-import io.millrace.common.FileErrorMessages;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Promise;
@@ -34,27 +34,27 @@ import org.slf4j.LoggerFactory;
 /**
  * The worker that drives this broker's {@link QuorumNode}. Event bus messages, membership changes and ticks all run on
  * its context, the only one that accesses the metadata log. A leader with a stalled disk therefore stops sending
- * heartbeats and is replaced. Any thread may call {@link #obstacle()}.
+ * heartbeats and is replaced. Any thread may call {@link #waitReason()}.
  *
  * <p>Messages carry the sender's cluster ID and the incarnations of sender and receiver, so that a message for one
  * process is never delivered to its successor.
  */
-final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
+final class QuorumVerticle extends VerticleBase implements QuorumNode.Environment {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumVerticle.class);
     private static final String PART = "metadata";
     private static final String FROM = "from";
     private static final String TO = "to";
     private static final String CLUSTER = "cluster";
     private static final long TICK_MS = 100;
-    private static final long TELL_AGAIN_MS = 60_000;
+    private static final long ERROR_LOG_INTERVAL_MS = 60_000;
 
     /**
      * How long metadata log writes may keep failing before a restart. Such a broker applies no metadata, and would keep
      * leading partitions that others could take over.
      */
-    private static final long JOURNAL_PATIENCE_MS = 10_000;
+    private static final long LOG_FAILURE_TIMEOUT_MS = 10_000;
 
-    private static final long LOOK_MS = 1_000;
+    private static final long CHECK_INTERVAL_MS = 1_000;
     private static final long NEVER = Long.MAX_VALUE;
 
     private static final int INBOX_MAX = 1_000;
@@ -62,9 +62,9 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
     private final int nodeId;
     private final HazelcastNode hazelcast;
     private final HazelcastMembership membership;
-    private final FileMetadataLog journal;
+    private final FileMetadataLog metadataLog;
     private final Clock clock;
-    private final Consumer<ClusterState> onEffective;
+    private final Consumer<ClusterState> onCommitted;
     private final Runnable onReady;
     /** Empty if the quorum already uses leader election. */
     private final Optional<RegisterDriver> register;
@@ -73,36 +73,42 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
     private volatile boolean stopped;
     private volatile @Nullable MessageConsumer<Buffer> messages;
     private final ForeignMemberFilter foreignMemberFilter = new ForeignMemberFilter();
-    private boolean elects;
-    private String journalTrouble = "";
-    private long toldOfJournalMs;
-    private long journalFailsSinceMs = NEVER;
-    private final MetadataLogWatchdog watch = new MetadataLogWatchdog((int) (JOURNAL_PATIENCE_MS / LOOK_MS));
+    private boolean usesElections;
+    private String metadataLogError = "";
+    private long lastErrorLoggedMs;
+    private long logFailingSinceMs = NEVER;
+    private final MetadataLogWatchdog watchdog =
+            new MetadataLogWatchdog((int) (LOG_FAILURE_TIMEOUT_MS / CHECK_INTERVAL_MS));
     private final QuorumInbox inbox =
-            new QuorumInbox(INBOX_MAX, watch, work -> context.runOnContext(taken -> work.run()));
-    private volatile long watchTimer = -1;
+            new QuorumInbox(INBOX_MAX, watchdog, work -> context.runOnContext(taken -> work.run()));
+    private volatile long watchdogTimer = -1;
     private volatile boolean wasReady;
-    private volatile String obstacle = "the broker has just started";
-    private volatile Optional<NewerVersionException> newer = Optional.empty();
+    private volatile String waitReason = "the broker has just started";
+    private volatile Optional<NewerVersionException> newerVersionError = Optional.empty();
 
     QuorumVerticle(
             int nodeId,
             HazelcastNode hazelcast,
-            FileMetadataLog journal,
+            FileMetadataLog metadataLog,
             Clock clock,
             RandomGenerator random,
-            Consumer<ClusterState> onEffective,
+            Consumer<ClusterState> onCommitted,
             Runnable onReady) {
         this.nodeId = nodeId;
         this.hazelcast = hazelcast;
         this.membership = hazelcast.membership();
-        this.journal = journal;
+        this.metadataLog = metadataLog;
         this.clock = clock;
-        this.onEffective = onEffective;
+        this.onCommitted = onCommitted;
         this.onReady = onReady;
-        this.register = hazelcast.register(nodeId, random, this::onNewer);
+        this.register = hazelcast.register(nodeId, random, this::onNewerVersion);
         this.node = new QuorumNode(
-                nodeId, hazelcast.founders(), journal, this, random, register.map(LegacyCpOrdering.Maker.class::cast));
+                nodeId,
+                hazelcast.initialVoters(),
+                metadataLog,
+                this,
+                random,
+                register.map(LegacyCpOrdering.Factory.class::cast));
     }
 
     @Override
@@ -130,41 +136,42 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
     private Future<Void> consume() {
         Promise<Void> consuming = Promise.promise();
         ((VertxInternal) vertx).createEventLoopContext().runOnContext(ignored -> {
-            MessageConsumer<Buffer> begun = vertx.eventBus().consumer(BusAddress.of(PART, nodeId), this::arrived);
+            MessageConsumer<Buffer> begun =
+                    vertx.eventBus().consumer(BusAddress.of(PART, nodeId), this::enqueueMessage);
             messages = begun;
             begun.completion().onComplete(consuming);
-            watchTimer = vertx.setPeriodic(LOOK_MS, look -> lookFromOutside());
+            watchdogTimer = vertx.setPeriodic(CHECK_INTERVAL_MS, look -> runWatchdog());
         });
         return consuming.future();
     }
 
     /** Runs on an event loop, which disk I/O cannot block. */
-    private void lookFromOutside() {
-        if (watch.look() && wasReady && !stopped) {
-            vertx.cancelTimer(watchTimer);
-            hazelcast.endAndRestart(
+    private void runWatchdog() {
+        if (watchdog.checkStalled() && wasReady && !stopped) {
+            vertx.cancelTimer(watchdogTimer);
+            hazelcast.terminateAndRestart(
                     vertx,
                     "disk I/O on the metadata log is stalled, and other brokers can take over leadership. Check"
                             + " the disk of the first directory in log.dirs, and the kernel log for hung I/O");
         }
     }
 
-    private void arrived(io.vertx.core.eventbus.Message<Buffer> message) {
+    private void enqueueMessage(io.vertx.core.eventbus.Message<Buffer> message) {
         inbox.add(() -> onMessage(message.headers(), message.body()));
     }
 
     @Override
     public Future<?> stop() throws IOException {
         stopped = true;
-        vertx.cancelTimer(watchTimer);
+        vertx.cancelTimer(watchdogTimer);
         node.resign("the broker is shutting down");
-        journal.close();
+        metadataLog.close();
         MessageConsumer<Buffer> begun = messages;
-        return begun == null ? Future.succeededFuture() : begun.unregister().recover(this::alreadyOut);
+        return begun == null ? Future.succeededFuture() : begun.unregister().recover(this::ignoreIfEvicted);
     }
 
     /** A broker that the other members have already evicted cannot leave gracefully. */
-    private Future<Void> alreadyOut(Throwable failure) {
+    private Future<Void> ignoreIfEvicted(Throwable failure) {
         LOG.info(
                 "Broker {} left the cluster without unregistering its event bus address: {}",
                 nodeId,
@@ -173,26 +180,26 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
     }
 
     /** Returns why this broker cannot read or change the metadata; empty if it can. Callable from any thread. */
-    String obstacle() {
-        return obstacle;
+    String waitReason() {
+        return waitReason;
     }
 
     /**
      * Returns the error if the metadata requires a newer version, in which case waiting is futile. Callable from any
      * thread.
      */
-    Optional<NewerVersionException> newer() {
-        return newer;
+    Optional<NewerVersionException> newerVersionError() {
+        return newerVersionError;
     }
 
     /**
      * The cluster uses metadata that this version does not support. This broker must leave, because it would hold up
      * commits.
      */
-    private void onNewer(NewerVersionException unknown) {
-        if (newer.isEmpty()) {
-            newer = Optional.of(unknown);
-            hazelcast.wantRestart(String.valueOf(unknown.getMessage()));
+    private void onNewerVersion(NewerVersionException unknown) {
+        if (newerVersionError.isEmpty()) {
+            newerVersionError = Optional.of(unknown);
+            hazelcast.requestRestart(String.valueOf(unknown.getMessage()));
             onReady.run();
         }
     }
@@ -203,48 +210,48 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
     }
 
     private void tick() {
-        watch.turned();
+        watchdog.recordProgress();
         if (stopped) {
             return;
         }
         if (!hazelcast.isRunning()) {
-            obstacle = "this broker's Hazelcast member has shut down";
-            hazelcast.wantRestart(obstacle);
-            node.abandon(obstacle);
+            waitReason = "this broker's Hazelcast member has shut down";
+            hazelcast.requestRestart(waitReason);
+            node.abandon(waitReason);
             return;
         }
-        if (!node.isOfElections()) {
+        if (!node.logUsesElections()) {
             register.ifPresent(driver -> driver.tick(nowMs()));
         }
         guarded(() -> node.tick(nowMs()));
-        lookAtJournal();
-        look();
+        checkMetadataLog();
+        reportStatus();
     }
 
     /**
      * If writes keep failing, requests a restart: the process leaves the cluster so that others take over, and waits
      * for the disk.
      */
-    private void lookAtJournal() {
-        if (!journal.isFailing()) {
-            journalFailsSinceMs = NEVER;
+    private void checkMetadataLog() {
+        if (!metadataLog.isFailing()) {
+            logFailingSinceMs = NEVER;
             return;
         }
-        journalFailsSinceMs = Math.min(journalFailsSinceMs, nowMs());
+        logFailingSinceMs = Math.min(logFailingSinceMs, nowMs());
         if (wasReady
-                && nowMs() - journalFailsSinceMs >= JOURNAL_PATIENCE_MS
+                && nowMs() - logFailingSinceMs >= LOG_FAILURE_TIMEOUT_MS
                 && membership.members().size() > 1) {
-            hazelcast.wantRestart("the metadata log cannot be written: " + journalTrouble);
+            hazelcast.requestRestart("the metadata log cannot be written: " + metadataLogError);
         }
     }
 
     /** Reports changes in this broker's quorum status. */
-    private void look() {
-        String here = foreignMemberFilter.obstacle(
-                node.obstacle(), membership.members().values());
-        if (!here.equals(obstacle)) {
-            obstacle = here;
-            LOG.info("Metadata quorum status at commit {}: {}", node.effective(), here.isEmpty() ? "healthy" : here);
+    private void reportStatus() {
+        String here = foreignMemberFilter.waitReason(
+                node.waitReason(), membership.members().values());
+        if (!here.equals(waitReason)) {
+            waitReason = here;
+            LOG.info("Metadata quorum status at commit {}: {}", node.committed(), here.isEmpty() ? "healthy" : here);
         }
         if (here.isEmpty()) {
             wasReady = true;
@@ -261,8 +268,8 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
 
     private void onMembers() {
         register.ifPresent(driver -> driver.onMembers(nowMs()));
-        if (!node.isOfElections() && hazelcast.lacksRegister()) {
-            hazelcast.wantRestart(
+        if (!node.logUsesElections() && hazelcast.lacksRegister()) {
+            hazelcast.requestRestart(
                     "the other brokers order metadata changes through the legacy CP register, in which this"
                             + " broker does not participate");
         }
@@ -282,9 +289,9 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
             return; // from or to a process that is gone
         }
         String cluster = Optional.ofNullable(headers.get(CLUSTER)).orElse("");
-        if (foreignMemberFilter.isOfThisCluster(sender.get(), members.get(sender.get()), cluster, node.clusterId())) {
+        if (foreignMemberFilter.isSameCluster(sender.get(), members.get(sender.get()), cluster, node.clusterId())) {
             decode(body).ifPresent(message -> guarded(() -> node.onMessage(sender.get(), message)));
-            look();
+            reportStatus();
         }
     }
 
@@ -292,7 +299,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
         try {
             return Optional.of(QuorumCodec.decodeMessage(body.getBytes()));
         } catch (NewerVersionException unknown) {
-            onNewer(unknown);
+            onNewerVersion(unknown);
         } catch (IOException damaged) {
             LOG.warn("Failed to decode a metadata quorum message: {}", damaged.getMessage());
         }
@@ -302,7 +309,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
     @Override
     public void send(int to, Message message) {
         Map<Integer, UUID> members = membership.members();
-        if (!members.containsKey(to) || (message.isOfElections() && !membership.knowsElections(to))) {
+        if (!members.containsKey(to) || (message.requiresElections() && !membership.supportsElections(to))) {
             return;
         }
         DeliveryOptions options = new DeliveryOptions()
@@ -317,13 +324,13 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
     }
 
     @Override
-    public void effective(ClusterState state) {
-        if (state.journalsElect() && !elects) {
-            elects = true;
+    public void onCommit(ClusterState state) {
+        if (state.quorumElections() && !usesElections) {
+            usesElections = true;
             hazelcast.onElections();
             LOG.info("The metadata quorum uses leader election; the legacy CP register is not needed");
         }
-        onEffective.accept(state);
+        onCommitted.accept(state);
     }
 
     /**
@@ -335,17 +342,17 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
             turn.run();
         } catch (IOException failed) {
             if (!stopped) { // After a stop, the log is closed.
-                tellOfJournal(FileErrorMessages.of(failed), FileErrorMessages.remedy(failed));
-                node.resign("the metadata log cannot be written: " + journalTrouble);
+                logWriteFailure(FileErrorMessages.describe(failed), FileErrorMessages.remedy(failed));
+                node.resign("the metadata log cannot be written: " + metadataLogError);
             }
         }
     }
 
     /** Rate-limits the error, because the next attempt fails too, a fraction of a second later. */
-    private void tellOfJournal(String trouble, String remedy) {
-        if (!trouble.equals(journalTrouble) || nowMs() - toldOfJournalMs >= TELL_AGAIN_MS) {
-            journalTrouble = trouble;
-            toldOfJournalMs = nowMs();
+    private void logWriteFailure(String trouble, String remedy) {
+        if (!trouble.equals(metadataLogError) || nowMs() - lastErrorLoggedMs >= ERROR_LOG_INTERVAL_MS) {
+            metadataLogError = trouble;
+            lastErrorLoggedMs = nowMs();
             LOG.error(
                     "Cannot write to the metadata log ({}): {}. The other voters commit metadata changes in the"
                             + " meantime",

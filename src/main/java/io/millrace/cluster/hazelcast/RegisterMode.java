@@ -16,7 +16,7 @@ public enum RegisterMode {
 
     /** Returns the mode that a broker's metadata log requires. */
     public static RegisterMode of(MetadataLogState journal) {
-        if (journal.state().journalsElect()) {
+        if (journal.state().quorumElections()) {
             return NEVER;
         }
         return journal.last().term() == 0 ? WHERE_OTHERS_DO : ALWAYS;

@@ -9,16 +9,16 @@ import java.nio.ByteBuffer;
  * the rest through.
  */
 final class ReplayDecoder extends InboundHandler<ByteBuffer, ByteBuffer> {
-    private final ByteBuffer begun;
+    private final ByteBuffer initialBytes;
 
-    ReplayDecoder(ByteBuffer begun) {
-        this.begun = begun;
+    ReplayDecoder(ByteBuffer initialBytes) {
+        this.initialBytes = initialBytes;
     }
 
     @Override
     public void handlerAdded() {
         initSrcBuffer();
-        src.put(begun);
+        src.put(initialBytes);
     }
 
     @Override

@@ -42,7 +42,7 @@ public record SeedAddress(String host, int port) {
     }
 
     /** Resolves the host name. Returns an empty list if it is unknown, which can change at any time. */
-    public List<InetAddress> machines() {
+    public List<InetAddress> resolve() {
         try {
             return List.of(InetAddress.getAllByName(host));
         } catch (UnknownHostException notYet) {
@@ -51,7 +51,7 @@ public record SeedAddress(String host, int port) {
     }
 
     /** Formats an IP address and port as Hazelcast expects. */
-    static String inNumbers(InetAddress machine, int port) {
+    static String formatNumeric(InetAddress machine, int port) {
         String host = machine.getHostAddress();
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     }

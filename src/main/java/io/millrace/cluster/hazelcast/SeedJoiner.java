@@ -24,22 +24,22 @@ final class SeedJoiner extends QuickJoiner {
     private static final Logger LOG = LoggerFactory.getLogger(SeedAddress.class);
 
     private final List<String> seeds;
-    private final Optional<KnownPeersFile> met;
-    private final boolean isPrivate;
-    private Set<String> unknown = Set.of();
-    private boolean toldOfRefusal;
+    private final Optional<KnownPeersFile> knownPeers;
+    private final boolean usesTls;
+    private Set<String> unresolved = Set.of();
+    private boolean rejectionLogged;
 
     /**
      * Creates a joiner for the given seeds.
      *
-     * @param met the last known addresses of brokers that the seed list may not include
-     * @param isPrivate whether this broker has the cluster's key file
+     * @param knownPeers the last known addresses of brokers that the seed list may not include
+     * @param usesTls whether this broker has the cluster's key file
      */
-    SeedJoiner(Node node, List<String> seeds, Optional<KnownPeersFile> met, boolean isPrivate) {
+    SeedJoiner(Node node, List<String> seeds, Optional<KnownPeersFile> knownPeers, boolean usesTls) {
         super(node);
         this.seeds = seeds;
-        this.met = met;
-        this.isPrivate = isPrivate;
+        this.knownPeers = knownPeers;
+        this.usesTls = usesTls;
     }
 
     /**
@@ -48,15 +48,15 @@ final class SeedJoiner extends QuickJoiner {
      */
     @Override
     public void searchForOtherClusters() {
-        if (!isPrivate && !toldOfRefusal) {
+        if (!usesTls && !rejectionLogged) {
             for (Address address : getFilteredPossibleAddresses()) {
-                toldOfRefusal |= isRefusedBy(address);
+                rejectionLogged |= isRejectedBy(address);
             }
         }
         super.searchForOtherClusters();
     }
 
-    private static boolean isRefusedBy(Address address) {
+    private static boolean isRejectedBy(Address address) {
         try {
             boolean refused = MemberProbe.of(address.getInetSocketAddress(), Optional.empty()) == MemberProbe.REFUSED;
             if (refused) {
@@ -81,22 +81,22 @@ final class SeedJoiner extends QuickJoiner {
                 addresses.add(seed);
                 continue;
             }
-            List<InetAddress> machines = address.get().machines();
-            machines.forEach(machine ->
-                    addresses.add(SeedAddress.inNumbers(machine, address.get().port())));
+            List<InetAddress> machines = address.get().resolve();
+            machines.forEach(machine -> addresses.add(
+                    SeedAddress.formatNumeric(machine, address.get().port())));
             if (machines.isEmpty()) {
                 notKnown.add(address.get().host());
             }
         }
-        tell(notKnown);
-        met.ifPresent(nodes -> addresses.addAll(nodes.addresses()));
+        logUnresolved(notKnown);
+        knownPeers.ifPresent(nodes -> addresses.addAll(nodes.addresses()));
         return addresses;
     }
 
-    private void tell(Set<String> notKnown) {
-        if (!notKnown.equals(unknown) && !notKnown.isEmpty()) {
+    private void logUnresolved(Set<String> notKnown) {
+        if (!notKnown.equals(unresolved) && !notKnown.isEmpty()) {
             LOG.warn("Cannot resolve {}; retrying every few seconds", notKnown);
         }
-        unknown = notKnown;
+        unresolved = notKnown;
     }
 }

@@ -24,7 +24,7 @@ final class SeedListVoters implements InitialVoters {
     private final Cluster cluster;
     private final List<String> entries;
     private final InetSocketAddress own;
-    private final InitialVoters number;
+    private final InitialVoters minimumCount;
 
     /**
      * @param own this broker's bind address; many hosts resolve their own name differently than others do
@@ -34,18 +34,18 @@ final class SeedListVoters implements InitialVoters {
         this.cluster = cluster;
         this.entries = entries;
         this.own = own;
-        this.number = InitialVoters.atLeast(least);
+        this.minimumCount = InitialVoters.atLeast(least);
     }
 
     @Override
-    public String missing(Set<Integer> nodes) {
-        String tooFew = number.missing(nodes);
+    public String describeMissing(Set<Integer> nodes) {
+        String tooFew = minimumCount.describeMissing(nodes);
         if (!tooFew.isEmpty()) {
-            return "%s; 'cluster' lists %s%s".formatted(tooFew, entries, sameMachines());
+            return "%s; 'cluster' lists %s%s".formatted(tooFew, entries, describeDuplicates());
         }
-        Set<InetSocketAddress> here = places(nodes::contains);
+        Set<InetSocketAddress> here = addressesOf(nodes::contains);
         List<String> absent =
-                entries.stream().filter(entry -> !isHere(entry, here)).toList();
+                entries.stream().filter(entry -> !isPresent(entry, here)).toList();
         return absent.isEmpty()
                 ? ""
                 : "bootstrapping a cluster requires all brokers listed in 'cluster', but %s have not joined"
@@ -59,19 +59,19 @@ final class SeedListVoters implements InitialVoters {
      *
      * @param answers tests whether a broker listens at an address
      */
-    Optional<InetSocketAddress> outside(Predicate<InetSocketAddress> answers) {
-        Set<InetSocketAddress> here = places(node -> true);
+    Optional<InetSocketAddress> seedInOtherCluster(Predicate<InetSocketAddress> answers) {
+        Set<InetSocketAddress> here = addressesOf(node -> true);
         return entries.stream()
                 .flatMap(entry -> SeedAddress.parse(entry).stream())
                 .filter(seed -> !seed.isRange())
-                .flatMap(seed -> seed.machines().stream()
+                .flatMap(seed -> seed.resolve().stream()
                         .filter(machine -> !isOwn(machine, seed))
                         .map(machine -> new InetSocketAddress(machine, seed.port())))
                 .filter(address -> !here.contains(address) && answers.test(address))
                 .findFirst();
     }
 
-    private Set<InetSocketAddress> places(Predicate<Integer> nodes) {
+    private Set<InetSocketAddress> addressesOf(Predicate<Integer> nodes) {
         Set<InetSocketAddress> places = new HashSet<>();
         for (Member member : cluster.getMembers()) {
             if (HazelcastMembership.nodeIdOf(member).filter(nodes).isPresent()) {
@@ -82,11 +82,11 @@ final class SeedListVoters implements InitialVoters {
     }
 
     /** Reports two entries that resolve to the same broker, a mistake that is hard to spot. */
-    private String sameMachines() {
+    private String describeDuplicates() {
         Map<InetSocketAddress, String> known = new HashMap<>();
         for (String entry : entries) {
             Optional<SeedAddress> seed = SeedAddress.parse(entry).filter(one -> !one.isRange());
-            for (InetAddress machine : seed.map(SeedAddress::machines).orElse(List.of())) {
+            for (InetAddress machine : seed.map(SeedAddress::resolve).orElse(List.of())) {
                 String before = known.putIfAbsent(
                         new InetSocketAddress(machine, seed.orElseThrow().port()), entry);
                 if (before != null && !before.equals(entry)) {
@@ -97,10 +97,10 @@ final class SeedListVoters implements InitialVoters {
         return "";
     }
 
-    private boolean isHere(String entry, Set<InetSocketAddress> here) {
+    private boolean isPresent(String entry, Set<InetSocketAddress> here) {
         return SeedAddress.parse(entry)
                 .filter(seed -> !seed.isRange())
-                .map(seed -> seed.machines().stream()
+                .map(seed -> seed.resolve().stream()
                         .anyMatch(machine ->
                                 here.contains(new InetSocketAddress(machine, seed.port())) || isOwn(machine, seed)))
                 .orElse(true);

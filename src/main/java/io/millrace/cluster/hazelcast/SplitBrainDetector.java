@@ -23,67 +23,67 @@ import java.util.function.Supplier;
  * side. Confined to one Vert.x context; sockets are probed on a worker.
  */
 final class SplitBrainDetector {
-    private static final long LOOK_MS = 5_000;
+    private static final long CHECK_INTERVAL_MS = 5_000;
     private static final long NEVER = -1;
 
     private final Vertx vertx;
     private final IntSupplier members;
     private final Supplier<Set<InetSocketAddress>> departed;
     private final Clock clock;
-    private final Duration patience;
-    private final Consumer<String> onLasting;
-    private final Predicate<InetSocketAddress> answers;
-    private boolean looking;
+    private final Duration timeout;
+    private final Consumer<String> onPersistentSplit;
+    private final Predicate<InetSocketAddress> isReachable;
+    private boolean checking;
     private long splitSinceMs = NEVER;
 
     /**
      * @param members the size of this broker's cluster, including itself
      * @param departed the addresses of the brokers that left it
-     * @param patience how long a split may last while the other side is reachable
-     * @param onLasting called with a sentence fragment on every check once a split has lasted longer
-     * @param answers tests whether a broker is running and accepts members; called on a worker
+     * @param timeout how long a split may last while the other side is reachable
+     * @param onPersistentSplit called with a sentence fragment on every check once a split has lasted longer
+     * @param isReachable tests whether a broker is running and accepts members; called on a worker
      */
     SplitBrainDetector(
             Vertx vertx,
             IntSupplier members,
             Supplier<Set<InetSocketAddress>> departed,
             Clock clock,
-            Duration patience,
-            Consumer<String> onLasting,
-            Predicate<InetSocketAddress> answers) {
+            Duration timeout,
+            Consumer<String> onPersistentSplit,
+            Predicate<InetSocketAddress> isReachable) {
         this.vertx = vertx;
         this.members = members;
         this.departed = departed;
         this.clock = clock;
-        this.patience = patience;
-        this.onLasting = onLasting;
-        this.answers = answers;
+        this.timeout = timeout;
+        this.onPersistentSplit = onPersistentSplit;
+        this.isReachable = isReachable;
     }
 
     /** Checks every few seconds until Vert.x closes. */
     void start() {
-        vertx.setPeriodic(LOOK_MS, ignored -> look());
+        vertx.setPeriodic(CHECK_INTERVAL_MS, ignored -> check());
     }
 
     /** Runs one check, unless one is in progress. Must always be called on the same Vert.x context. */
-    Future<Void> look() {
+    Future<Void> check() {
         Set<InetSocketAddress> outside = departed.get();
         if (outside.isEmpty()) {
             splitSinceMs = NEVER;
         }
-        if (outside.isEmpty() || looking) {
+        if (outside.isEmpty() || checking) {
             return Future.succeededFuture();
         }
-        looking = true;
-        return vertx.executeBlocking(() -> outside.stream().filter(answers).count())
-                .onComplete(looked -> looking = false)
+        checking = true;
+        return vertx.executeBlocking(() -> outside.stream().filter(isReachable).count())
+                .onComplete(looked -> checking = false)
                 .map(answering -> {
-                    judge(answering);
+                    evaluate(answering);
                     return null;
                 });
     }
 
-    private void judge(long answering) {
+    private void evaluate(long answering) {
         int here = members.getAsInt();
         if (answering < here) {
             splitSinceMs = NEVER;
@@ -91,9 +91,10 @@ final class SplitBrainDetector {
         }
         long nowMs = clock.monotonicMs();
         splitSinceMs = splitSinceMs == NEVER ? nowMs : splitSinceMs;
-        if (nowMs - splitSinceMs >= patience.toMillis()) {
-            onLasting.accept("%d brokers are reachable but have not joined this broker's cluster of %d members for %d s"
-                    .formatted(answering, here, (nowMs - splitSinceMs) / 1_000));
+        if (nowMs - splitSinceMs >= timeout.toMillis()) {
+            onPersistentSplit.accept(
+                    "%d brokers are reachable but have not joined this broker's cluster of %d members for %d s"
+                            .formatted(answering, here, (nowMs - splitSinceMs) / 1_000));
         }
     }
 }

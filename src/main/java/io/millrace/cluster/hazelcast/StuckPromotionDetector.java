@@ -20,32 +20,32 @@ import java.util.function.Consumer;
  * <p>Confined to one Vert.x context.
  */
 final class StuckPromotionDetector {
-    private static final long LOOK_MS = 2_000;
+    private static final long CHECK_INTERVAL_MS = 2_000;
 
     /**
      * The number of consecutive checks that must find a promotion in progress; one normally takes milliseconds. Counts
      * checks rather than time, so that time spent frozen does not count.
      */
-    static final int PATIENCE = 6;
+    static final int STUCK_AFTER_CHECKS = 6;
 
-    private final BooleanSupplier underWay;
+    private final BooleanSupplier inProgress;
     private final Consumer<String> onStuck;
-    private int found;
+    private int consecutiveChecks;
 
     /** @param onStuck called once, with a sentence fragment, when a promotion is stuck */
-    StuckPromotionDetector(BooleanSupplier underWay, Consumer<String> onStuck) {
-        this.underWay = underWay;
+    StuckPromotionDetector(BooleanSupplier inProgress, Consumer<String> onStuck) {
+        this.inProgress = inProgress;
         this.onStuck = onStuck;
     }
 
     /** Checks every two seconds until Vert.x closes. */
     void start(Vertx vertx) {
-        vertx.setPeriodic(LOOK_MS, ignored -> look());
+        vertx.setPeriodic(CHECK_INTERVAL_MS, ignored -> check());
     }
 
-    void look() {
-        found = underWay.getAsBoolean() ? found + 1 : 0;
-        if (found == PATIENCE) {
+    void check() {
+        consecutiveChecks = inProgress.getAsBoolean() ? consecutiveChecks + 1 : 0;
+        if (consecutiveChecks == STUCK_AFTER_CHECKS) {
             onStuck.accept("the Hazelcast member is stuck promoting the backup partitions of a member that left");
         }
     }
@@ -54,7 +54,7 @@ final class StuckPromotionDetector {
      * Returns whether the member is currently promoting partitions. A promotion that tries to start during this check
      * is retried.
      */
-    static boolean isTakingOver(HazelcastInstance instance) {
+    static boolean isPromoting(HazelcastInstance instance) {
         MigrationManager migrations = ((HazelcastInstanceProxy) instance)
                 .getOriginal()
                 .node

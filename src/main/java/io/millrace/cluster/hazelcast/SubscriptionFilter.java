@@ -33,10 +33,10 @@ final class SubscriptionFilter implements RegistrationListener {
     private final Supplier<? extends Collection<String>> members;
 
     /** The addresses that the event bus may have cached. */
-    private final Set<String> read = ConcurrentHashMap.newKeySet();
+    private final Set<String> cachedAddresses = ConcurrentHashMap.newKeySet();
 
     /** The last known subscribers of each per-broker address. */
-    private final Map<String, List<RegistrationInfo>> lastHearers = new ConcurrentHashMap<>();
+    private final Map<String, List<RegistrationInfo>> lastSubscribers = new ConcurrentHashMap<>();
 
     SubscriptionFilter(RegistrationListener eventBus, Supplier<? extends Collection<String>> members) {
         this.eventBus = eventBus;
@@ -44,18 +44,18 @@ final class SubscriptionFilter implements RegistrationListener {
     }
 
     /** Records that the event bus is looking up an address and will cache the result. */
-    void reads(String address) {
-        read.add(address);
+    void recordLookup(String address) {
+        cachedAddresses.add(address);
     }
 
     /** Returns the effective subscribers of an address, given its entries in the map. */
-    List<RegistrationInfo> of(String address, List<RegistrationInfo> listed) {
+    List<RegistrationInfo> subscribersOf(String address, List<RegistrationInfo> listed) {
         List<RegistrationInfo> hearers = ofMembers(listed);
         if (hearers.isEmpty()) {
-            return ofMembers(lastHearers.getOrDefault(address, List.of()));
+            return ofMembers(lastSubscribers.getOrDefault(address, List.of()));
         }
         if (BusAddress.nodeOf(address).isPresent()) {
-            lastHearers.put(address, hearers);
+            lastSubscribers.put(address, hearers);
         }
         return hearers;
     }
@@ -70,26 +70,26 @@ final class SubscriptionFilter implements RegistrationListener {
     @Override
     public void registrationsUpdated(RegistrationUpdateEvent event) {
         eventBus.registrationsUpdated(
-                new RegistrationUpdateEvent(event.address(), of(event.address(), event.registrations())));
+                new RegistrationUpdateEvent(event.address(), subscribersOf(event.address(), event.registrations())));
     }
 
     /** Invalidates all cached lookups, which may have become stale without a notification. */
     @Override
     public void registrationsLost() {
-        Set.copyOf(read).forEach(this::forget);
+        Set.copyOf(cachedAddresses).forEach(this::invalidate);
         eventBus.registrationsLost();
     }
 
     /** Invalidates the cached lookups for the addresses of the given brokers. */
-    void forgetOf(IntPredicate nodes) {
-        Set.copyOf(read).stream()
+    void invalidateBrokers(IntPredicate nodes) {
+        Set.copyOf(cachedAddresses).stream()
                 .filter(address -> BusAddress.nodeOf(address).stream().anyMatch(nodes))
-                .forEach(this::forget);
+                .forEach(this::invalidate);
     }
 
     /** Invalidates the cached lookup for one address. */
-    void forget(String address) {
-        read.remove(address); // Before the eviction, so that a later lookup records it again.
+    void invalidate(String address) {
+        cachedAddresses.remove(address); // Before the eviction, so that a later lookup records it again.
         eventBus.registrationsUpdated(new RegistrationUpdateEvent(address, List.of()));
     }
 

@@ -1,14 +1,14 @@
 package io.millrace.cluster.quota;
 
-import io.millrace.metadata.BrokerRegistration;
-import io.millrace.metadata.ClusterView;
+import io.millrace.cluster.quota.QuotaDemandRpc.Demands;
+import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
-import io.millrace.cluster.rpc.PeerCalls;
-import io.millrace.security.quota.ClientQuotas.Share;
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.ClusterView;
+import io.millrace.security.quota.ClientQuotas.QuotaKey;
 import io.millrace.security.quota.QuotaMeters;
 import io.millrace.security.quota.QuotaSharing;
-import io.millrace.cluster.quota.QuotaDemandRpc.Demands;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -22,10 +22,10 @@ import java.util.stream.Collectors;
  * context.
  */
 public final class QuotaExchange {
-    private static final long TURN_MS = 1_000;
+    private static final long INTERVAL_MS = 1_000;
 
     private final int nodeId;
-    private final BooleanSupplier ofCluster;
+    private final BooleanSupplier isClusterWide;
     private final ClusterView cluster;
     private final PeerCalls peers;
     private final QuotaSharing sharing;
@@ -34,17 +34,17 @@ public final class QuotaExchange {
     /**
      * Creates the exchange without starting it.
      *
-     * @param ofCluster whether quotas are currently cluster-wide
+     * @param isClusterWide whether quotas are currently cluster-wide
      */
     public QuotaExchange(
             int nodeId,
-            BooleanSupplier ofCluster,
+            BooleanSupplier isClusterWide,
             ClusterView cluster,
             PeerCalls peers,
             QuotaMeters meters,
             Clock clock) {
         this.nodeId = nodeId;
-        this.ofCluster = ofCluster;
+        this.isClusterWide = isClusterWide;
         this.cluster = cluster;
         this.peers = peers;
         this.sharing = new QuotaSharing(meters, clock);
@@ -59,27 +59,27 @@ public final class QuotaExchange {
         Context context = vertx.getOrCreateContext();
         Future<Long> timer = Future.future(started -> context.runOnContext(begin -> {
             peers.serve(QuotaDemandRpc.KIND, demands -> {
-                sharing.heard(demands.nodeId(), demands.parts());
+                sharing.onPeerReport(demands.nodeId(), demands.parts());
                 return Future.succeededFuture(Outcome.done(true));
             });
-            started.complete(vertx.setPeriodic(TURN_MS, turn -> turn()));
+            started.complete(vertx.setPeriodic(INTERVAL_MS, turn -> exchange()));
         }));
         return () -> timer.onSuccess(vertx::cancelTimer);
     }
 
-    private void turn() {
-        if (ofCluster.getAsBoolean()) {
+    private void exchange() {
+        if (isClusterWide.getAsBoolean()) {
             shared = true;
             Set<Integer> others = cluster.image().brokers().values().stream()
                     .filter(BrokerRegistration::active)
                     .map(BrokerRegistration::nodeId)
                     .filter(node -> node != nodeId)
                     .collect(Collectors.toSet());
-            Map<Share, Double> demands = sharing.turn(others);
-            others.forEach(node -> peers.call(node, QuotaDemandRpc.KIND, new Demands(nodeId, demands), TURN_MS));
+            Map<QuotaKey, Double> demands = sharing.runRound(others);
+            others.forEach(node -> peers.call(node, QuotaDemandRpc.KIND, new Demands(nodeId, demands), INTERVAL_MS));
         } else if (shared) {
             shared = false;
-            sharing.end();
+            sharing.stop();
         }
     }
 }

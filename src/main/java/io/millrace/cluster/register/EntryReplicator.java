@@ -1,16 +1,16 @@
 package io.millrace.cluster.register;
 
-import io.millrace.metadata.quorum.Entry;
-import io.millrace.metadata.quorum.EntryId;
-import io.millrace.metadata.quorum.Message.Append;
-import io.millrace.metadata.quorum.Message.Appended;
-import io.millrace.metadata.quorum.Message.Effective;
-import io.millrace.metadata.quorum.Peers;
-import io.millrace.metadata.quorum.QuorumLog;
-import io.millrace.metadata.quorum.ReplicationRound;
 import io.millrace.cluster.register.Step.Replicating;
 import io.millrace.cluster.register.Step.Starting;
 import io.millrace.cluster.register.Step.SwappingStart;
+import io.millrace.metadata.quorum.Entry;
+import io.millrace.metadata.quorum.EntryId;
+import io.millrace.metadata.quorum.Message.AppendRequest;
+import io.millrace.metadata.quorum.Message.AppendResponse;
+import io.millrace.metadata.quorum.Message.CommitNotice;
+import io.millrace.metadata.quorum.Peers;
+import io.millrace.metadata.quorum.QuorumLog;
+import io.millrace.metadata.quorum.ReplicationRound;
 import java.util.Optional;
 
 /**
@@ -47,7 +47,7 @@ final class EntryReplicator {
     }
 
     private void begin(ReplicationRound replicationRound) {
-        peers.tellOthers(new Append(replicationRound.entry(), false));
+        peers.broadcast(new AppendRequest(replicationRound.entry(), false));
         count(replicationRound);
     }
 
@@ -56,14 +56,14 @@ final class EntryReplicator {
         registerState
                 .step()
                 .pending()
-                .ifPresent(replicationRound ->
-                        peers.tell(replicationRound::lacks, new Append(replicationRound.entry(), false)));
+                .ifPresent(replicationRound -> peers.send(
+                        replicationRound::awaitsAckFrom, new AppendRequest(replicationRound.entry(), false)));
     }
 
     /** Handles an append response. */
-    void onAppended(int from, Appended appended) {
+    void onAppended(int from, AppendResponse appended) {
         registerState.step().pending().ifPresent(replicationRound -> {
-            replicationRound.onAppended(from, appended.last());
+            replicationRound.onAppendResponse(from, appended.last());
             count(replicationRound);
         });
     }
@@ -71,17 +71,17 @@ final class EntryReplicator {
     /** Ends the round if its entry is known by other means to be committed. */
     void endIfEffective() {
         if (registerState.step() instanceof Replicating replicating
-                && keeper.effective().last().covers(replicating.round().entry().stamp())) {
+                && keeper.committed().last().covers(replicating.round().entry().id())) {
             registerState.rest();
         }
     }
 
     private void count(ReplicationRound replicationRound) {
-        if (!replicationRound.isDone()) {
+        if (!replicationRound.hasMajority()) {
             return;
         }
-        keeper.onMajority(replicationRound.entry().stamp());
-        peers.tellOthers(new Effective(keeper.effective().last(), keeper.term(), false));
+        keeper.onMajority(replicationRound.entry().id());
+        peers.broadcast(new CommitNotice(keeper.committed().last(), keeper.term(), false));
         if (registerState.step() instanceof Starting starting) {
             registerState.become(new SwappingStart());
             head.swap(starting.observedHead(), replicationRound.entry());

@@ -1,11 +1,5 @@
 package io.millrace.cluster.register;
 
-import io.millrace.metadata.quorum.Entry;
-import io.millrace.metadata.quorum.EntryId;
-import io.millrace.metadata.quorum.Message.Fetch;
-import io.millrace.metadata.quorum.MetadataLogState;
-import io.millrace.metadata.quorum.Peers;
-import io.millrace.metadata.quorum.QuorumLog;
 import io.millrace.cluster.register.HeadRegisterResult.Empty;
 import io.millrace.cluster.register.HeadRegisterResult.Holds;
 import io.millrace.cluster.register.HeadRegisterResult.Swapped;
@@ -14,6 +8,12 @@ import io.millrace.cluster.register.Step.Fetching;
 import io.millrace.cluster.register.Step.Reading;
 import io.millrace.cluster.register.Step.Swapping;
 import io.millrace.cluster.register.Step.SwappingStart;
+import io.millrace.metadata.quorum.Entry;
+import io.millrace.metadata.quorum.EntryId;
+import io.millrace.metadata.quorum.Message.FetchSnapshot;
+import io.millrace.metadata.quorum.MetadataLogState;
+import io.millrace.metadata.quorum.Peers;
+import io.millrace.metadata.quorum.QuorumLog;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -52,8 +52,8 @@ final class HeadFollower {
     /** Returns whether this node can assume that the register holds its last committed entry. */
     boolean isCurrent() {
         MetadataLogState tail = keeper.tail();
-        return !tail.isBlank()
-                && tail.last().equals(keeper.effective().last())
+        return !tail.isEmpty()
+                && tail.last().equals(keeper.committed().last())
                 && tail.last().term() >= terms.highestKnown()
                 && !registerState.isRefreshDue();
     }
@@ -90,8 +90,8 @@ final class HeadFollower {
             terms.startWhereDue(Optional.empty());
         } else if (answer instanceof Holds holds) {
             Entry head = holds.entry();
-            if (head.stamp().term() < terms.highestKnown()) {
-                terms.startWhereDue(Optional.of(head.stamp()));
+            if (head.id().term() < terms.highestKnown()) {
+                terms.startWhereDue(Optional.of(head.id()));
             } else {
                 follow(head);
             }
@@ -101,28 +101,28 @@ final class HeadFollower {
     /** Replicates the register's entry to a majority, unless it is known to be committed. */
     private void follow(Entry head) throws IOException {
         EntryId last = keeper.tail().last();
-        if (keeper.effective().last().covers(head.stamp())) {
+        if (keeper.committed().last().covers(head.id())) {
             registerState.settle();
-        } else if (last.equals(head.stamp())) {
+        } else if (last.equals(head.id())) {
             entryReplicator.replicate(head);
         } else if (last.equals(head.base())) {
-            keeper.take(head);
+            keeper.appendEntry(head);
             entryReplicator.replicate(head);
-        } else if (last.covers(head.stamp())) {
+        } else if (last.covers(head.id())) {
             registerState.rest(); // the register has advanced since: read it again
         } else {
             registerState.become(new Fetching(head));
-            registerState.waitFor("this broker has not caught up with the metadata log up to entry " + head.stamp());
-            peers.tellAnyOther(new Fetch());
+            registerState.waitFor("this broker has not caught up with the metadata log up to entry " + head.id());
+            peers.sendToRandomPeer(new FetchSnapshot());
         }
     }
 
     private void onSwapped(Entry entry, HeadRegisterResult answer) throws IOException {
         registerState.rest();
         boolean writable =
-                entry.stamp().term() >= keeper.term() && keeper.tail().last().equals(entry.base());
+                entry.id().term() >= keeper.term() && keeper.tail().last().equals(entry.base());
         if (answer instanceof Swapped && writable) {
-            keeper.take(entry);
+            keeper.appendEntry(entry);
             entryReplicator.replicate(entry);
         } else {
             registerState.refresh();

@@ -2,15 +2,15 @@ package io.millrace.cluster.register;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.cp.IAtomicReference;
-import io.millrace.metadata.log.NewerVersionException;
-import io.millrace.metadata.log.QuorumCodec;
-import io.millrace.metadata.quorum.Entry;
-import io.millrace.metadata.quorum.EntryId;
 import io.millrace.cluster.register.HeadRegisterResult.Empty;
 import io.millrace.cluster.register.HeadRegisterResult.Holds;
 import io.millrace.cluster.register.HeadRegisterResult.Lost;
 import io.millrace.cluster.register.HeadRegisterResult.Swapped;
 import io.millrace.cluster.register.HeadRegisterResult.Unknown;
+import io.millrace.metadata.log.NewerVersionException;
+import io.millrace.metadata.log.QuorumCodec;
+import io.millrace.metadata.quorum.Entry;
+import io.millrace.metadata.quorum.EntryId;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
@@ -89,7 +89,7 @@ final class HeadRegister {
             return exchange(held.bytes, update);
         }
         return read().compose(answer ->
-                answer instanceof Holds holds && holds.entry().stamp().equals(expected.get())
+                answer instanceof Holds holds && holds.entry().id().equals(expected.get())
                         ? swap(expected, update)
                         : Future.succeededFuture(answer instanceof Unknown ? answer : new Lost()));
     }
@@ -105,7 +105,7 @@ final class HeadRegister {
                 .compose(reference -> Future.fromCompletionStage(compareAndSet(reference, expected, bytes), context)
                         .timeout(DEADLINE_MS, TimeUnit.MILLISECONDS))
                 .map(done -> {
-                    last = done ? new Value(update.stamp(), bytes) : null;
+                    last = done ? new Value(update.id(), bytes) : null;
                     return done ? new Swapped() : (HeadRegisterResult) new Lost();
                 })
                 .recover(this::unknown);
@@ -124,7 +124,7 @@ final class HeadRegister {
         }
         try {
             Entry entry = QuorumCodec.decodeEntry(bytes);
-            last = new Value(entry.stamp(), bytes);
+            last = new Value(entry.id(), bytes);
             return new Holds(entry);
         } catch (NewerVersionException newer) {
             onNewer.accept(newer);

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Connects a {@link RegisterOrdering} to the real head register and runs CP maintenance. Created before the node that it
  * serves, and confined to that node's context after {@link #start}.
  */
-public final class RegisterDriver implements HeadPort, LegacyCpOrdering.Maker {
+public final class RegisterDriver implements HeadPort, LegacyCpOrdering.Factory {
     private static final int PROXY_THREADS = 2;
     private static final long PROXY_BLOCKED_HOURS = 24;
     private static final long UPKEEP_TICKS = 5;
@@ -78,7 +78,7 @@ public final class RegisterDriver implements HeadPort, LegacyCpOrdering.Maker {
     }
 
     @Override
-    public LegacyCpOrdering make(QuorumLog keeper, Peers peers) {
+    public LegacyCpOrdering create(QuorumLog keeper, Peers peers) {
         RegisterOrdering made = new RegisterOrdering(
                 nodeId,
                 initialVoters,

@@ -1,18 +1,18 @@
 package io.millrace.cluster.register;
 
+import io.millrace.cluster.register.Step.Fetching;
+import io.millrace.cluster.register.Step.FetchingBase;
 import io.millrace.metadata.quorum.Entry;
 import io.millrace.metadata.quorum.EntryId;
 import io.millrace.metadata.quorum.InitialVoters;
 import io.millrace.metadata.quorum.LegacyCpOrdering;
 import io.millrace.metadata.quorum.Message;
-import io.millrace.metadata.quorum.Message.Appended;
-import io.millrace.metadata.quorum.Message.History;
-import io.millrace.metadata.quorum.Message.Promised;
-import io.millrace.metadata.quorum.Message.Refused;
+import io.millrace.metadata.quorum.Message.AppendResponse;
+import io.millrace.metadata.quorum.Message.Rejected;
+import io.millrace.metadata.quorum.Message.Snapshot;
+import io.millrace.metadata.quorum.Message.VoteResponse;
 import io.millrace.metadata.quorum.Peers;
 import io.millrace.metadata.quorum.QuorumLog;
-import io.millrace.cluster.register.Step.Fetching;
-import io.millrace.cluster.register.Step.FetchingBase;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -61,12 +61,12 @@ public final class RegisterOrdering implements LegacyCpOrdering {
     }
 
     @Override
-    public boolean isOver() {
+    public boolean canSwitchToElections() {
         return electionSwitchover.isDue(registerState.nowMs());
     }
 
     @Override
-    public String obstacle() {
+    public String waitReason() {
         String silent = upkeep.get();
         return silent.isEmpty() ? registerState.obstacle() : silent;
     }
@@ -84,7 +84,7 @@ public final class RegisterOrdering implements LegacyCpOrdering {
             terms.giveUp();
         }
         entryReplicator.repeat();
-        if (!keeper.tail().last().equals(keeper.effective().last())) {
+        if (!keeper.tail().last().equals(keeper.committed().last())) {
             registerState.refreshBy(nowMs);
         }
     }
@@ -95,24 +95,24 @@ public final class RegisterOrdering implements LegacyCpOrdering {
     }
 
     @Override
-    public void onMissing() {
+    public void onMissingEntries() {
         registerState.refresh();
     }
 
     @Override
-    public void onAnswer(int from, Message answer) throws IOException {
-        if (answer instanceof Appended appended) {
+    public void onResponse(int from, Message answer) throws IOException {
+        if (answer instanceof AppendResponse appended) {
             entryReplicator.onAppended(from, appended);
-        } else if (answer instanceof Refused refused) {
-            terms.onTerm(refused.promisedTerm());
-        } else if (answer instanceof Promised promised) {
+        } else if (answer instanceof Rejected refused) {
+            terms.onTerm(refused.votedTerm());
+        } else if (answer instanceof VoteResponse promised) {
             terms.onPromised(from, promised);
         }
     }
 
     @Override
-    public boolean takes(History history) throws IOException {
-        EntryId last = history.journal().last();
+    public boolean acceptSnapshot(Snapshot history) throws IOException {
+        EntryId last = history.logState().last();
         if (registerState.step() instanceof FetchingBase fetching) {
             terms.onBase(fetching, history);
             return true;
@@ -121,14 +121,14 @@ public final class RegisterOrdering implements LegacyCpOrdering {
             return false;
         }
         Entry head = fetching.head();
-        if (last.covers(head.stamp())) {
-            keeper.install(history);
+        if (last.covers(head.id())) {
+            keeper.installSnapshot(history);
             registerState.rest();
             registerState.refresh();
             return true;
         }
-        if (last.equals(head.base()) && head.stamp().term() >= keeper.term()) {
-            keeper.install(history.journal(), head, history.recent());
+        if (last.equals(head.base()) && head.id().term() >= keeper.term()) {
+            keeper.installSnapshot(history.logState(), head, history.recent());
             entryReplicator.replicate(head);
             return true;
         }

@@ -66,7 +66,7 @@ sealed interface Step {
             return campaigning.campaign().term() <= term;
         }
         return pending()
-                .filter(replicationRound -> replicationRound.entry().stamp().term() < term)
+                .filter(replicationRound -> replicationRound.entry().id().term() < term)
                 .isPresent();
     }
 

@@ -1,19 +1,19 @@
 package io.millrace.cluster.register;
 
+import io.millrace.cluster.register.Step.Campaigning;
+import io.millrace.cluster.register.Step.FetchingBase;
 import io.millrace.metadata.quorum.Entry;
 import io.millrace.metadata.quorum.EntryId;
 import io.millrace.metadata.quorum.InitialVoters;
 import io.millrace.metadata.quorum.Majority;
-import io.millrace.metadata.quorum.Message.Fetch;
-import io.millrace.metadata.quorum.Message.History;
-import io.millrace.metadata.quorum.Message.Prepare;
-import io.millrace.metadata.quorum.Message.Promised;
+import io.millrace.metadata.quorum.Message.FetchSnapshot;
+import io.millrace.metadata.quorum.Message.Snapshot;
+import io.millrace.metadata.quorum.Message.VoteRequest;
+import io.millrace.metadata.quorum.Message.VoteResponse;
 import io.millrace.metadata.quorum.MetadataLogState;
 import io.millrace.metadata.quorum.Peers;
 import io.millrace.metadata.quorum.QuorumLog;
 import io.millrace.metadata.quorum.VoteTally;
-import io.millrace.cluster.register.Step.Campaigning;
-import io.millrace.cluster.register.Step.FetchingBase;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -99,44 +99,44 @@ final class TermStart {
         registerState.rest();
         registerState.pause();
         MetadataLogState tail = keeper.tail();
-        boolean enough = tail.isBlank()
-                ? peers.heard().containsAll(peers.alive())
-                        || initialVoters.missing(peers.heard()).isEmpty()
-                : Majority.of(tail.voters(), peers.heard());
-        if (!tail.isBlank() && !Majority.of(tail.voters(), peers.alive())) {
+        boolean enough = tail.isEmpty()
+                ? peers.responsive().containsAll(peers.alive())
+                        || initialVoters.describeMissing(peers.responsive()).isEmpty()
+                : Majority.isReached(tail.voters(), peers.responsive());
+        if (!tail.isEmpty() && !Majority.isReached(tail.voters(), peers.alive())) {
             registerState.waitFor("a quorum requires %d of voters %s, but only %s are available"
                     .formatted(Majority.needed(tail.voters()), tail.voters(), peers.alive()));
-        } else if (!peers.isFirst()) {
+        } else if (!peers.isOldest()) {
             registerState.waitFor("another broker is expected to start the election");
         } else if (!enough) {
-            registerState.waitFor(
-                    "brokers %s are available, but only %s have responded".formatted(peers.alive(), peers.heard()));
+            registerState.waitFor("brokers %s are available, but only %s have responded"
+                    .formatted(peers.alive(), peers.responsive()));
         } else if (registerState.nowMs() >= notBeforeMs) {
             begin(highestKnown() + 1, observedHead);
         }
     }
 
     private void begin(long term, Optional<EntryId> observedHead) throws IOException {
-        keeper.promise(term);
+        keeper.voteForSelf(term);
         VoteTally voteTally = new VoteTally(term, initialVoters);
-        voteTally.onPromised(nodeId, keeper.promised(term));
+        voteTally.onVoteResponse(nodeId, keeper.voteResponse(term));
         registerState.become(new Campaigning(voteTally, observedHead));
-        peers.tellOthers(new Prepare(term, false));
+        peers.broadcast(new VoteRequest(term, false));
         count(voteTally, observedHead);
     }
 
     /** Handles a granted vote. */
-    void onPromised(int from, Promised promised) throws IOException {
+    void onPromised(int from, VoteResponse promised) throws IOException {
         if (registerState.step() instanceof Campaigning campaigning) {
-            campaigning.campaign().onPromised(from, promised);
+            campaigning.campaign().onVoteResponse(from, promised);
             count(campaigning.campaign(), campaigning.observedHead());
         }
     }
 
     private void count(VoteTally voteTally, Optional<EntryId> observedHead) throws IOException {
-        VoteTally.Verdict verdict = voteTally.verdict();
+        VoteTally.Result verdict = voteTally.result();
         if (verdict instanceof VoteTally.Waiting waiting) {
-            registerState.waitFor(waiting.why());
+            registerState.waitFor(waiting.reason());
         } else if (verdict instanceof VoteTally.Won won) {
             if (keeper.tail().last().equals(won.base())) {
                 startBehind(
@@ -145,15 +145,15 @@ final class TermStart {
                         keeper.recent().toList());
             } else {
                 registerState.become(new FetchingBase(voteTally, won, observedHead));
-                peers.tell(won.holder(), new Fetch());
+                peers.send(won.holder(), new FetchSnapshot());
             }
         }
     }
 
     /** Handles a snapshot that may be the base of the new term. */
-    void onBase(FetchingBase fetching, History history) throws IOException {
-        if (history.journal().last().equals(fetching.won().base())) {
-            startBehind(fetching, history.journal(), history.recent());
+    void onBase(FetchingBase fetching, Snapshot history) throws IOException {
+        if (history.logState().last().equals(fetching.won().base())) {
+            startBehind(fetching, history.logState(), history.recent());
         }
     }
 
@@ -166,9 +166,9 @@ final class TermStart {
         EntryId entryId = new EntryId(term, base.last().version() + 1, nodeId, sequence++);
         Entry start = new Entry(entryId, base.last(), begun.won().voters(), List.of());
         if (keeper.tail().last().equals(base.last())) {
-            keeper.take(start);
+            keeper.appendEntry(start);
         } else {
-            keeper.install(base, start, recent);
+            keeper.installSnapshot(base, start, recent);
         }
         entryReplicator.replicateStart(begun.observedHead(), start);
     }

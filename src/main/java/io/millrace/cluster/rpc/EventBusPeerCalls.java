@@ -30,12 +30,12 @@ public final class EventBusPeerCalls implements PeerCalls {
     private static final Logger log = LoggerFactory.getLogger(EventBusPeerCalls.class);
 
     /** By then the other brokers have detected the failure and closed their connections to the lost broker. */
-    private static final long UNTIL_NOBODY_ASKS_MS = 2_000;
+    private static final long LOST_PEER_GRACE_MS = 2_000;
 
     private final Vertx vertx;
     private final int nodeId;
-    private final Map<Integer, InFlightPeerCalls> lanes = new ConcurrentHashMap<>();
-    private final Map<String, Function<?, ?>> answerers = new ConcurrentHashMap<>();
+    private final Map<Integer, InFlightPeerCalls> inFlightByNode = new ConcurrentHashMap<>();
+    private final Map<String, Function<?, ?>> handlers = new ConcurrentHashMap<>();
 
     public EventBusPeerCalls(Vertx vertx, int nodeId) {
         this.vertx = vertx;
@@ -49,32 +49,35 @@ public final class EventBusPeerCalls implements PeerCalls {
     @Override
     public <Q, R> Future<Outcome<R>> call(int toNodeId, PeerRequest<Q, R> kind, Q question, long timeoutMs) {
         Promise<Outcome<R>> promise = ((ContextInternal) vertx.getOrCreateContext()).promise();
-        lanes.computeIfAbsent(toNodeId, InFlightPeerCalls::new).begin(promise).ifPresent(call -> {
-            if (toNodeId == nodeId) {
-                callHere(call, kind, question, timeoutMs);
-            } else {
-                callOther(call, toNodeId, kind, question, timeoutMs);
-            }
-        });
+        inFlightByNode
+                .computeIfAbsent(toNodeId, InFlightPeerCalls::new)
+                .begin(promise)
+                .ifPresent(call -> {
+                    if (toNodeId == nodeId) {
+                        callLocal(call, kind, question, timeoutMs);
+                    } else {
+                        callRemote(call, toNodeId, kind, question, timeoutMs);
+                    }
+                });
         return promise.future();
     }
 
-    private <Q, R> void callHere(InFlightPeerCalls.Call<R> call, PeerRequest<Q, R> kind, Q question, long timeoutMs) {
-        long timer = vertx.setTimer(timeoutMs, late -> call.endUnanswered("timed out handling its own request"));
-        askHere(kind, question).onSuccess(answer -> {
+    private <Q, R> void callLocal(InFlightPeerCalls.Call<R> call, PeerRequest<Q, R> kind, Q question, long timeoutMs) {
+        long timer = vertx.setTimer(timeoutMs, late -> call.failWithoutResponse("timed out handling its own request"));
+        invokeHandler(kind, question).onSuccess(answer -> {
             vertx.cancelTimer(timer);
-            call.end(answer);
+            call.complete(answer);
         });
     }
 
-    private <Q, R> void callOther(
+    private <Q, R> void callRemote(
             InFlightPeerCalls.Call<R> call, int toNodeId, PeerRequest<Q, R> kind, Q question, long timeoutMs) {
         DeliveryOptions options = new DeliveryOptions().setSendTimeout(timeoutMs);
         vertx.eventBus()
-                .<Buffer>request(address(toNodeId, kind), PeerMessages.question(kind, question), options)
+                .<Buffer>request(address(toNodeId, kind), PeerMessages.encodeRequest(kind, question), options)
                 .onComplete(
-                        message -> end(call, kind, message.body()),
-                        failure -> call.endUnanswered(reason(failure, timeoutMs)));
+                        message -> complete(call, kind, message.body()),
+                        failure -> call.failWithoutResponse(reason(failure, timeoutMs)));
     }
 
     private static String reason(Throwable failure, long timeoutMs) {
@@ -87,30 +90,30 @@ public final class EventBusPeerCalls implements PeerCalls {
         };
     }
 
-    private static <R> void end(InFlightPeerCalls.Call<R> call, PeerRequest<?, R> kind, Buffer answer) {
+    private static <R> void complete(InFlightPeerCalls.Call<R> call, PeerRequest<?, R> kind, Buffer answer) {
         try {
-            call.end(PeerMessages.readAnswer(kind, answer));
+            call.complete(PeerMessages.decodeResponse(kind, answer));
         } catch (IOException unreadable) {
             log.warn("Failed to decode an inter-broker response of type {}", kind.name(), unreadable);
-            call.endUnanswered("sent a response that cannot be decoded");
+            call.failWithoutResponse("sent a response that cannot be decoded");
         }
     }
 
     @Override
     public <Q, R> Future<Void> serve(PeerRequest<Q, R> kind, Function<Q, Future<Outcome<R>>> answerer) {
-        answerers.put(kind.name(), answerer);
+        handlers.put(kind.name(), answerer);
         return vertx.eventBus()
-                .<Buffer>consumer(address(nodeId, kind), message -> answerHere(kind, message))
+                .<Buffer>consumer(address(nodeId, kind), message -> handleRequest(kind, message))
                 .completion();
     }
 
-    private <Q, R> void answerHere(PeerRequest<Q, R> kind, Message<Buffer> message) {
+    private <Q, R> void handleRequest(PeerRequest<Q, R> kind, Message<Buffer> message) {
         try {
-            askHere(kind, PeerMessages.readQuestion(kind, message.body()))
-                    .onSuccess(outcome -> message.reply(PeerMessages.answer(kind, outcome)));
+            invokeHandler(kind, PeerMessages.decodeRequest(kind, message.body()))
+                    .onSuccess(outcome -> message.reply(PeerMessages.encodeResponse(kind, outcome)));
         } catch (IOException unreadable) {
             log.warn("Failed to decode an inter-broker request of type {}", kind.name(), unreadable);
-            message.reply(PeerMessages.answer(
+            message.reply(PeerMessages.encodeResponse(
                     kind,
                     Outcome.refused(
                             Reason.UNSUPPORTED_VERSION,
@@ -120,8 +123,8 @@ public final class EventBusPeerCalls implements PeerCalls {
 
     /** Never fails: an exception from the handler is logged and returned as an error. */
     @SuppressWarnings("unchecked") // serve() registered the handler for exactly this type.
-    private <Q, R> Future<Outcome<R>> askHere(PeerRequest<Q, R> kind, Q question) {
-        Function<Q, Future<Outcome<R>>> answerer = (Function<Q, Future<Outcome<R>>>) answerers.get(kind.name());
+    private <Q, R> Future<Outcome<R>> invokeHandler(PeerRequest<Q, R> kind, Q question) {
+        Function<Q, Future<Outcome<R>>> answerer = (Function<Q, Future<Outcome<R>>>) handlers.get(kind.name());
         if (answerer == null) {
             return Future.succeededFuture(Outcome.refused(
                     Reason.NODE_NOT_AVAILABLE,
@@ -140,14 +143,14 @@ public final class EventBusPeerCalls implements PeerCalls {
      * connection that is about to break; they are failed too, instead of waiting for their timeout.
      */
     public void memberLost(int lostNodeId) {
-        endCalls(lostNodeId);
-        vertx.setTimer(UNTIL_NOBODY_ASKS_MS, later -> endCalls(lostNodeId));
+        failCalls(lostNodeId);
+        vertx.setTimer(LOST_PEER_GRACE_MS, later -> failCalls(lostNodeId));
     }
 
-    private void endCalls(int lostNodeId) {
-        InFlightPeerCalls lane = lanes.get(lostNodeId);
+    private void failCalls(int lostNodeId) {
+        InFlightPeerCalls lane = inFlightByNode.get(lostNodeId);
         if (lane != null) {
-            lane.lost();
+            lane.failAll();
         }
     }
 }

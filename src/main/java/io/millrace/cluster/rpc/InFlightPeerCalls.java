@@ -16,7 +16,7 @@ final class InFlightPeerCalls {
     static final int MAX_CALLS = 2_000;
 
     private final int nodeId;
-    private final Set<Call<?>> underWay = ConcurrentHashMap.newKeySet();
+    private final Set<Call<?>> inFlight = ConcurrentHashMap.newKeySet();
     private final AtomicInteger count = new AtomicInteger();
 
     InFlightPeerCalls(int nodeId) {
@@ -31,16 +31,16 @@ final class InFlightPeerCalls {
             this.promise = promise;
         }
 
-        void end(Outcome<R> outcome) {
-            if (underWay.remove(this)) {
+        void complete(Outcome<R> outcome) {
+            if (inFlight.remove(this)) {
                 count.decrementAndGet();
                 promise.complete(outcome);
             }
         }
 
         /** Fails the call because the broker is down, did not respond, or sent an unreadable response. */
-        void endUnanswered(String why) {
-            end(Outcome.refused(Reason.NODE_NOT_AVAILABLE, "Broker " + nodeId + " " + why + "."));
+        void failWithoutResponse(String why) {
+            complete(Outcome.refused(Reason.NODE_NOT_AVAILABLE, "Broker " + nodeId + " " + why + "."));
         }
     }
 
@@ -54,12 +54,12 @@ final class InFlightPeerCalls {
             return Optional.empty();
         }
         Call<R> call = new Call<>(promise);
-        underWay.add(call);
+        inFlight.add(call);
         return Optional.of(call);
     }
 
     /** Fails all in-flight calls because the broker is gone. */
-    void lost() {
-        underWay.forEach(call -> call.endUnanswered("left the cluster before it responded"));
+    void failAll() {
+        inFlight.forEach(call -> call.failWithoutResponse("left the cluster before it responded"));
     }
 }

@@ -21,45 +21,45 @@ import java.io.UncheckedIOException;
  */
 final class PeerMessages {
     private static final byte DONE = 0;
-    private static final byte REFUSED = 1;
+    private static final byte REJECTED = 1;
 
     /** {@code writeUTF} allows 65,535 bytes, and a character takes up to three. */
-    private static final int MAX_SENTENCE_CHARS = 20_000;
+    private static final int MAX_ERROR_MESSAGE_CHARS = 20_000;
 
     private PeerMessages() {}
 
-    static <Q> Buffer question(PeerRequest<Q, ?> kind, Q question) {
+    static <Q> Buffer encodeRequest(PeerRequest<Q, ?> kind, Q encodeRequest) {
         return bytes(out -> {
             out.writeByte(kind.version());
-            kind.question().write(out, question);
+            kind.requestCodec().write(out, encodeRequest);
         });
     }
 
-    static <Q> Q readQuestion(PeerRequest<Q, ?> kind, Buffer bytes) throws IOException {
+    static <Q> Q decodeRequest(PeerRequest<Q, ?> kind, Buffer bytes) throws IOException {
         DataInputStream in = open(kind, bytes);
-        return kind.question().read(in);
+        return kind.requestCodec().read(in);
     }
 
-    static <R> Buffer answer(PeerRequest<?, R> kind, Outcome<R> outcome) {
+    static <R> Buffer encodeResponse(PeerRequest<?, R> kind, Outcome<R> outcome) {
         return bytes(out -> {
             out.writeByte(kind.version());
             if (outcome instanceof Outcome.Done<R> done) {
                 out.writeByte(DONE);
-                kind.answer().write(out, done.value());
+                kind.responseCodec().write(out, done.value());
             } else {
-                OperationError operationError = ((Outcome.Refused<R>) outcome).refusal();
+                OperationError operationError = ((Outcome.Refused<R>) outcome).error();
                 String sentence = operationError.message();
-                out.writeByte(REFUSED);
+                out.writeByte(REJECTED);
                 out.writeUTF(operationError.reason().name());
-                out.writeUTF(sentence.substring(0, Math.min(sentence.length(), MAX_SENTENCE_CHARS)));
+                out.writeUTF(sentence.substring(0, Math.min(sentence.length(), MAX_ERROR_MESSAGE_CHARS)));
             }
         });
     }
 
-    static <R> Outcome<R> readAnswer(PeerRequest<?, R> kind, Buffer bytes) throws IOException {
+    static <R> Outcome<R> decodeResponse(PeerRequest<?, R> kind, Buffer bytes) throws IOException {
         DataInputStream in = open(kind, bytes);
         if (in.readByte() == DONE) {
-            return Outcome.done(kind.answer().read(in));
+            return Outcome.done(kind.responseCodec().read(in));
         }
         return Outcome.refused(Reason.named(in.readUTF()), in.readUTF());
     }
@@ -73,14 +73,14 @@ final class PeerMessages {
         return in;
     }
 
-    private interface Writing {
-        void into(DataOutputStream out) throws IOException;
+    private interface BodyWriter {
+        void writeTo(DataOutputStream out) throws IOException;
     }
 
-    private static Buffer bytes(Writing writing) {
+    private static Buffer bytes(BodyWriter writing) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try {
-            writing.into(new DataOutputStream(bytes));
+            writing.writeTo(new DataOutputStream(bytes));
         } catch (IOException impossible) {
             throw new UncheckedIOException("writing to memory failed", impossible);
         }

@@ -5,4 +5,4 @@ package io.millrace.cluster.rpc;
  *
  * @param version the version of both messages; a broker rejects versions that it does not know
  */
-public record PeerRequest<Q, R>(String name, int version, PeerCodec<Q> question, PeerCodec<R> answer) {}
+public record PeerRequest<Q, R>(String name, int version, PeerCodec<Q> requestCodec, PeerCodec<R> responseCodec) {}

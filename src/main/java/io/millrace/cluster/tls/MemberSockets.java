@@ -27,7 +27,8 @@ public final class MemberSockets {
     private static final String PROTOCOL = "TLSv1.3";
 
     /** With C1, the JDK runs the first suite four times as fast as AES. */
-    private static final List<String> FAST_FOR_JDK = List.of("TLS_CHACHA20_POLY1305_SHA256", "TLS_AES_128_GCM_SHA256");
+    private static final List<String> JDK_CIPHER_SUITES =
+            List.of("TLS_CHACHA20_POLY1305_SHA256", "TLS_AES_128_GCM_SHA256");
 
     private final boolean required;
     private volatile Contexts contexts;
@@ -62,7 +63,7 @@ public final class MemberSockets {
     }
 
     /** Installs new keys for subsequent connections. */
-    public void renew(MemberKeys keys) throws UnusableKeysException {
+    public void reloadKeys(MemberKeys keys) throws UnusableKeysException {
         contexts = Contexts.of(keys);
     }
 
@@ -72,7 +73,7 @@ public final class MemberSockets {
         return builder.trustManager(keys.trustManagers())
                 .sslProvider(boring ? SslProvider.OPENSSL : SslProvider.JDK)
                 .protocols(PROTOCOL)
-                .ciphers(boring ? null : FAST_FOR_JDK)
+                .ciphers(boring ? null : JDK_CIPHER_SUITES)
                 .build();
     }
 
@@ -94,12 +95,12 @@ public final class MemberSockets {
     }
 
     /** Returns the first handler for an inbound socket from another broker. */
-    ChannelHandler accepted(ByteBufAllocator allocator) {
+    ChannelHandler inboundHandler(ByteBufAllocator allocator) {
         SslContext server = contexts.server();
         return required ? server.newHandler(allocator) : new OptionalSslHandler(server);
     }
 
-    ChannelHandler connecting(ByteBufAllocator allocator) {
+    ChannelHandler outboundHandler(ByteBufAllocator allocator) {
         return contexts.client().newHandler(allocator);
     }
 }

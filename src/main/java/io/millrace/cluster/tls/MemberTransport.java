@@ -20,7 +20,7 @@ import java.net.SocketAddress;
  * to TLS each connection must match what its peer supports. Immutable.
  */
 public final class MemberTransport extends GuardedTransport {
-    private static final AttributeKey<Boolean> BETWEEN_NODES = AttributeKey.valueOf("millrace.between.nodes");
+    private static final AttributeKey<Boolean> INTER_BROKER = AttributeKey.valueOf("millrace.between.nodes");
     private static final String HANDLER = "between nodes";
 
     private final MemberSockets sockets;
@@ -32,35 +32,35 @@ public final class MemberTransport extends GuardedTransport {
 
     @Override
     protected void prepare(TcpConfig options, Bootstrap client) {
-        client.attr(BETWEEN_NODES, HttpsAcceptor.isFor(SocketPurpose.BETWEEN_NODES, options));
+        client.attr(INTER_BROKER, HttpsAcceptor.hasPurpose(SocketPurpose.BETWEEN_NODES, options));
     }
 
     @Override
     protected void prepare(Channel opening) {
-        opening.pipeline().addLast(HANDLER, new Connecting(sockets));
+        opening.pipeline().addLast(HANDLER, new ConnectHandler(sockets));
     }
 
     @Override
     protected void prepare(TcpConfig options, ServerBootstrap server) {
         super.prepare(options, server);
-        if (HttpsAcceptor.isFor(SocketPurpose.BETWEEN_NODES, options)) {
-            server.handler(new Accepting(sockets));
+        if (HttpsAcceptor.hasPurpose(SocketPurpose.BETWEEN_NODES, options)) {
+            server.handler(new AcceptHandler(sockets));
         }
     }
 
     /** Handles a socket that is about to connect. Ignores sockets that are not for other brokers. */
-    private static final class Connecting extends ChannelOutboundHandlerAdapter {
+    private static final class ConnectHandler extends ChannelOutboundHandlerAdapter {
         private final MemberSockets sockets;
 
-        Connecting(MemberSockets sockets) {
+        ConnectHandler(MemberSockets sockets) {
             this.sockets = sockets;
         }
 
         @Override
         public void connect(
                 ChannelHandlerContext socket, SocketAddress remote, SocketAddress local, ChannelPromise connected) {
-            if (Boolean.TRUE.equals(socket.channel().attr(BETWEEN_NODES).get()) && sockets.isSecured(remote)) {
-                socket.pipeline().addAfter(HANDLER, "tls", sockets.connecting(socket.alloc()));
+            if (Boolean.TRUE.equals(socket.channel().attr(INTER_BROKER).get()) && sockets.isSecured(remote)) {
+                socket.pipeline().addAfter(HANDLER, "tls", sockets.outboundHandler(socket.alloc()));
             }
             var unused = socket.connect(remote, local, connected); // The caller waits on the promise.
             socket.pipeline().remove(this);
@@ -68,17 +68,17 @@ public final class MemberTransport extends GuardedTransport {
     }
 
     /** Handles a server socket of this broker. The messages that it reads are accepted connections. */
-    private static final class Accepting extends ChannelInboundHandlerAdapter {
+    private static final class AcceptHandler extends ChannelInboundHandlerAdapter {
         private final MemberSockets sockets;
 
-        Accepting(MemberSockets sockets) {
+        AcceptHandler(MemberSockets sockets) {
             this.sockets = sockets;
         }
 
         @Override
         public void channelRead(ChannelHandlerContext port, Object socket) {
             Channel accepted = (Channel) socket;
-            accepted.pipeline().addLast("tls", sockets.accepted(accepted.alloc()));
+            accepted.pipeline().addLast("tls", sockets.inboundHandler(accepted.alloc()));
             port.fireChannelRead(socket);
         }
     }

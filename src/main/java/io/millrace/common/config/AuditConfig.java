@@ -27,25 +27,25 @@ public record AuditConfig(
         Set<String> events,
         Set<String> excluded,
         boolean required) {
-    private static final Path USUAL_FILE = Path.of("audit", "events.json");
+    private static final Path DEFAULT_FILE = Path.of("audit", "events.json");
 
     static AuditConfig of(ConfigValues values, List<Path> logDirs) {
-        Set<String> places = words(values, "audit.to");
+        Set<String> places = names(values, "audit.to");
         Optional<Path> named =
                 values.text("audit.file").filter(file -> !file.isBlank()).map(Path::of);
         boolean toFile = places.contains("file") || (places.isEmpty() && named.isPresent());
         return new AuditConfig(
                 places.contains("topic"),
-                toFile ? named.or(() -> Optional.of(logDirs.get(0).resolve(USUAL_FILE))) : Optional.empty(),
+                toFile ? named.or(() -> Optional.of(logDirs.get(0).resolve(DEFAULT_FILE))) : Optional.empty(),
                 values.number("audit.file.max.bytes"),
                 values.integer("audit.file.max.count"),
-                words(values, "audit.events"),
+                names(values, "audit.events"),
                 Set.copyOf(AccessKeys.principals(
                         values.text("audit.exclude.principals").orElse(""))),
                 values.flag("audit.required"));
     }
 
-    private static Set<String> words(ConfigValues values, String key) {
+    private static Set<String> names(ConfigValues values, String key) {
         return values.texts(key).stream()
                 .map(word -> word.toLowerCase(Locale.ROOT))
                 .filter(word -> !word.isEmpty())

@@ -1,11 +1,11 @@
 package io.millrace.common.config;
 
-import io.millrace.common.memory.HeapUse;
 import io.millrace.common.config.key.AccessKeys;
 import io.millrace.common.config.key.ConfigKey;
 import io.millrace.common.config.key.ConfigTable;
 import io.millrace.common.config.key.NodeKeys;
 import io.millrace.common.config.key.PortKeys;
+import io.millrace.common.memory.HeapUse;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -41,7 +41,7 @@ public final class BrokerConfig {
      * not checked.
      */
     public BrokerConfig with(String key, String value) {
-        return new BrokerConfig(layers.withFixed(key, value));
+        return new BrokerConfig(layers.withStatic(key, value));
     }
 
     /**
@@ -51,7 +51,7 @@ public final class BrokerConfig {
      * @param nodeOverrides the per-broker overrides, which take precedence
      */
     public BrokerConfig withDynamic(Map<String, String> clusterDefaults, Map<String, String> nodeOverrides) {
-        return new BrokerConfig(new ConfigLayers(layers.fixed(), clusterDefaults, nodeOverrides));
+        return new BrokerConfig(new ConfigLayers(layers.staticConfigs(), clusterDefaults, nodeOverrides));
     }
 
     ConfigLayers layers() {
@@ -68,40 +68,42 @@ public final class BrokerConfig {
      */
     public List<ConfigValue> describe() {
         Stream<ConfigKey> ofNode = ConfigTable.BROKER.keys().stream().filter(key -> !key.hidden());
-        return Stream.concat(ofNode, layers.ofPorts()).map(layers::broker).toList();
+        return Stream.concat(ofNode, layers.portKeys()).map(layers::broker).toList();
     }
 
     /** Describes, as Kafka would, the Kafka broker configs that are ignored or have a different name here. */
     public List<ConfigValue> describeKafka() {
         Stream<ConfigValue> synonyms = KafkaSynonyms.names().stream().map(synonym -> {
-            ConfigKey meant =
-                    ConfigTable.BROKER.find(KafkaSynonyms.meant(synonym)).orElseThrow();
+            ConfigKey meant = ConfigTable.BROKER
+                    .find(KafkaSynonyms.canonicalName(synonym))
+                    .orElseThrow();
             ConfigValue value = layers.broker(meant);
-            return new ConfigValue(KafkaSynonyms.listed(synonym, meant), value.value(), value.source(), value.layers());
+            return new ConfigValue(
+                    KafkaSynonyms.synonymKey(synonym, meant), value.value(), value.source(), value.layers());
         });
         return Stream.concat(synonyms, ConfigTable.KAFKA.keys().stream().map(layers::broker))
                 .toList();
     }
 
     /** Returns a log message about Kafka broker configs that are set but ignored, or empty if there are none. */
-    public Optional<String> withoutEffect() {
-        return new IgnoredKafkaConfigs(layers.fixed()).line();
+    public Optional<String> ignoredConfigsWarning() {
+        return new IgnoredKafkaConfigs(layers.staticConfigs()).logMessage();
     }
 
     /** Returns a log message about values that appear to end in a comment, or empty if there are none. */
-    public Optional<String> trailingComments() {
-        return TrailingComments.remark(layers.fixed());
+    public Optional<String> trailingCommentsWarning() {
+        return TrailingComments.warning(layers.staticConfigs());
     }
 
     /** Returns an error message if individually valid configs conflict, otherwise empty. */
-    Optional<String> complaint() {
+    Optional<String> validationError() {
         if (values.list("log.dirs").isEmpty() || values.list("log.dirs").contains("")) {
             return Optional.of(
                     "Invalid value for log.dirs: it must contain at least one directory and no empty entries.");
         }
-        return RemoteStoreConfig.complaint(values)
-                .or(() -> Listener.complaint(values.list("listeners"), values.list("advertised.listeners")))
-                .or(() -> ProtocolMap.complaint(protocolMap()));
+        return RemoteStoreConfig.validationError(values)
+                .or(() -> Listener.validationError(values.list("listeners"), values.list("advertised.listeners")))
+                .or(() -> ProtocolMap.validationError(protocolMap()));
     }
 
     private String protocolMap() {
@@ -119,7 +121,7 @@ public final class BrokerConfig {
     }
 
     /** Whether ACLs are enforced. */
-    public boolean accessControlled() {
+    public boolean aclsEnabled() {
         return !values.text("authorizer.class.name").orElse("").isBlank();
     }
 
@@ -129,7 +131,7 @@ public final class BrokerConfig {
     }
 
     /** Whether a resource without ACLs is accessible to everyone. */
-    public boolean openWithoutRules() {
+    public boolean allowEveryoneIfNoAcl() {
         return values.flag("allow.everyone.if.no.acl.found");
     }
 
@@ -203,7 +205,7 @@ public final class BrokerConfig {
     }
 
     /** Whether consumers are directed to a replica in their own rack. */
-    public boolean readsFromRack() {
+    public boolean fetchFromFollower() {
         return values.text("replica.selector.class")
                 .filter(NodeKeys.RACK_AWARE::equals)
                 .isPresent();
@@ -272,7 +274,7 @@ public final class BrokerConfig {
     }
 
     /** Whether client quotas are shared across the cluster rather than applied per broker. */
-    public boolean quotasOfCluster() {
+    public boolean clusterWideQuotas() {
         return values.text("quota.scope").filter("cluster"::equals).isPresent();
     }
 
@@ -293,8 +295,8 @@ public final class BrokerConfig {
     /** The heap limits that are set explicitly, in bytes. */
     public Map<HeapUse, Long> heapLimits() {
         return Arrays.stream(HeapUse.values())
-                .filter(use -> values.number(use.setting()) >= 0)
-                .collect(Collectors.toMap(use -> use, use -> values.number(use.setting())));
+                .filter(use -> values.number(use.configKey()) >= 0)
+                .collect(Collectors.toMap(use -> use, use -> values.number(use.configKey())));
     }
 
     /** Client connection limits. */
@@ -308,7 +310,7 @@ public final class BrokerConfig {
     }
 
     boolean hasRemoteStore() {
-        return RemoteStoreConfig.isOn(values);
+        return RemoteStoreConfig.isEnabled(values);
     }
 
     /** Returns a log message if tiered storage is enabled without a bucket. */
@@ -341,7 +343,7 @@ public final class BrokerConfig {
     }
 
     /** The consoles of other clusters, as {@code NAME=URL} pairs. */
-    public List<String> otherConsoles() {
+    public List<String> otherConsoleUrls() {
         return values.texts("console.clusters");
     }
 
@@ -360,7 +362,7 @@ public final class BrokerConfig {
     }
 
     /** The maximum number of members in a streams group. The other streams configs can be set per group. */
-    public int maxStreamsSize() {
+    public int streamsGroupMaxSize() {
         return values.integer("group.streams.max.size");
     }
 

@@ -10,8 +10,8 @@ import java.util.Optional;
  * @param nodes the inter-broker addresses of the cluster's brokers; empty on a standalone broker
  * @param listen this broker's inter-broker address; if empty, the first free entry of {@code nodes}
  * @param messagesPort the port for messages from other brokers; 0 selects any free port
- * @param authority the CA file with which the brokers authenticate each other
- * @param isAuthorityRequired whether brokers without that CA are rejected
+ * @param caFile the CA file with which the brokers authenticate each other
+ * @param isCaRequired whether brokers without that CA are rejected
  * @param tls operator-provided inter-broker certificates, with keys such as {@code keystore.location}; empty if not set
  * @param hazelcast a Hazelcast configuration file in XML or YAML
  */
@@ -20,12 +20,12 @@ public record ClusterConfig(
         List<String> nodes,
         Optional<String> listen,
         int messagesPort,
-        Optional<Path> authority,
-        boolean isAuthorityRequired,
+        Optional<Path> caFile,
+        boolean isCaRequired,
         Optional<PortConfig> tls,
         Optional<Path> hazelcast) {
     /** The cluster size assumed when a single host name stands for all brokers. */
-    private static final int USUAL_NODES = 3;
+    private static final int DEFAULT_CLUSTER_SIZE = 3;
 
     static ClusterConfig of(ConfigValues values, PortConfig tls) {
         boolean hasTls = tls.text("keystore.location").isPresent()
@@ -50,10 +50,10 @@ public record ClusterConfig(
      * Returns the expected cluster size, which determines the replication factor of internal topics. It is an estimate:
      * one host name may stand for several brokers, and a custom Hazelcast configuration does not give a size.
      */
-    public int nodesToExpect() {
+    public int expectedClusterSize() {
         if (hazelcast.isPresent()) {
             return Integer.MAX_VALUE;
         }
-        return nodes.size() == 1 ? USUAL_NODES : Math.max(1, nodes.size());
+        return nodes.size() == 1 ? DEFAULT_CLUSTER_SIZE : Math.max(1, nodes.size());
     }
 }

@@ -34,8 +34,8 @@ public final class ConfigFile {
         text.append('\n');
         wrap(key.documentation()).forEach(line -> text.append("# ").append(line).append('\n'));
         text.append("# (").append(key.type().name().toLowerCase(Locale.ROOT));
-        if (!key.rule().allowed().isEmpty()) {
-            text.append(", ").append(key.rule().allowed());
+        if (!key.rule().validValues().isEmpty()) {
+            text.append(", ").append(key.rule().validValues());
         }
         if (key.isDynamic()) {
             text.append(", dynamic");

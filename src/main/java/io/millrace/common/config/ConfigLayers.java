@@ -16,24 +16,25 @@ import java.util.stream.Stream;
  * The three layers of broker configs (static, dynamic cluster-wide and dynamic per-broker), and the resolution of a key
  * across these layers and its synonyms. Immutable.
  */
-record ConfigLayers(Map<String, String> fixed, Map<String, String> clusterDefaults, Map<String, String> nodeOverrides) {
+record ConfigLayers(
+        Map<String, String> staticConfigs, Map<String, String> clusterDefaults, Map<String, String> nodeOverrides) {
     static final ConfigLayers NONE = new ConfigLayers(Map.of(), Map.of(), Map.of());
 
     ConfigLayers {
-        fixed = Map.copyOf(fixed);
+        staticConfigs = Map.copyOf(staticConfigs);
         clusterDefaults = Map.copyOf(clusterDefaults);
         nodeOverrides = Map.copyOf(nodeOverrides);
     }
 
-    ConfigLayers withFixed(String name, String value) {
-        Map<String, String> copy = new HashMap<>(fixed);
+    ConfigLayers withStatic(String name, String value) {
+        Map<String, String> copy = new HashMap<>(staticConfigs);
         copy.put(name, value);
         return new ConfigLayers(copy, clusterDefaults, nodeOverrides);
     }
 
     /** Returns the per-listener and HTTP keys that are set, sorted by name. No table lists them. */
-    Stream<ConfigKey> ofPorts() {
-        return Stream.of(fixed, clusterDefaults, nodeOverrides)
+    Stream<ConfigKey> portKeys() {
+        return Stream.of(staticConfigs, clusterDefaults, nodeOverrides)
                 .flatMap(values -> values.keySet().stream())
                 .distinct()
                 .sorted()
@@ -47,7 +48,7 @@ record ConfigLayers(Map<String, String> fixed, Map<String, String> clusterDefaul
     }
 
     /** Returns the value set under exactly this name, or empty if a synonym or the default applies. */
-    Optional<String> ownText(String name) {
+    Optional<String> explicitValue(String name) {
         return broker(ConfigTable.BROKER.find(name).orElseThrow()).layers().stream()
                 .filter(layer ->
                         layer.source() != ConfigSource.DEFAULT && layer.name().equals(name))
@@ -72,7 +73,7 @@ record ConfigLayers(Map<String, String> fixed, Map<String, String> clusterDefaul
     private ConfigValue resolve(ConfigKey key, List<Layer> layers) {
         addLayers(key, nodeOverrides, ConfigSource.DYNAMIC_BROKER, layers);
         addLayers(key, clusterDefaults, ConfigSource.DYNAMIC_DEFAULT_BROKER, layers);
-        addLayers(key, fixed, ConfigSource.STATIC_BROKER, layers);
+        addLayers(key, staticConfigs, ConfigSource.STATIC_BROKER, layers);
         for (Synonym synonym : key.synonyms()) {
             ConfigTable.BROKER
                     .find(synonym.name())
@@ -93,7 +94,7 @@ record ConfigLayers(Map<String, String> fixed, Map<String, String> clusterDefaul
     /** Prints only counts, because the values may include passwords. */
     @Override
     public String toString() {
-        return "ConfigLayers[" + fixed.keySet() + clusterDefaults.keySet() + nodeOverrides.keySet() + "]";
+        return "ConfigLayers[" + staticConfigs.keySet() + clusterDefaults.keySet() + nodeOverrides.keySet() + "]";
     }
 
     private static void addLayers(ConfigKey key, Map<String, String> values, ConfigSource source, List<Layer> layers) {

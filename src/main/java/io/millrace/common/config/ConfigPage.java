@@ -65,7 +65,7 @@ public final class ConfigPage {
 
     private static String typeAndValidValues(ConfigKey key) {
         String type = key.type().name().toLowerCase(Locale.ROOT);
-        String allowed = key.allowed();
+        String allowed = key.validValues();
         if (allowed.startsWith("a " + type + " of ")) {
             return allowed.substring("a ".length());
         }

@@ -1,12 +1,12 @@
 package io.millrace.common.config;
 
 import io.millrace.common.FileErrorMessages;
-import io.millrace.common.text.PropertiesFile;
-import io.millrace.common.text.Whitespace;
 import io.millrace.common.config.key.ConfigKey;
 import io.millrace.common.config.key.ConfigTable;
 import io.millrace.common.config.key.ConfigType;
 import io.millrace.common.config.key.KafkaKeys;
+import io.millrace.common.text.PropertiesFile;
+import io.millrace.common.text.Whitespace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -33,10 +33,10 @@ public final class ConfigSources {
     private final Map<String, Assignment> assignments = new LinkedHashMap<>();
 
     /** Errors from reading password files. */
-    private final List<String> unreadable = new ArrayList<>();
+    private final List<String> readErrors = new ArrayList<>();
 
     /** Kafka broker configs that are ignored, with their values. */
-    private final Map<String, String> withoutEffect = new TreeMap<>();
+    private final Map<String, String> ignored = new TreeMap<>();
 
     /** A value and a human-readable description of where it was set. */
     private record Assignment(String value, String origin) {}
@@ -54,19 +54,19 @@ public final class ConfigSources {
             throw new ConfigException("The config file " + path.toAbsolutePath() + " does not exist.", missing);
         } catch (IOException unreadable) {
             throw new ConfigException(
-                    "Cannot read the config file " + path.toAbsolutePath() + ": " + FileErrorMessages.of(unreadable)
-                            + ".",
+                    "Cannot read the config file " + path.toAbsolutePath() + ": "
+                            + FileErrorMessages.describe(unreadable) + ".",
                     unreadable);
         }
-        for (String name : KafkaSynonyms.first(values.keySet())) {
+        for (String name : KafkaSynonyms.synonymsFirst(values.keySet())) {
             String value = Objects.requireNonNull(values.get(name));
-            if (accepted(name, value, "file " + path)) {
+            if (tryPut(name, value, "file " + path)) {
                 continue;
             }
             if (KafkaKeys.reason(name).isEmpty()) {
-                throw new ConfigException(ConfigTable.BROKER.unknown(name) + " (file " + path + ")");
+                throw new ConfigException(ConfigTable.BROKER.unknownKeyMessage(name) + " (file " + path + ")");
             }
-            withoutEffect.put(name, Quotes.without(ConfigTable.KAFKA.find(name), value));
+            ignored.put(name, Quotes.strip(ConfigTable.KAFKA.find(name), value));
         }
         return this;
     }
@@ -84,14 +84,14 @@ public final class ConfigSources {
         Stream.concat(KafkaSynonyms.names().stream(), keys).forEach(name -> {
             String variable = variable(name);
             String value = variables.get(variable);
-            if (value != null && !accepted(name, value, "environment variable " + variable)) {
-                withoutEffect.put(name, Quotes.without(ConfigTable.KAFKA.find(name), value));
+            if (value != null && !tryPut(name, value, "environment variable " + variable)) {
+                ignored.put(name, Quotes.strip(ConfigTable.KAFKA.find(name), value));
             }
         });
         ConfigTable.BROKER
-                .ofListeners(variables)
+                .listenerKeysIn(variables)
                 .forEach((variable, name) ->
-                        accepted(name, variables.getOrDefault(variable, ""), "environment variable " + variable));
+                        tryPut(name, variables.getOrDefault(variable, ""), "environment variable " + variable));
         return this;
     }
 
@@ -141,8 +141,8 @@ public final class ConfigSources {
     /** Adds one config from the command line. */
     public ConfigSources set(String name, String value) throws ConfigException {
         String typed = Whitespace.strip(name);
-        if (!accepted(typed, value, "--set")) {
-            throw new ConfigException(ConfigTable.BROKER.unknown(typed) + " (--set)");
+        if (!tryPut(typed, value, "--set")) {
+            throw new ConfigException(ConfigTable.BROKER.unknownKeyMessage(typed) + " (--set)");
         }
         return this;
     }
@@ -153,37 +153,37 @@ public final class ConfigSources {
      * @throws ConfigException with one message per invalid value
      */
     public BrokerConfig load() throws ConfigException {
-        List<String> complaints = new ArrayList<>(unreadable);
+        List<String> complaints = new ArrayList<>(readErrors);
         Map<String, String> values = new LinkedHashMap<>();
         assignments.forEach((name, assignment) -> {
             values.put(name, assignment.value());
             ConfigTable.BROKER
-                    .complaint(name, assignment.value())
+                    .validationError(name, assignment.value())
                     .ifPresent(complaint -> complaints.add(complaint + " (" + assignment.origin() + ")"));
         });
-        IgnoredKafkaConfigs kafka = new IgnoredKafkaConfigs(withoutEffect);
-        complaints.addAll(kafka.complaints());
+        IgnoredKafkaConfigs kafka = new IgnoredKafkaConfigs(ignored);
+        complaints.addAll(kafka.validationErrors());
         if (complaints.isEmpty()) {
             Map<String, String> all = kafka.withoutControllers(values);
-            all.putAll(withoutEffect);
+            all.putAll(ignored);
             BrokerConfig config = new BrokerConfig(new ConfigLayers(all, Map.of(), Map.of()));
-            config.complaint().ifPresent(complaints::add);
+            config.validationError().ifPresent(complaints::add);
             if (complaints.isEmpty()) {
-                kafka.complaint(config).ifPresent(complaints::add);
+                kafka.validationError(config).ifPresent(complaints::add);
             }
             if (complaints.isEmpty()) {
                 return config;
             }
         }
-        values.putAll(withoutEffect);
-        TrailingComments.remark(values).ifPresent(complaints::add);
+        values.putAll(ignored);
+        TrailingComments.warning(values).ifPresent(complaints::add);
         throw new ConfigException(String.join("\n", complaints));
     }
 
     /**
      * Reads a password from a file, such as a secret mounted by an orchestrator. A trailing newline is not part of it.
      */
-    private boolean acceptedFromFile(String name, String file, String origin) {
+    private boolean tryPutFromFile(String name, String file, String origin) {
         String secret = name.substring(0, name.length() - IN_FILE.length());
         if (ConfigTable.BROKER
                 .find(secret)
@@ -195,21 +195,21 @@ public final class ConfigSources {
             String text = Files.readString(Path.of(Whitespace.strip(file))).replaceFirst("\\r?\\n\\z", "");
             assignments.put(secret, new Assignment(text, origin + ", as " + name));
         } catch (IOException missing) {
-            unreadable.add("Cannot read the file specified by " + name + ": " + FileErrorMessages.of(missing) + ". ("
-                    + origin + ")");
+            readErrors.add("Cannot read the file specified by " + name + ": " + FileErrorMessages.describe(missing)
+                    + ". (" + origin + ")");
         }
         return true;
     }
 
     /** Stores the value of a Millrace key or of a Kafka synonym. Returns false if the name is neither. */
-    private boolean accepted(String name, String value, String origin) {
-        String meant = KafkaSynonyms.meant(name);
+    private boolean tryPut(String name, String value, String origin) {
+        String meant = KafkaSynonyms.canonicalName(name);
         Optional<ConfigKey> key = ConfigTable.BROKER.find(meant);
         if (key.isEmpty()) {
-            return name.endsWith(IN_FILE) && acceptedFromFile(name, value, origin);
+            return name.endsWith(IN_FILE) && tryPutFromFile(name, value, origin);
         }
         boolean exact = key.get().type() == ConfigType.PASSWORD;
-        String plain = exact ? value : Quantity.plain(name, Quotes.without(key, value));
+        String plain = exact ? value : Quantity.normalize(name, Quotes.strip(key, value));
         assignments.put(meant, new Assignment(plain, meant.equals(name) ? origin : origin + ", as " + name));
         return true;
     }

@@ -42,7 +42,7 @@ final class ConfigValues {
     }
 
     /** Returns the value of an enumerated config. */
-    String word(String name) {
+    String enumValue(String name) {
         return (String) required(name);
     }
 

@@ -16,7 +16,7 @@ package io.millrace.common.config;
  * @param maxCount the maximum number of concurrent connections
  * @param maxCountPerIp the maximum number of concurrent connections from one IP address
  * @param maxIdleMs the idle timeout; negative to disable it
- * @param loginTimeoutMs the time within which a client must complete the TLS handshake and authentication
+ * @param authenticationTimeoutMs the time within which a client must complete the TLS handshake and authentication
  */
 public record ConnectionConfig(
         int maxRequestBytes,
@@ -30,7 +30,7 @@ public record ConnectionConfig(
         int maxCount,
         int maxCountPerIp,
         long maxIdleMs,
-        int loginTimeoutMs) {
+        int authenticationTimeoutMs) {
     static ConnectionConfig of(ConfigValues values) {
         return new ConnectionConfig(
                 values.integer("socket.request.max.bytes"),

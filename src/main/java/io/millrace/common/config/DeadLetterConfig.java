@@ -10,7 +10,7 @@ package io.millrace.common.config;
  */
 public record DeadLetterConfig(String topic, boolean copiesRecords, String namePrefix, boolean createsTopics) {
     /** Whether the group has a DLQ. */
-    public boolean wanted() {
+    public boolean isEnabled() {
         return !topic.isEmpty();
     }
 }

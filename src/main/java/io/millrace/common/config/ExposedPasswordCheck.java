@@ -1,8 +1,8 @@
 package io.millrace.common.config;
 
-import io.millrace.common.text.PropertiesFile;
 import io.millrace.common.config.key.ConfigTable;
 import io.millrace.common.config.key.ConfigType;
+import io.millrace.common.text.PropertiesFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ public final class ExposedPasswordCheck {
     private ExposedPasswordCheck() {}
 
     /** Returns a warning with the affected keys and the fix, or empty if there are none. */
-    public static Optional<String> remark(Path file) throws IOException {
+    public static Optional<String> warning(Path file) throws IOException {
         PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
         if (view == null || !view.readAttributes().permissions().contains(PosixFilePermission.OTHERS_READ)) {
             return Optional.empty();

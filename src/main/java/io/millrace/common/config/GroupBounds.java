@@ -31,7 +31,7 @@ record GroupBounds(String name, String minKey, OptionalInt min, String maxKey, O
     }
 
     /** Returns an error message if a value is out of range, otherwise empty. The value must be of the key's type. */
-    Optional<String> complaint(String text) {
+    Optional<String> validationError(String text) {
         if (min.isEmpty() && max.isEmpty()) {
             return Optional.empty();
         }

@@ -62,7 +62,7 @@ public record GroupConfig(
                         values.integer("offsets.topic.segment.bytes"),
                         OptionalInt.empty()),
                 new ConsumerProtocol(
-                        values.integer("group.consumer.max.size"), values.word("group.consumer.migration.policy")),
+                        values.integer("group.consumer.max.size"), values.enumValue("group.consumer.migration.policy")),
                 new Alerts(
                         values.integer("group.alert.check.interval.ms"),
                         values.number("group.alert.lag.records"),

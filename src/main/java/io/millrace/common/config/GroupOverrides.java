@@ -36,11 +36,11 @@ public final class GroupOverrides {
     }
 
     /** Validates group overrides against this broker and returns an error message, or empty if they are valid. */
-    public static Optional<String> complaint(BrokerConfig broker, Map<String, String> overrides) {
+    public static Optional<String> validationError(BrokerConfig broker, Map<String, String> overrides) {
         for (Map.Entry<String, String> override : overrides.entrySet()) {
             Optional<String> complaint = ConfigTable.GROUP
-                    .complaint(override.getKey(), override.getValue())
-                    .or(() -> GroupBounds.of(broker, override.getKey()).complaint(override.getValue()));
+                    .validationError(override.getKey(), override.getValue())
+                    .or(() -> GroupBounds.of(broker, override.getKey()).validationError(override.getValue()));
             if (complaint.isPresent()) {
                 return complaint;
             }
@@ -122,7 +122,7 @@ public final class GroupOverrides {
         return new DeadLetterConfig(
                 text("errors.deadletterqueue.topic.name"),
                 Boolean.parseBoolean(text("errors.deadletterqueue.copy.record.enable")),
-                broker.values().word("errors.deadletterqueue.topic.name.prefix"),
+                broker.values().enumValue("errors.deadletterqueue.topic.name.prefix"),
                 broker.values().flag("errors.deadletterqueue.auto.create.topics.enable"));
     }
 

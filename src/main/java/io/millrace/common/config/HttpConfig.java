@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param port 0 lets the OS choose; {@link #OFF} disables the server
  * @param registryPort a second port for schema registry clients; {@link #OFF} if they use the main port
  * @param tls the TLS configs; empty for plaintext
- * @param login whether requests must be authenticated
+ * @param authenticationRequired whether requests must be authenticated
  * @param maxBufferedBytes the buffer limit for all requests and consumers of the broker together
  * @param metricsPartitions the number of partitions that get their own time series
  * @param metricsOpen whether metrics are served without authentication
@@ -22,7 +22,7 @@ public record HttpConfig(
         int port,
         int registryPort,
         Optional<PortConfig> tls,
-        boolean login,
+        boolean authenticationRequired,
         int instances,
         boolean readOnly,
         int maxBodyBytes,
@@ -56,9 +56,9 @@ public record HttpConfig(
 
     /** An HTTP-specific key implies TLS. To use the broker's key, TLS must be enabled explicitly. */
     private static Optional<PortConfig> tls(ConfigValues values, PortConfig port) {
-        boolean hasKey = port.ownText("ssl.keystore.location").isPresent()
-                || port.ownText("ssl.keystore.key").isPresent();
-        boolean wanted = port.ownText("tls").isPresent() ? values.flag("http.tls") : hasKey;
+        boolean hasKey = port.explicitValue("ssl.keystore.location").isPresent()
+                || port.explicitValue("ssl.keystore.key").isPresent();
+        boolean wanted = port.explicitValue("tls").isPresent() ? values.flag("http.tls") : hasKey;
         return wanted ? Optional.of(port) : Optional.empty();
     }
 
@@ -72,7 +72,7 @@ public record HttpConfig(
     }
 
     /** Returns these configs for the schema registry port, or empty if there is none. */
-    public Optional<HttpConfig> ofRegistry() {
+    public Optional<HttpConfig> forSchemaRegistry() {
         return registryPort == OFF || !enabled()
                 ? Optional.empty()
                 : Optional.of(new HttpConfig(
@@ -81,7 +81,7 @@ public record HttpConfig(
                         registryPort,
                         registryPort,
                         tls,
-                        login,
+                        authenticationRequired,
                         1,
                         readOnly,
                         maxBodyBytes,

@@ -17,14 +17,14 @@ import java.util.stream.Collectors;
 /** Checks the ignored Kafka broker configs for values that the broker must not ignore silently. Immutable. */
 record IgnoredKafkaConfigs(Map<String, String> values) {
     /** Configs that name Kafka security plugin classes, which are not loaded. */
-    private static final List<String> DOORKEEPERS = List.of(
+    private static final List<String> SECURITY_PLUGIN_KEYS = List.of(
             "ssl.engine.factory.class",
             "sasl.server.callback.handler.class",
             "security.providers",
             "principal.builder.class");
 
     /** Kafka's standard plugin classes, whose behavior is built in. */
-    private static final Set<String> USUAL_DOORKEEPERS = Set.of(
+    private static final Set<String> BUILT_IN_PLUGINS = Set.of(
             "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder",
             "org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler",
             "org.apache.kafka.common.security.oauthbearer.secured.OAuthBearerValidatorCallbackHandler");
@@ -34,15 +34,15 @@ record IgnoredKafkaConfigs(Map<String, String> values) {
     }
 
     /** Returns error messages for the values that prevent startup. */
-    List<String> complaints() {
+    List<String> validationErrors() {
         List<String> complaints = new ArrayList<>();
         values.forEach((name, value) -> ConfigTable.KAFKA
                 .find(name)
-                .flatMap(key -> key.complaint(value))
+                .flatMap(key -> key.validationError(value))
                 .ifPresent(complaints::add));
         names("controller.listener.names").stream()
                 .filter(name -> !Listener.isName(name))
-                .map(name -> "Invalid value '" + name + "' for controller.listener.names: " + Listener.NAMES)
+                .map(name -> "Invalid value '" + name + "' for controller.listener.names: " + Listener.NAME_RULE)
                 .forEach(complaints::add);
         if (names("process.roles").equals(Set.of("controller"))) {
             complaints.add("Invalid value 'controller' for process.roles: controller-only nodes are not supported. Use"
@@ -52,7 +52,7 @@ record IgnoredKafkaConfigs(Map<String, String> values) {
     }
 
     /** Returns an error message if a broker with this configuration cannot honor these values, otherwise empty. */
-    Optional<String> complaint(BrokerConfig config) {
+    Optional<String> validationError(BrokerConfig config) {
         if (config.hasRemoteStore()
                 && value("rsm.config.encryption.enabled").trim().equalsIgnoreCase("true")) {
             return Optional.of(
@@ -62,8 +62,8 @@ record IgnoredKafkaConfigs(Map<String, String> values) {
         }
         boolean guarded = config.listeners().stream()
                 .anyMatch(listener -> config.protocol(listener) != SecurityProtocol.PLAINTEXT);
-        return DOORKEEPERS.stream()
-                .filter(name -> guarded && !value(name).isBlank() && !USUAL_DOORKEEPERS.contains(value(name)))
+        return SECURITY_PLUGIN_KEYS.stream()
+                .filter(name -> guarded && !value(name).isBlank() && !BUILT_IN_PLUGINS.contains(value(name)))
                 .findFirst()
                 .map(name -> "Invalid value '" + value(name) + "' for " + name
                         + ": Kafka plugin classes are not supported. Remove this config if the broker can run without"
@@ -88,7 +88,7 @@ record IgnoredKafkaConfigs(Map<String, String> values) {
     }
 
     /** Returns a message that lists the ignored keys with reasons, or empty if there are none. */
-    Optional<String> line() {
+    Optional<String> logMessage() {
         Map<String, List<String>> byReason = new TreeMap<>();
         values.keySet().stream()
                 .sorted()

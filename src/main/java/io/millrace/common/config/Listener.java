@@ -17,17 +17,17 @@ import java.util.regex.Pattern;
  * @param port 0 lets the OS choose
  */
 public record Listener(String name, String host, int port) {
-    private static final Pattern FORM =
+    private static final Pattern PATTERN =
             Pattern.compile("([A-Za-z0-9_-]+)://(\\[[0-9a-fA-F:.%]+]|[^:/\\[\\]]*):([0-9]{1,5})");
 
     /** The rule for listener names, for use at the end of an error message. */
-    static final String NAMES = "a listener name may contain only letters, digits, _ and -.";
+    static final String NAME_RULE = "a listener name may contain only letters, digits, _ and -.";
 
     static boolean isName(String text) {
         return text.matches("[A-Za-z0-9_-]+");
     }
 
-    /** Parses a list that has passed {@link #complaint}. */
+    /** Parses a list that has passed {@link #validationError}. */
     static List<Listener> parseAll(List<?> texts) {
         List<Listener> listeners = new ArrayList<>();
         for (Object text : texts) {
@@ -38,7 +38,7 @@ public record Listener(String name, String host, int port) {
     }
 
     private static Optional<Listener> parse(String text) {
-        Matcher matcher = FORM.matcher(text);
+        Matcher matcher = PATTERN.matcher(text);
         if (!matcher.matches()) {
             return Optional.empty();
         }
@@ -56,7 +56,7 @@ public record Listener(String name, String host, int port) {
      * Validates {@code listeners} and {@code advertised.listeners} and returns an error message, or empty if they are
      * valid.
      */
-    static Optional<String> complaint(List<?> listeners, List<?> advertised) {
+    static Optional<String> validationError(List<?> listeners, List<?> advertised) {
         Set<String> names = new HashSet<>();
         Set<String> addresses = new HashSet<>();
         for (Object text : listeners) {
@@ -76,10 +76,10 @@ public record Listener(String name, String host, int port) {
         if (names.isEmpty()) {
             return Optional.of("Invalid value for listeners: it must contain at least one listener.");
         }
-        return advertisedComplaint(advertised, names);
+        return advertisedError(advertised, names);
     }
 
-    private static Optional<String> advertisedComplaint(List<?> advertised, Set<String> names) {
+    private static Optional<String> advertisedError(List<?> advertised, Set<String> names) {
         Set<String> seen = new HashSet<>();
         for (Object text : advertised) {
             Optional<Listener> parsed = parse((String) text);

@@ -14,17 +14,17 @@ import java.util.TreeMap;
  * unnoticed. Stateless.
  */
 public final class MisspelledVariables {
-    private static final int MAX_SLIPS = 2;
+    private static final int MAX_EDIT_DISTANCE = 2;
 
     private MisspelledVariables() {}
 
     /** Returns a warning that names the variables but not their values, or empty if there are none. */
-    public static Optional<String> remark(Map<String, String> variables) {
+    public static Optional<String> warning(Map<String, String> variables) {
         List<String> misspelt = new ArrayList<>();
         new TreeMap<>(variables)
                 .keySet().stream()
                         .filter(variable -> variable.startsWith(ConfigSources.ENVIRONMENT_PREFIX))
-                        .forEach(variable -> meant(variable)
+                        .forEach(variable -> suggestion(variable)
                                 .ifPresent(key -> misspelt.add(
                                         variable + " (did you mean " + ConfigSources.variable(key) + "?)")));
         return misspelt.isEmpty()
@@ -33,7 +33,7 @@ public final class MisspelledVariables {
                         + String.join(", ", misspelt) + ".");
     }
 
-    private static Optional<String> meant(String variable) {
+    private static Optional<String> suggestion(String variable) {
         String name = variable.substring(ConfigSources.ENVIRONMENT_PREFIX.length())
                 .toLowerCase(Locale.ROOT)
                 .replace('_', '.');
@@ -41,7 +41,7 @@ public final class MisspelledVariables {
             return Optional.empty();
         }
         return ConfigTable.BROKER
-                .nearest(name, MAX_SLIPS)
+                .nearest(name, MAX_EDIT_DISTANCE)
                 .filter(key -> !ConfigSources.variable(key).equals(variable));
     }
 }

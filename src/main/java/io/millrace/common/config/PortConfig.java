@@ -37,12 +37,12 @@ public record PortConfig(BrokerConfig node, String prefix) {
     }
 
     /** Returns the value set for this port only, or empty if the broker-wide value applies. */
-    public Optional<String> ownText(String key) {
-        return node.layers().ownText(prefix + key);
+    public Optional<String> explicitValue(String key) {
+        return node.layers().explicitValue(prefix + key);
     }
 
     /** The name under which a key was set, for messages. */
     public String nameOf(String key) {
-        return ownText(key).isPresent() ? prefix + key : key;
+        return explicitValue(key).isPresent() ? prefix + key : key;
     }
 }

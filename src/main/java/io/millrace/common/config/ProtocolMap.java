@@ -13,25 +13,25 @@ record ProtocolMap(Map<String, SecurityProtocol> protocols) {
         protocols = Map.copyOf(protocols);
     }
 
-    /** Parses a value that has passed {@link #complaint}. */
+    /** Parses a value that has passed {@link #validationError}. */
     static ProtocolMap of(String text) {
         Map<String, SecurityProtocol> protocols = new HashMap<>();
         for (String entry : entries(text)) {
             String[] pair = entry.split(":", 2);
             SecurityProtocol.named(pair[pair.length - 1])
-                    .ifPresent(protocol -> protocols.put(normal(pair[0]), protocol));
+                    .ifPresent(protocol -> protocols.put(normalize(pair[0]), protocol));
         }
         return new ProtocolMap(protocols);
     }
 
-    static Optional<String> complaint(String text) {
+    static Optional<String> validationError(String text) {
         Optional<String> noName = entries(text).stream()
                 .map(entry -> entry.split(":", 2)[0].trim())
                 .filter(name -> !Listener.isName(name))
                 .findFirst();
         if (noName.isPresent()) {
             return noName.map(
-                    name -> "Invalid value '" + name + "' for listener.security.protocol.map: " + Listener.NAMES);
+                    name -> "Invalid value '" + name + "' for listener.security.protocol.map: " + Listener.NAME_RULE);
         }
         return entries(text).stream()
                 .filter(entry -> !entry.contains(":")
@@ -49,13 +49,13 @@ record ProtocolMap(Map<String, SecurityProtocol> protocols) {
                 .toList();
     }
 
-    private static String normal(String name) {
+    private static String normalize(String name) {
         return name.trim().toUpperCase(Locale.ROOT);
     }
 
     /** An unmapped listener uses the protocol that matches its name, or else plaintext. */
     SecurityProtocol of(Listener listener) {
         SecurityProtocol named = SecurityProtocol.named(listener.name()).orElse(SecurityProtocol.PLAINTEXT);
-        return protocols.getOrDefault(normal(listener.name()), named);
+        return protocols.getOrDefault(normalize(listener.name()), named);
     }
 }

@@ -51,9 +51,9 @@ public final class Quantity {
     }
 
     /** Returns the configs with all quantities converted to plain numbers. */
-    public static Map<String, String> plain(Map<String, String> settings) {
+    public static Map<String, String> normalize(Map<String, String> settings) {
         Map<String, String> plain = new LinkedHashMap<>();
-        settings.forEach((key, value) -> plain.put(key, plain(key, value)));
+        settings.forEach((key, value) -> plain.put(key, normalize(key, value)));
         return plain;
     }
 
@@ -61,7 +61,7 @@ public final class Quantity {
      * Converts a quantity to a number in the key's unit. Returns the value unchanged if it is not a quantity or the key
      * has no unit.
      */
-    public static String plain(String key, String given) {
+    public static String normalize(String key, String given) {
         String unit = UNITS.get(unitName(key));
         // Rates are displayed as "5 MB/s", so accept that form.
         String value =

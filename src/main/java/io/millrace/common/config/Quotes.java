@@ -1,8 +1,8 @@
 package io.millrace.common.config;
 
-import io.millrace.common.text.Whitespace;
 import io.millrace.common.config.key.ConfigKey;
 import io.millrace.common.config.key.ConfigType;
+import io.millrace.common.text.Whitespace;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -15,14 +15,14 @@ final class Quotes {
     private Quotes() {}
 
     /** Returns the value without surrounding quotes. */
-    static String without(Optional<ConfigKey> key, String value) {
+    static String strip(Optional<ConfigKey> key, String value) {
         if (key.filter(one -> one.type() == ConfigType.PASSWORD).isPresent()) {
             return value;
         }
-        String whole = without(Whitespace.strip(value));
+        String whole = strip(Whitespace.strip(value));
         return key.filter(one -> one.type() == ConfigType.LIST).isPresent() && hasAny(whole)
                 ? Arrays.stream(whole.split(",", -1))
-                        .map(entry -> without(Whitespace.strip(entry)))
+                        .map(entry -> strip(Whitespace.strip(entry)))
                         .collect(Collectors.joining(","))
                 : whole;
     }
@@ -31,7 +31,7 @@ final class Quotes {
         return text.indexOf('"') >= 0 || text.indexOf('\'') >= 0;
     }
 
-    private static String without(String value) {
+    private static String strip(String value) {
         int last = value.length() - 1;
         boolean quoted = last > 0
                 && (value.charAt(0) == '"' || value.charAt(0) == '\'')

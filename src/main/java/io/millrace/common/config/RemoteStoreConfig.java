@@ -53,12 +53,12 @@ public record RemoteStoreConfig(
     private static final Pattern NOT_A_FOLDER = Pattern.compile("(^|/)\\.{0,2}/|[\\\\\\p{Cntrl}]");
 
     static Optional<RemoteStoreConfig> of(ConfigValues values) {
-        if (!isOn(values) || complaint(values).isPresent()) {
+        if (!isEnabled(values) || validationError(values).isPresent()) {
             return Optional.empty();
         }
         String region = values.text("remote.store.region").orElse("us-east-1").trim();
-        Optional<String> endpoint = given(values, "remote.store.endpoint");
-        String bucket = given(values, "remote.store.bucket").orElseThrow();
+        Optional<String> endpoint = optionalText(values, "remote.store.endpoint");
+        String bucket = optionalText(values, "remote.store.bucket").orElseThrow();
         // The wildcard certificate of AWS covers one label of a host name, so it never covers a bucket with dots.
         boolean pathStyle = (endpoint.isEmpty() && !HOST_LABEL.matcher(bucket).matches())
                 || values.optionalFlag("remote.store.path.style").orElse(endpoint.isPresent());
@@ -67,13 +67,13 @@ public record RemoteStoreConfig(
                 region,
                 bucket,
                 pathStyle,
-                prefix(given(values, "remote.store.prefix").orElse("")),
-                given(values, "remote.store.access.key"),
+                prefix(optionalText(values, "remote.store.prefix").orElse("")),
+                optionalText(values, "remote.store.access.key"),
                 values.secret("remote.store.secret.key"),
-                given(values, "remote.store.credentials.file").map(Path::of),
-                given(values, "remote.store.truststore.location").map(Path::of),
+                optionalText(values, "remote.store.credentials.file").map(Path::of),
+                optionalText(values, "remote.store.truststore.location").map(Path::of),
                 values.secret("remote.store.truststore.password"),
-                values.word("remote.store.checksum").equals("crc32c"),
+                values.enumValue("remote.store.checksum").equals("crc32c"),
                 values.number("remote.log.manager.task.interval.ms"),
                 values.number("remote.delete.delay.ms"),
                 values.number("remote.orphan.age.ms"),
@@ -88,22 +88,23 @@ public record RemoteStoreConfig(
     }
 
     /** Tiered storage needs the flag and a bucket. A Kafka configuration can have the flag alone, for a plugin with other storage. */
-    static boolean isOn(ConfigValues values) {
-        return values.flag(ENABLE) && given(values, "remote.store.bucket").isPresent();
+    static boolean isEnabled(ConfigValues values) {
+        return values.flag(ENABLE)
+                && optionalText(values, "remote.store.bucket").isPresent();
     }
 
     static Optional<String> warning(ConfigValues values) {
-        return values.flag(ENABLE) && !isOn(values)
+        return values.flag(ENABLE) && !isEnabled(values)
                 ? Optional.of(
                         "Tiered storage is disabled: " + ENABLE + "=true has no effect without remote.store.bucket.")
                 : Optional.empty();
     }
 
-    private static String prefix(String given) {
-        return given.isEmpty() || given.endsWith("/") ? given : given + "/";
+    private static String prefix(String optionalText) {
+        return optionalText.isEmpty() || optionalText.endsWith("/") ? optionalText : optionalText + "/";
     }
 
-    private static Optional<String> given(ConfigValues values, String key) {
+    private static Optional<String> optionalText(ConfigValues values, String key) {
         return values.text(key).map(String::trim).filter(text -> !text.isEmpty());
     }
 
@@ -111,28 +112,28 @@ public record RemoteStoreConfig(
      * Returns an error message for a missing or invalid config, or empty if all are valid or tiered storage is
      * disabled.
      */
-    static Optional<String> complaint(ConfigValues values) {
-        if (!isOn(values)) {
+    static Optional<String> validationError(ConfigValues values) {
+        if (!isEnabled(values)) {
             return Optional.empty();
         }
-        if (given(values, "remote.store.access.key").isPresent()
+        if (optionalText(values, "remote.store.access.key").isPresent()
                 && values.secret("remote.store.secret.key").isEmpty()) {
             return Optional.of("remote.store.access.key requires remote.store.secret.key.");
         }
-        String bucket = given(values, "remote.store.bucket").orElseThrow();
+        String bucket = optionalText(values, "remote.store.bucket").orElseThrow();
         if (bucket.contains("/")) {
             return Optional.of("Invalid value '" + bucket
                     + "' for remote.store.bucket: it must be a bucket name only. Use remote.store.prefix for a path"
                     + " within the bucket.");
         }
-        String prefix = given(values, "remote.store.prefix").orElse("");
+        String prefix = optionalText(values, "remote.store.prefix").orElse("");
         if (NOT_A_FOLDER.matcher(prefix(prefix)).find()) {
             return Optional.of("Invalid value '" + prefix
                     + "' for remote.store.prefix: it must not contain a leading slash, consecutive slashes, . or .."
                     + " segments, backslashes or control characters, because object stores handle them"
                     + " inconsistently. Use a prefix such as kafka/prod.");
         }
-        return given(values, "remote.store.endpoint")
+        return optionalText(values, "remote.store.endpoint")
                 .filter(text -> !isAddress(text))
                 .map(
                         text -> "Invalid value '" + text

@@ -9,9 +9,10 @@ import java.util.Optional;
  * @param keys whether keys must have a registered schema
  * @param values whether values must have a registered schema
  */
-public record SchemaChecks(boolean keys, boolean values, Subject keySubject, Subject valueSubject) {
+public record SchemaChecks(
+        boolean keys, boolean values, SubjectNameStrategy keySubject, SubjectNameStrategy valueSubject) {
     /** The subject name strategy, which determines the subject that a schema must be registered under. */
-    public enum Subject {
+    public enum SubjectNameStrategy {
         /** The topic name followed by {@code -key} or {@code -value}. */
         TOPIC_NAME("TopicNameStrategy"),
         /** The fully qualified record name. */
@@ -21,12 +22,12 @@ public record SchemaChecks(boolean keys, boolean values, Subject keySubject, Sub
 
         private final String className;
 
-        Subject(String className) {
+        SubjectNameStrategy(String className) {
             this.className = className;
         }
 
         /** Returns the strategy for a Confluent strategy class name, simple or fully qualified. */
-        public static Optional<Subject> of(String name) {
+        public static Optional<SubjectNameStrategy> of(String name) {
             String simple = name.substring(name.lastIndexOf('.') + 1);
             return Arrays.stream(values())
                     .filter(subject -> subject.className.equals(simple))
@@ -35,7 +36,7 @@ public record SchemaChecks(boolean keys, boolean values, Subject keySubject, Sub
     }
 
     /** Whether keys or values are validated. */
-    public boolean isOn() {
+    public boolean isEnabled() {
         return keys || values;
     }
 }

@@ -11,11 +11,11 @@ public enum SecurityProtocol {
     SASL_SSL(true, true);
 
     private final boolean encrypted;
-    private final boolean login;
+    private final boolean sasl;
 
-    SecurityProtocol(boolean encrypted, boolean login) {
+    SecurityProtocol(boolean encrypted, boolean sasl) {
         this.encrypted = encrypted;
-        this.login = login;
+        this.sasl = sasl;
     }
 
     static Optional<SecurityProtocol> named(String name) {
@@ -32,7 +32,7 @@ public enum SecurityProtocol {
     }
 
     /** Whether clients must first authenticate with SASL. */
-    public boolean hasLogin() {
-        return login;
+    public boolean usesSasl() {
+        return sasl;
     }
 }

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param backoffMs {@code share.retry.backoff.ms}
  * @param backoffMultiplier {@code share.retry.backoff.multiplier}
  * @param backoffMaxMs {@code share.retry.backoff.max.ms}
- * @param maxLettersPerMinute {@code share.deadletter.max.per.minute}
+ * @param maxDeadLettersPerMinute {@code share.deadletter.max.per.minute}
  */
 public record ShareConfig(
         int sessionTimeoutMs,
@@ -30,17 +30,17 @@ public record ShareConfig(
         int backoffMs,
         int backoffMultiplier,
         int backoffMaxMs,
-        int maxLettersPerMinute,
+        int maxDeadLettersPerMinute,
         DeadLetterConfig deadLetters) {
     private static final String BY_DURATION = "by_duration:";
 
     /** Whether a new group starts at the earliest offset. */
-    public boolean beginsEarliest() {
+    public boolean resetsToEarliest() {
         return autoOffsetReset.equals("earliest");
     }
 
     /** How far back in time a new group starts; empty if it starts at the earliest or latest offset. */
-    public Optional<Duration> beginsBack() {
+    public Optional<Duration> resetByDuration() {
         return autoOffsetReset.startsWith(BY_DURATION)
                 ? Optional.of(Duration.parse(autoOffsetReset.substring(BY_DURATION.length())))
                 : Optional.empty();

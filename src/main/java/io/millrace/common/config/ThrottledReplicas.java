@@ -7,12 +7,12 @@ import java.util.Set;
 /**
  * The replicas of a topic whose replication is throttled: all, or those on specific brokers. Immutable.
  *
- * @param all whether every replica is throttled, regardless of {@code some}
- * @param some pairs such as {@code 0:3}, meaning partition 0 on broker 3
+ * @param all whether every replica is throttled, regardless of {@code replicas}
+ * @param replicas pairs such as {@code 0:3}, meaning partition 0 on broker 3
  */
-public record ThrottledReplicas(boolean all, Set<Replica> some) {
+public record ThrottledReplicas(boolean all, Set<Replica> replicas) {
     private static final ThrottledReplicas NONE = new ThrottledReplicas(false, Set.of());
-    private static final String EVERY = "*";
+    private static final String WILDCARD = "*";
 
     /** A partition's replica on one broker. Immutable. */
     public record Replica(int partition, int nodeId) {}
@@ -22,7 +22,7 @@ public record ThrottledReplicas(boolean all, Set<Replica> some) {
         if (entries.isEmpty()) {
             return NONE;
         }
-        if (entries.contains(EVERY)) {
+        if (entries.contains(WILDCARD)) {
             return new ThrottledReplicas(true, Set.of());
         }
         Set<Replica> some = new HashSet<>();
@@ -35,7 +35,7 @@ public record ThrottledReplicas(boolean all, Set<Replica> some) {
     }
 
     /** Returns whether a partition's replica on the given broker is throttled. */
-    public boolean contain(int partition, int nodeId) {
-        return all || (!some.isEmpty() && some.contains(new Replica(partition, nodeId)));
+    public boolean contains(int partition, int nodeId) {
+        return all || (!replicas.isEmpty() && replicas.contains(new Replica(partition, nodeId)));
     }
 }

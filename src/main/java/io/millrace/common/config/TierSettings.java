@@ -22,7 +22,7 @@ public record TierSettings(
         long retentionBytes,
         long lagMs,
         long lagBytes) {
-    private static final long AS_EVERYWHERE = -2;
+    private static final long SAME_AS_TOTAL_RETENTION = -2;
     private static final long UNLIMITED = -1;
 
     static TierSettings of(ConfigValues values) {
@@ -37,29 +37,29 @@ public record TierSettings(
     }
 
     /** Returns the settings for a broker without remote storage, where local disks hold the entire retention. */
-    TierSettings withoutStore() {
+    TierSettings withoutRemoteStorage() {
         return enabled
                 ? new TierSettings(false, copyDisabled, false, retentionMs, retentionBytes, lagMs, lagBytes)
                 : this;
     }
 
     /** Whether all remote data must be deleted. */
-    public boolean isTurnedOff() {
+    public boolean deletesRemoteData() {
         return !enabled && deleteOnDisable;
     }
 
     /** Whether closed segments are uploaded as soon as they are eligible. */
-    public boolean isCopiedAtOnce() {
+    public boolean uploadsImmediately() {
         return lagMs == 0 || lagBytes == 0;
     }
 
     /** The age at which a closed segment is uploaded, regardless of how much data follows it; -1 for never. */
-    public long copyAfterMs(TopicConfig topic) {
+    public long uploadAfterMs(TopicConfig topic) {
         return lagMs == UNLIMITED ? localRetentionMs(topic) : lagMs;
     }
 
     /** The amount of data after a closed segment at which it is uploaded, regardless of its age; -1 for never. */
-    public long copyAfterBytes(TopicConfig topic) {
+    public long uploadAfterBytes(TopicConfig topic) {
         return lagBytes == UNLIMITED ? localRetentionBytes(topic) : lagBytes;
     }
 
@@ -67,19 +67,21 @@ public record TierSettings(
      * The age at which uploaded segments, or all segments if uploads are disabled, are deleted locally; -1 for never.
      */
     public long localRetentionMs(TopicConfig topic) {
-        return enabled && !copyDisabled && retentionMs != AS_EVERYWHERE ? retentionMs : topic.retentionMs();
+        return enabled && !copyDisabled && retentionMs != SAME_AS_TOTAL_RETENTION ? retentionMs : topic.retentionMs();
     }
 
     /** The size above which segments are deleted locally; -1 for never. */
     public long localRetentionBytes(TopicConfig topic) {
-        return enabled && !copyDisabled && retentionBytes != AS_EVERYWHERE ? retentionBytes : topic.retentionBytes();
+        return enabled && !copyDisabled && retentionBytes != SAME_AS_TOTAL_RETENTION
+                ? retentionBytes
+                : topic.retentionBytes();
     }
 
     /**
      * Returns an error message if these settings are invalid for the topic, or empty if they are valid or it is not
      * tiered.
      */
-    Optional<String> complaint(TopicConfig topic, boolean hasStore) {
+    Optional<String> validationError(TopicConfig topic, boolean hasStore) {
         if (!enabled) {
             return Optional.empty();
         }
@@ -88,22 +90,25 @@ public record TierSettings(
                     "remote.storage.enable requires tiered storage, which is not configured in this cluster. Set"
                             + " remote.log.storage.system.enable=true and remote.store.bucket on every broker.");
         }
-        if (topic.asksForCompaction()) {
+        if (topic.policyIncludesCompact()) {
             return Optional.of(
                     "remote.storage.enable requires cleanup.policy=delete. Tiered storage is not supported for"
                             + " compacted topics.");
         }
-        return longer("local.retention.ms", retentionMs, "retention.ms", topic.retentionMs())
-                .or(() -> longer("local.retention.bytes", retentionBytes, "retention.bytes", topic.retentionBytes()))
-                .or(() -> other("local.retention.ms", retentionMs, "retention.ms", topic.retentionMs()))
-                .or(() -> other("local.retention.bytes", retentionBytes, "retention.bytes", topic.retentionBytes()))
-                .or(() -> later("remote.copy.lag.ms", lagMs, "local.retention.ms", localRetentionMs(topic)))
+        return retentionTooLargeError("local.retention.ms", retentionMs, "retention.ms", topic.retentionMs())
+                .or(() -> retentionTooLargeError(
+                        "local.retention.bytes", retentionBytes, "retention.bytes", topic.retentionBytes()))
                 .or(() ->
-                        later("remote.copy.lag.bytes", lagBytes, "local.retention.bytes", localRetentionBytes(topic)));
+                        retentionMismatchError("local.retention.ms", retentionMs, "retention.ms", topic.retentionMs()))
+                .or(() -> retentionMismatchError(
+                        "local.retention.bytes", retentionBytes, "retention.bytes", topic.retentionBytes()))
+                .or(() -> lagTooLargeError("remote.copy.lag.ms", lagMs, "local.retention.ms", localRetentionMs(topic)))
+                .or(() -> lagTooLargeError(
+                        "remote.copy.lag.bytes", lagBytes, "local.retention.bytes", localRetentionBytes(topic)));
     }
 
     /** Returns an error message if the change from {@code before} to these settings is not allowed, otherwise empty. */
-    public Optional<String> complaintAfter(TierSettings before) {
+    public Optional<String> transitionError(TierSettings before) {
         return before.enabled && !enabled && !deleteOnDisable
                 ? Optional.of(
                         "Cannot disable remote.storage.enable without specifying what happens to the remote data. To"
@@ -113,8 +118,8 @@ public record TierSettings(
     }
 
     /** With uploads disabled, local retention must equal total retention. */
-    private Optional<String> other(String localName, long local, String name, long whole) {
-        return copyDisabled && local != AS_EVERYWHERE && local != whole
+    private Optional<String> retentionMismatchError(String localName, long local, String name, long whole) {
+        return copyDisabled && local != SAME_AS_TOTAL_RETENTION && local != whole
                 ? Optional.of(
                         ("With remote.log.copy.disable=true, segments are no longer uploaded, so %s (%d) must be equal"
                                         + " to %s (%d), or -2.")
@@ -122,7 +127,7 @@ public record TierSettings(
                 : Optional.empty();
     }
 
-    private static Optional<String> later(String lagName, long lag, String localName, long local) {
+    private static Optional<String> lagTooLargeError(String lagName, long lag, String localName, long local) {
         return local != UNLIMITED && lag > local
                 ? Optional.of(
                         ("%s (%d) must not be greater than %s (%d), because local segments are deleted only after they"
@@ -131,8 +136,9 @@ public record TierSettings(
                 : Optional.empty();
     }
 
-    private static Optional<String> longer(String localName, long local, String name, long whole) {
-        boolean longer = whole != UNLIMITED && local != AS_EVERYWHERE && (local == UNLIMITED || local > whole);
+    private static Optional<String> retentionTooLargeError(String localName, long local, String name, long whole) {
+        boolean longer =
+                whole != UNLIMITED && local != SAME_AS_TOTAL_RETENTION && (local == UNLIMITED || local > whole);
         return longer
                 ? Optional.of("%s (%d) must not be greater than %s (%d).".formatted(localName, local, name, whole))
                 : Optional.empty();

@@ -24,7 +24,7 @@ public final class TopicConfig {
         this.settings = TopicSettings.read(key -> broker.layers()
                 .resource(key, this.overrides, ConfigSource.DYNAMIC_TOPIC)
                 .value());
-        this.tier = broker.hasRemoteStore() ? settings.tier() : settings.tier().withoutStore();
+        this.tier = broker.hasRemoteStore() ? settings.tier() : settings.tier().withoutRemoteStorage();
     }
 
     /** Returns the config of a topic without overrides on a broker with the default configuration. */
@@ -48,9 +48,9 @@ public final class TopicConfig {
     }
 
     /** Validates topic overrides against this broker and returns an error message, or empty if they are valid. */
-    public static Optional<String> complaint(BrokerConfig broker, Map<String, String> overrides) {
+    public static Optional<String> validationError(BrokerConfig broker, Map<String, String> overrides) {
         for (Map.Entry<String, String> override : overrides.entrySet()) {
-            Optional<String> complaint = ConfigTable.TOPIC.complaint(override.getKey(), override.getValue());
+            Optional<String> complaint = ConfigTable.TOPIC.validationError(override.getKey(), override.getValue());
             if (complaint.isPresent()) {
                 return complaint;
             }
@@ -60,7 +60,7 @@ public final class TopicConfig {
             return Optional.of("min.compaction.lag.ms (%d) must not be greater than max.compaction.lag.ms (%d)."
                     .formatted(config.minCompactionLagMs(), config.maxCompactionLagMs()));
         }
-        return config.settings.tier().complaint(config, broker.hasRemoteStore());
+        return config.settings.tier().validationError(config, broker.hasRemoteStore());
     }
 
     /** Returns every listed or set key with its value and source, in table order. */
@@ -102,7 +102,7 @@ public final class TopicConfig {
     }
 
     /** Whether groups may use this topic as a DLQ. */
-    public boolean takesDeadLetters() {
+    public boolean isDeadLetterTopic() {
         return settings.takesDeadLetters();
     }
 
@@ -115,11 +115,11 @@ public final class TopicConfig {
      * to compact.
      */
     public boolean cleanupCompact() {
-        return asksForCompaction() && !tier.enabled();
+        return policyIncludesCompact() && !tier.enabled();
     }
 
     /** Whether {@code cleanup.policy} includes {@code compact}, through an override or the default. */
-    public boolean asksForCompaction() {
+    public boolean policyIncludesCompact() {
         return settings.cleanupPolicy().contains("compact");
     }
 

@@ -44,7 +44,7 @@ record TopicSettings(
     /** Parses the effective text of every key. */
     static TopicSettings read(Function<ConfigKey, Optional<String>> textOf) {
         ConfigValues values = new ConfigValues(ConfigTable.TOPIC, textOf);
-        String compression = values.word("compression.type");
+        String compression = values.enumValue("compression.type");
         return new TopicSettings(
                 values.optionalInteger("internal.segment.bytes").orElseGet(() -> values.integer("segment.bytes")),
                 values.number("segment.ms"),
@@ -62,7 +62,7 @@ record TopicSettings(
                 values.integer("max.message.bytes"),
                 values.integer("max.decompressed.message.bytes"),
                 values.integer("min.insync.replicas"),
-                values.word("acks.min").equals("all") ? -1 : Short.parseShort(values.word("acks.min")),
+                values.enumValue("acks.min").equals("all") ? -1 : Short.parseShort(values.enumValue("acks.min")),
                 values.number("flush.messages"),
                 values.number("flush.ms"),
                 values.flag("flush.before.ack"),
@@ -70,7 +70,7 @@ record TopicSettings(
                 ConfigTable.TOPIC.find("compression." + compression + ".level").isPresent()
                         ? values.integer("compression." + compression + ".level")
                         : -1,
-                values.word("message.timestamp.type").equals("LogAppendTime"),
+                values.enumValue("message.timestamp.type").equals("LogAppendTime"),
                 values.number("message.timestamp.before.max.ms"),
                 values.number("message.timestamp.after.max.ms"),
                 values.flag("unclean.leader.election.enable"),
@@ -80,12 +80,12 @@ record TopicSettings(
                 new SchemaChecks(
                         values.flag("confluent.key.schema.validation"),
                         values.flag("confluent.value.schema.validation"),
-                        subject(values.word("confluent.key.subject.name.strategy")),
-                        subject(values.word("confluent.value.subject.name.strategy"))),
+                        subject(values.enumValue("confluent.key.subject.name.strategy")),
+                        subject(values.enumValue("confluent.value.subject.name.strategy"))),
                 TierSettings.of(values),
                 new TableSettings(
                         values.flag("table.enable"),
-                        values.word("table.mode").equals("latest"),
+                        values.enumValue("table.mode").equals("latest"),
                         values.number("table.max.lag.ms"),
                         values.number("table.min.interval.ms"),
                         values.number("table.load.timeout.ms"),
@@ -93,7 +93,7 @@ record TopicSettings(
                         values.number("table.retention.ms")));
     }
 
-    private static SchemaChecks.Subject subject(String strategy) {
-        return SchemaChecks.Subject.of(strategy).orElse(SchemaChecks.Subject.TOPIC_NAME);
+    private static SchemaChecks.SubjectNameStrategy subject(String strategy) {
+        return SchemaChecks.SubjectNameStrategy.of(strategy).orElse(SchemaChecks.SubjectNameStrategy.TOPIC_NAME);
     }
 }

@@ -19,7 +19,7 @@ final class TrailingComments {
      * Returns a warning that names the affected keys, or empty if there are none. Values are omitted because they may
      * be passwords.
      */
-    static Optional<String> remark(Map<String, String> values) {
+    static Optional<String> warning(Map<String, String> values) {
         String names = values.entrySet().stream()
                 .filter(entry -> COMMENT.matcher(entry.getValue()).find())
                 .map(Map.Entry::getKey)

@@ -17,7 +17,7 @@ import java.util.Set;
  * chooses weaker durability should document why.
  */
 public final class FileReplacement {
-    private static final String ASIDE_SUFFIX = ".tmp";
+    private static final String TEMP_SUFFIX = ".tmp";
     private static final Set<StandardOpenOption> OPTIONS =
             Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
 
@@ -25,7 +25,7 @@ public final class FileReplacement {
     public enum Durability {
         /**
          * Nothing. A power failure may lose both the old and the new content. Use it for data that can be recovered
-         * from elsewhere, or call {@link #force} before relying on the file.
+         * from elsewhere, or call {@link #fsync} before relying on the file.
          */
         LATER,
         /** The new content only. A power failure may undo the rename and leave the old content. */
@@ -43,7 +43,7 @@ public final class FileReplacement {
      */
     public static void write(Path file, ByteBuffer content, Durability durability, FileAttribute<?>... attributes)
             throws IOException {
-        Path aside = file.resolveSibling(file.getFileName() + ASIDE_SUFFIX);
+        Path aside = file.resolveSibling(file.getFileName() + TEMP_SUFFIX);
         Files.deleteIfExists(aside); // Left by an interrupted write, possibly with different attributes.
         try (FileChannel channel = FileChannel.open(aside, OPTIONS, attributes)) {
             while (content.hasRemaining()) {
@@ -66,7 +66,7 @@ public final class FileReplacement {
     /** Durably renames a file or directory whose content is already fsynced, replacing any file at the target. */
     public static void move(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        force(directoryOf(to));
+        fsync(directoryOf(to));
     }
 
     /** Returns the parent directory of a file. */
@@ -75,7 +75,7 @@ public final class FileReplacement {
     }
 
     /** Fsyncs a file's content or a directory's entries. */
-    public static void force(Path fileOrDirectory) throws IOException {
+    public static void fsync(Path fileOrDirectory) throws IOException {
         try (FileChannel channel = FileChannel.open(fileOrDirectory, StandardOpenOption.READ)) {
             channel.force(true);
         }

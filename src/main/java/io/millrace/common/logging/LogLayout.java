@@ -9,7 +9,7 @@ import ch.qos.logback.core.LayoutBase;
  * reference.
  */
 final class LogLayout extends LayoutBase<ILoggingEvent> {
-    private static volatile LogFormat chosen = LogFormat.TEXT;
+    private static volatile LogFormat currentFormat = LogFormat.TEXT;
 
     private final LogLine text;
     private final JsonLogLine json = new JsonLogLine();
@@ -19,12 +19,12 @@ final class LogLayout extends LayoutBase<ILoggingEvent> {
     }
 
     /** Selects the format for all loggers in this process. */
-    static void choose(LogFormat format) {
-        chosen = format;
+    static void setFormat(LogFormat format) {
+        currentFormat = format;
     }
 
     @Override
     public String doLayout(ILoggingEvent event) {
-        return chosen == LogFormat.JSON ? json.doLayout(event) : text.doLayout(event);
+        return currentFormat == LogFormat.JSON ? json.doLayout(event) : text.doLayout(event);
     }
 }

@@ -47,7 +47,7 @@ final class LogLine extends LayoutBase<ILoggingEvent> {
         line.append(logger, logger.lastIndexOf('.') + 1, logger.length());
         line.append(": ").append(OneLine.of(String.valueOf(event.getFormattedMessage())));
         IThrowableProxy thrown = event.getThrowableProxy();
-        boolean oneLine = thrown != null && !allTraces && isEveryday(logger, thrown);
+        boolean oneLine = thrown != null && !allTraces && isExpectedError(logger, thrown);
         if (thrown != null && oneLine) {
             line.append(" (")
                     .append(thrown.getClassName()
@@ -63,7 +63,7 @@ final class LogLine extends LayoutBase<ILoggingEvent> {
         return line.toString();
     }
 
-    private static boolean isEveryday(String logger, IThrowableProxy thrown) {
+    private static boolean isExpectedError(String logger, IThrowableProxy thrown) {
         return logger.startsWith("com.hazelcast.")
                 || logger.equals("io.netty.bootstrap.ServerBootstrap")
                 || (logger.startsWith("io.vertx.")

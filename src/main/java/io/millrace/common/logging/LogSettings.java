@@ -9,7 +9,7 @@ public final class LogSettings {
 
     /** Sets the format of all subsequent lines. */
     public static void apply(LogFormat format) {
-        LogLayout.choose(format);
+        LogLayout.setFormat(format);
     }
 
     /** Sets the level that {@link LogConfigurator} will use. */

@@ -18,7 +18,7 @@ import org.slf4j.Marker;
  * level. Thread-safe because all state is volatile.
  */
 public final class ProducerErrorCapture extends TurboFilter implements AutoCloseable {
-    static final String SPEAKER = "org.apache.kafka.clients.producer.internals.Sender";
+    static final String LOGGER_NAME = "org.apache.kafka.clients.producer.internals.Sender";
 
     private static final Pattern REASON = Pattern.compile("Got error produce response .*Error: ([A-Z_]+)");
 
@@ -50,7 +50,7 @@ public final class ProducerErrorCapture extends TurboFilter implements AutoClose
             @Nullable String message,
             Object @Nullable [] arguments,
             @Nullable Throwable thrown) {
-        if (level != Level.WARN || !logger.getName().equals(SPEAKER)) {
+        if (level != Level.WARN || !logger.getName().equals(LOGGER_NAME)) {
             return FilterReply.NEUTRAL;
         }
         if (message == null) {

@@ -13,12 +13,12 @@ import java.util.concurrent.RejectedExecutionException;
  * for that close.
  */
 final class StoppedWorkerFilter extends Filter<ILoggingEvent> {
-    private static final String SPEAKER = "io.netty.channel.AbstractChannelHandlerContext";
+    private static final String LOGGER_NAME = "io.netty.channel.AbstractChannelHandlerContext";
 
     @Override
     public FilterReply decide(ILoggingEvent event) {
         IThrowableProxy thrown = event.getThrowableProxy();
-        boolean ofStoppedWorker = event.getLoggerName().equals(SPEAKER)
+        boolean ofStoppedWorker = event.getLoggerName().equals(LOGGER_NAME)
                 && thrown instanceof ThrowableProxy proxy
                 && proxy.getThrowable() instanceof RejectedExecutionException;
         return ofStoppedWorker ? FilterReply.DENY : FilterReply.NEUTRAL;

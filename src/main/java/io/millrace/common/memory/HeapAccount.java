@@ -62,7 +62,7 @@ public final class HeapAccount {
                             Amounts.bytes(budget.maxHeapBytes()),
                             used,
                             use.description(),
-                            use.setting(),
+                            use.configKey(),
                             Amounts.bytes(limitBytes),
                             largest == this
                                     ? ""
@@ -71,7 +71,7 @@ public final class HeapAccount {
         }
         return ("Cannot %s: the broker holds %s of %s, and %s is %s. Delete unused resources, raise that"
                         + " limit, or increase the heap (MILLRACE_HEAP).")
-                .formatted(action, used, use.description(), use.setting(), Amounts.bytes(limitBytes));
+                .formatted(action, used, use.description(), use.configKey(), Amounts.bytes(limitBytes));
     }
 
     public HeapUse use() {

@@ -32,7 +32,7 @@ public enum HeapUse {
     }
 
     /** The broker config that limits this use. */
-    public String setting() {
+    public String configKey() {
         return "heap." + label() + ".max.bytes";
     }
 

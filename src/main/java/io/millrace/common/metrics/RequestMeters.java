@@ -26,7 +26,7 @@ public final class RequestMeters {
     public static final class Meter {
         private final String name;
         private final Latency latency = new Latency();
-        private final LongAdder bugs = new LongAdder();
+        private final LongAdder internalErrors = new LongAdder();
 
         private Meter(String name) {
             this.name = name;
@@ -40,13 +40,13 @@ public final class RequestMeters {
             return latency;
         }
 
-        public long bugs() {
-            return bugs.sum();
+        public long internalErrors() {
+            return internalErrors.sum();
         }
     }
 
     /** Records a request that completed or failed with an internal error. */
-    public void answered(int apiKey, long tookNanos, boolean bug) {
+    public void recordRequest(int apiKey, long tookNanos, boolean bug) {
         if (apiKey < 0 || apiKey >= byKey.length) {
             return;
         }
@@ -54,7 +54,7 @@ public final class RequestMeters {
         if (meter != null) {
             meter.latency.record(tookNanos);
             if (bug) {
-                meter.bugs.increment();
+                meter.internalErrors.increment();
             }
         }
     }

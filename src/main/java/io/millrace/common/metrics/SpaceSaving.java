@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the item type; equal items are counted together
  */
 public final class SpaceSaving<T> {
-    private final Map<T, Place<T>> places = new HashMap<>();
+    private final Map<T, Slot<T>> slots = new HashMap<>();
     /** A min-heap ordered by count. */
-    private final List<Place<T>> heap = new ArrayList<>();
+    private final List<Slot<T>> heap = new ArrayList<>();
 
     private final int capacity;
 
@@ -28,14 +28,14 @@ public final class SpaceSaving<T> {
         this.capacity = capacity;
     }
 
-    private static final class Place<T> {
-        private T thing;
+    private static final class Slot<T> {
+        private T item;
         private long count;
         private long error;
         private int index;
 
-        private Place(T thing, int index) {
-            this.thing = thing;
+        private Slot(T item, int index) {
+            this.item = item;
             this.index = index;
         }
     }
@@ -45,38 +45,38 @@ public final class SpaceSaving<T> {
      *
      * @param error the maximum overestimate
      */
-    public record Counted<T>(T thing, long count, long error) {}
+    public record Counted<T>(T item, long count, long error) {}
 
     /** Counts one occurrence of an item. */
     public void add(T thing) {
-        Place<T> place = places.get(thing);
+        Slot<T> place = slots.get(thing);
         if (place == null) {
-            place = heap.size() < capacity ? open(thing) : replaceSmallest(thing);
-            places.put(thing, place);
+            place = heap.size() < capacity ? addSlot(thing) : replaceSmallest(thing);
+            slots.put(thing, place);
         }
         place.count++;
-        sink(place);
+        siftDown(place);
     }
 
-    private Place<T> open(T thing) {
-        Place<T> place = new Place<>(thing, heap.size());
+    private Slot<T> addSlot(T thing) {
+        Slot<T> place = new Slot<>(thing, heap.size());
         heap.add(place);
-        rise(place);
+        siftUp(place);
         return place;
     }
 
-    private Place<T> replaceSmallest(T thing) {
-        Place<T> smallest = heap.get(0);
-        places.remove(smallest.thing);
-        smallest.thing = thing;
+    private Slot<T> replaceSmallest(T thing) {
+        Slot<T> smallest = heap.get(0);
+        slots.remove(smallest.item);
+        smallest.item = thing;
         smallest.error = smallest.count;
         return smallest;
     }
 
     /** A new slot has count 0, so it belongs at the root. */
-    private void rise(Place<T> place) {
+    private void siftUp(Slot<T> place) {
         while (place.index > 0) {
-            Place<T> parent = heap.get((place.index - 1) / 2);
+            Slot<T> parent = heap.get((place.index - 1) / 2);
             if (parent.count <= place.count) {
                 return;
             }
@@ -84,15 +84,15 @@ public final class SpaceSaving<T> {
         }
     }
 
-    private void sink(Place<T> place) {
-        Place<T> smaller = smallerChild(place);
+    private void siftDown(Slot<T> place) {
+        Slot<T> smaller = smallerChild(place);
         while (smaller != null && smaller.count < place.count) {
             swap(place, smaller);
             smaller = smallerChild(place);
         }
     }
 
-    private @Nullable Place<T> smallerChild(Place<T> place) {
+    private @Nullable Slot<T> smallerChild(Slot<T> place) {
         int left = 2 * place.index + 1;
         if (left >= heap.size()) {
             return null;
@@ -101,7 +101,7 @@ public final class SpaceSaving<T> {
         return leftOnly || heap.get(left).count <= heap.get(left + 1).count ? heap.get(left) : heap.get(left + 1);
     }
 
-    private void swap(Place<T> one, Place<T> other) {
+    private void swap(Slot<T> one, Slot<T> other) {
         int index = one.index;
         one.index = other.index;
         other.index = index;
@@ -110,12 +110,11 @@ public final class SpaceSaving<T> {
     }
 
     /** Returns the most frequent items in descending order of count. */
-    public List<Counted<T>> most(int limit) {
+    public List<Counted<T>> top(int limit) {
         return heap.stream()
-                .sorted(Comparator.comparingLong((Place<T> place) -> place.count)
-                        .reversed())
+                .sorted(Comparator.comparingLong((Slot<T> place) -> place.count).reversed())
                 .limit(limit)
-                .map(place -> new Counted<>(place.thing, place.count, place.error))
+                .map(place -> new Counted<>(place.item, place.count, place.error))
                 .toList();
     }
 }

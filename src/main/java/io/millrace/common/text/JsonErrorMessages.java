@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 /** Rewrites the JSON parser's error messages for the author of the JSON rather than for a developer. Stateless. */
 public final class JsonErrorMessages {
     /** References to the parser's own features and input source, which the sender cannot change. */
-    private static final Pattern ASIDES = Pattern.compile("(?s)"
+    private static final Pattern PARSER_DETAILS = Pattern.compile("(?s)"
             + "\\s*\\((start marker at|for \\w+ starting at|not recognized as one since) .*"
             + "|: enable `[^`]*` to allow"
             + "|, from `[^`]*`"
@@ -18,7 +18,7 @@ public final class JsonErrorMessages {
     private JsonErrorMessages() {}
 
     /** Returns the simplified message as a clause without a trailing period. */
-    public static String plain(String message) {
+    public static String simplify(String message) {
         String seen = CONTROL.matcher(message)
                 .replaceFirst(
                         "A string contains an unescaped line break, tab or other control character (code $1); escape"
@@ -30,6 +30,6 @@ public final class JsonErrorMessages {
         seen = seen.replace("in VALUE_STRING", "in a string")
                 .replace("end-of-input", "end")
                 .replaceAll("\\(CTRL-CHAR, (code \\d+)\\)", "$1");
-        return ASIDES.matcher(seen).replaceAll("");
+        return PARSER_DETAILS.matcher(seen).replaceAll("");
     }
 }

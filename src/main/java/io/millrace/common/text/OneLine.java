@@ -10,7 +10,7 @@ public final class OneLine {
     public static String of(String text) {
         int length = text.length();
         int plain = 0;
-        while (plain < length && !steers(text.charAt(plain))) {
+        while (plain < length && !needsEscaping(text.charAt(plain))) {
             plain++;
         }
         if (plain == length) {
@@ -19,7 +19,7 @@ public final class OneLine {
         StringBuilder shown = new StringBuilder(length + 16).append(text, 0, plain);
         for (int place = plain; place < length; place++) {
             char letter = text.charAt(place);
-            if (steers(letter)) {
+            if (needsEscaping(letter)) {
                 append(letter, shown);
             } else {
                 shown.append(letter);
@@ -38,7 +38,7 @@ public final class OneLine {
     }
 
     /** Matches C0 and C1 control characters, line separators and bidirectional marks. */
-    private static boolean steers(char letter) {
+    private static boolean needsEscaping(char letter) {
         return letter < ' '
                 || (letter >= 0x7f && letter <= 0x9f)
                 || letter == 0x061c

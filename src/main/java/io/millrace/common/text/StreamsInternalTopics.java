@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * with the application ID, which is also the group ID.
  */
 public final class StreamsInternalTopics {
-    private static final Pattern OWN =
+    private static final Pattern INTERNAL_TOPIC =
             Pattern.compile(".+-(changelog|repartition|subscription-(registration|response)-topic)"
                     + "|(.+-)?KTABLE-FK-JOIN-SUBSCRIPTION-(REGISTRATION|RESPONSE)-\\d+-topic");
 
@@ -23,18 +23,19 @@ public final class StreamsInternalTopics {
      * Returns whether a topic is named like an internal topic of the application. {@code shop-eu-counts-changelog}
      * matches both {@code shop} and {@code shop-eu}.
      */
-    public static boolean isOf(String application, String topic) {
+    public static boolean belongsTo(String application, String topic) {
         if (!topic.startsWith(application + "-")) {
             return false;
         }
         String rest = topic.substring(application.length() + 1);
-        return OWN.matcher(rest).matches() && !OF_LONGER_ID.matcher(rest).matches();
+        return INTERNAL_TOPIC.matcher(rest).matches()
+                && !OF_LONGER_ID.matcher(rest).matches();
     }
 
     /** Returns the internal topics of an application, sorted. */
     public static List<String> of(String application, Collection<String> topics) {
         return topics.stream()
-                .filter(topic -> isOf(application, topic))
+                .filter(topic -> belongsTo(application, topic))
                 .sorted()
                 .toList();
     }

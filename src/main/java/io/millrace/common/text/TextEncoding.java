@@ -7,11 +7,11 @@ import java.util.Optional;
 /**
  * The encoding of a text, as detected from its first bytes. Immutable.
  *
- * @param markBytes the length of the byte order mark, which is not part of the text
- * @param sure false if there is no byte order mark and UTF-16 was inferred from zero bytes, which binary data may also
+ * @param bomBytes the length of the byte order mark, which is not part of the text
+ * @param certain false if there is no byte order mark and UTF-16 was inferred from zero bytes, which binary data may also
  *     contain
  */
-public record TextEncoding(Charset charset, int markBytes, boolean sure) {
+public record TextEncoding(Charset charset, int bomBytes, boolean certain) {
     private static final Charset UTF_32BE = Charset.forName("UTF-32BE");
     private static final Charset UTF_32LE = Charset.forName("UTF-32LE");
 
@@ -34,16 +34,16 @@ public record TextEncoding(Charset charset, int markBytes, boolean sure) {
         int third = at(bytes, length, 2);
         int fourth = at(bytes, length, 3);
         if (first == 0xEF && second == 0xBB && third == 0xBF) {
-            return marked(StandardCharsets.UTF_8, 3);
+            return withBom(StandardCharsets.UTF_8, 3);
         }
         if (first == 0xFF && second == 0xFE) {
-            return third == 0 && fourth == 0 ? marked(UTF_32LE, 4) : marked(StandardCharsets.UTF_16LE, 2);
+            return third == 0 && fourth == 0 ? withBom(UTF_32LE, 4) : withBom(StandardCharsets.UTF_16LE, 2);
         }
         if (first == 0xFE && second == 0xFF) {
-            return marked(StandardCharsets.UTF_16BE, 2);
+            return withBom(StandardCharsets.UTF_16BE, 2);
         }
         if (first == 0 && second == 0 && third == 0xFE && fourth == 0xFF) {
-            return marked(UTF_32BE, 4);
+            return withBom(UTF_32BE, 4);
         }
         if (first > 0 && second == 0) {
             return Optional.of(new TextEncoding(StandardCharsets.UTF_16LE, 0, false));
@@ -51,8 +51,8 @@ public record TextEncoding(Charset charset, int markBytes, boolean sure) {
         return Optional.of(first == 0 && second > 0 ? new TextEncoding(StandardCharsets.UTF_16BE, 0, false) : PLAIN);
     }
 
-    private static Optional<TextEncoding> marked(Charset charset, int markBytes) {
-        return Optional.of(new TextEncoding(charset, markBytes, true));
+    private static Optional<TextEncoding> withBom(Charset charset, int bomBytes) {
+        return Optional.of(new TextEncoding(charset, bomBytes, true));
     }
 
     /** Returns an unsigned byte, or -1 past the end. */

@@ -6,18 +6,18 @@ import java.util.Arrays;
 
 /** An input stream that transcodes text to UTF-8. Not thread-safe. */
 public final class TranscodingInputStream extends InputStream {
-    private static final int PIECE_BYTES = 64 << 10;
-    private static final byte[] NOTHING = {};
+    private static final int CHUNK_BYTES = 64 << 10;
+    private static final byte[] EMPTY = {};
 
     private final InputStream source;
-    private final Utf8Transcoder text;
-    private byte[] ready = NOTHING;
+    private final Utf8Transcoder transcoder;
+    private byte[] ready = EMPTY;
     private int position;
     private boolean ended;
 
-    public TranscodingInputStream(InputStream source, Utf8Transcoder text) {
+    public TranscodingInputStream(InputStream source, Utf8Transcoder transcoder) {
         this.source = source;
-        this.text = text;
+        this.transcoder = transcoder;
     }
 
     @Override
@@ -42,10 +42,10 @@ public final class TranscodingInputStream extends InputStream {
     /** Blocks until a byte is available. Returns false at the end of the stream. */
     private boolean fill() throws IOException {
         while (position == ready.length && !ended) {
-            byte[] piece = new byte[PIECE_BYTES];
+            byte[] piece = new byte[CHUNK_BYTES];
             int count = source.read(piece);
             ended = count < 0;
-            ready = ended ? text.end() : text.next(Arrays.copyOf(piece, count));
+            ready = ended ? transcoder.end() : transcoder.next(Arrays.copyOf(piece, count));
             position = 0;
         }
         return position < ready.length;

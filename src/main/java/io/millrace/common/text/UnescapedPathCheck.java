@@ -16,17 +16,18 @@ import java.util.stream.Collectors;
 public final class UnescapedPathCheck {
     private static final Pattern PATH_KEY = Pattern.compile("(.*\\.)?(dirs?|location|file)");
     /** A single backslash before a character that needs no escaping. */
-    private static final Pattern SINGLE =
+    private static final Pattern SINGLE_BACKSLASH =
             Pattern.compile("(?<!\\\\)(\\\\\\\\)*\\\\(?!u[0-9a-fA-F]{4})[\\p{L}\\p{N}_.-]");
 
     private UnescapedPathCheck() {}
 
     /** Returns a message that shows how such paths are read and how to write them, or empty if the file has none. */
-    public static Optional<String> remark(Path file) throws IOException {
+    public static Optional<String> warning(Path file) throws IOException {
         Map<String, String> read = PropertiesFile.read(file);
         Map<String, String> changed = new TreeMap<>();
         PropertiesFile.readVerbatim(file).forEach((name, written) -> {
-            if (PATH_KEY.matcher(name).matches() && SINGLE.matcher(written).find()) {
+            if (PATH_KEY.matcher(name).matches()
+                    && SINGLE_BACKSLASH.matcher(written).find()) {
                 changed.put(name, Objects.requireNonNullElse(read.get(name), ""));
             }
         });

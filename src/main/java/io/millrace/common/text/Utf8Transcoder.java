@@ -17,20 +17,20 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 public final class Utf8Transcoder {
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
     private final Optional<Charset> declared;
-    private final boolean textForSure;
-    private byte[] held = NOTHING;
-    private boolean begun;
+    private final boolean knownToBeText;
+    private byte[] pending = EMPTY;
+    private boolean started;
     /** Null for UTF-8. */
     private @Nullable CharsetDecoder decoder;
 
     private String charsetName = "UTF-8";
 
-    private Utf8Transcoder(Optional<Charset> declared, boolean textForSure) {
+    private Utf8Transcoder(Optional<Charset> declared, boolean knownToBeText) {
         this.declared = declared;
-        this.textForSure = textForSure;
+        this.knownToBeText = knownToBeText;
     }
 
     /**
@@ -63,37 +63,37 @@ public final class Utf8Transcoder {
      * @throws UnreadableTextException if the input is not valid in its encoding
      */
     public byte[] next(byte[] piece) throws UnreadableTextException {
-        if (begun && decoder == null) {
+        if (started && decoder == null) {
             return piece;
         }
-        return go(joined(piece), false);
+        return transcode(withPending(piece), false);
     }
 
     /** Returns the remaining output at the end of the input. */
     public byte[] end() throws UnreadableTextException {
-        return go(joined(NOTHING), true);
+        return transcode(withPending(EMPTY), true);
     }
 
-    private byte[] joined(byte[] piece) {
-        if (held.length == 0) {
+    private byte[] withPending(byte[] piece) {
+        if (pending.length == 0) {
             return piece;
         }
-        byte[] joined = Arrays.copyOf(held, held.length + piece.length);
-        System.arraycopy(piece, 0, joined, held.length, piece.length);
-        held = NOTHING;
+        byte[] joined = Arrays.copyOf(pending, pending.length + piece.length);
+        System.arraycopy(piece, 0, joined, pending.length, piece.length);
+        pending = EMPTY;
         return joined;
     }
 
-    private byte[] go(byte[] bytes, boolean ended) throws UnreadableTextException {
+    private byte[] transcode(byte[] bytes, boolean ended) throws UnreadableTextException {
         int start = 0;
-        if (!begun) {
+        if (!started) {
             Optional<TextEncoding> found = TextEncoding.detect(bytes, bytes.length, ended);
             if (found.isEmpty()) {
-                held = bytes;
-                return NOTHING;
+                pending = bytes;
+                return EMPTY;
             }
             begin(found.get());
-            start = found.get().markBytes();
+            start = found.get().bomBytes();
         }
         if (decoder == null) {
             return start == 0 ? bytes : Arrays.copyOfRange(bytes, start, bytes.length);
@@ -102,17 +102,17 @@ public final class Utf8Transcoder {
     }
 
     private void begin(TextEncoding found) throws UnreadableTextException {
-        begun = true;
-        boolean marked = found.markBytes() > 0;
-        if (!found.sure() && !textForSure && declared.isEmpty()) {
+        started = true;
+        boolean marked = found.bomBytes() > 0;
+        if (!found.certain() && !knownToBeText && declared.isEmpty()) {
             throw new UnreadableTextException(
                     "it appears to be " + found.charset().name() + ", but has no byte-order mark");
         }
         boolean vague = declared.isEmpty()
                 || declared.get().equals(StandardCharsets.UTF_16) // Either byte order.
-                || (textForSure && declared.get().name().startsWith("UTF-"));
+                || (knownToBeText && declared.get().name().startsWith("UTF-"));
         Charset charset =
-                marked || (vague && !found.sure()) ? found.charset() : declared.orElse(StandardCharsets.UTF_8);
+                marked || (vague && !found.certain()) ? found.charset() : declared.orElse(StandardCharsets.UTF_8);
         if (!isUtf8(charset)) {
             charsetName = charset.name();
             decoder = charset.newDecoder();
@@ -125,7 +125,7 @@ public final class Utf8Transcoder {
         if (result.isError()) {
             throw new UnreadableTextException("it is not valid " + charsetName + ", the expected encoding");
         }
-        held = remaining(bytes);
+        pending = remaining(bytes);
         try {
             return remaining(StandardCharsets.UTF_8.newEncoder().encode(text.flip()));
         } catch (CharacterCodingException halfCharacter) {

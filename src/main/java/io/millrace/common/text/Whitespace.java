@@ -26,7 +26,7 @@ public final class Whitespace {
      * Validates the name of a new resource and returns an error message, or empty if it is valid. Leading or trailing
      * whitespace would be invisible in listings.
      */
-    public static Optional<String> complaint(String name) {
+    public static Optional<String> validationError(String name) {
         return strip(name).equals(name)
                 ? Optional.empty()
                 : Optional.of("The name '" + name + "' has leading or trailing whitespace. Remove the whitespace.");

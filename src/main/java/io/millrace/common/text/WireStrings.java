@@ -17,7 +17,7 @@ public final class WireStrings {
      *
      * @param subject the name of the text, used at the start of the message
      */
-    public static Optional<String> tooLong(String subject, String text) {
+    public static Optional<String> lengthError(String subject, String text) {
         int bytes = text.length() <= MAX_BYTES / MAX_BYTES_PER_CHAR ? 0 : text.getBytes(UTF_8).length;
         return bytes <= MAX_BYTES
                 ? Optional.empty()

@@ -10,8 +10,6 @@ import io.millrace.coordinator.HeapShare;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.TimerKey;
 import io.millrace.coordinator.group.command.GroupCommand;
-import io.millrace.coordinator.group.event.GroupEvent;
-import io.millrace.coordinator.group.migration.Groups;
 import io.millrace.coordinator.group.common.ConsumerTimings;
 import io.millrace.coordinator.group.common.GroupSettings;
 import io.millrace.coordinator.group.common.GroupTimer;
@@ -19,6 +17,8 @@ import io.millrace.coordinator.group.common.MemberIds;
 import io.millrace.coordinator.group.common.ShareTimings;
 import io.millrace.coordinator.group.common.StreamsSettings;
 import io.millrace.coordinator.group.common.TopicCatalog;
+import io.millrace.coordinator.group.event.GroupEvent;
+import io.millrace.coordinator.group.migration.Groups;
 import java.util.random.RandomGenerator;
 
 /**
@@ -72,38 +72,38 @@ public final class GroupCoordinator implements Coordinator<GroupEvent> {
         GroupCommand<R> ofGroups = (GroupCommand<R>) command;
         heap.admit(ofGroups)
                 .ifPresentOrElse(
-                        full -> decisionBuilder.refuse(replyTo, full),
-                        () -> ofGroups.decideOn(router, replyTo, decisionBuilder));
+                        full -> decisionBuilder.reject(replyTo, full),
+                        () -> ofGroups.dispatch(router, replyTo, decisionBuilder));
         return finish(decisionBuilder);
     }
 
     @Override
-    public Decision<GroupEvent> fire(TimerKey timer, long nowMs) {
+    public Decision<GroupEvent> onTimer(TimerKey timer, long nowMs) {
         DecisionBuilder<GroupEvent> decisionBuilder = new DecisionBuilder<>(nowMs, groups::apply);
-        router.fire((GroupTimer) timer, decisionBuilder);
+        router.onTimer((GroupTimer) timer, decisionBuilder);
         return finish(decisionBuilder);
     }
 
     @Override
     public void apply(GroupEvent event) {
         groups.apply(event);
-        account();
+        updateHeapUsage();
     }
 
     @Override
-    public Decision<GroupEvent> loaded(long nowMs) {
+    public Decision<GroupEvent> onLoaded(long nowMs) {
         DecisionBuilder<GroupEvent> decisionBuilder = new DecisionBuilder<>(nowMs, groups::apply);
-        share.loaded();
-        router.loaded(decisionBuilder);
+        share.onLoaded();
+        router.onLoaded(decisionBuilder);
         return finish(decisionBuilder);
     }
 
     @Override
-    public void unloaded() {
+    public void onUnloaded() {
         share.release();
     }
 
-    private void account() {
+    private void updateHeapUsage() {
         groups.drainChanged(groupId -> {
             heap.changed(groupId);
             router.changed(groupId);
@@ -112,8 +112,8 @@ public final class GroupCoordinator implements Coordinator<GroupEvent> {
     }
 
     private Decision<GroupEvent> finish(DecisionBuilder<GroupEvent> decisionBuilder) {
-        account();
-        return decisionBuilder.decision();
+        updateHeapUsage();
+        return decisionBuilder.build();
     }
 
     /** Returns the durable state, for comparing two state machines. */

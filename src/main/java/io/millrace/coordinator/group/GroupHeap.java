@@ -13,14 +13,14 @@ import io.millrace.coordinator.group.command.LeaveGroup;
 import io.millrace.coordinator.group.command.ShareGroupHeartbeat;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat;
 import io.millrace.coordinator.group.command.SyncGroup;
+import io.millrace.coordinator.group.common.Group;
+import io.millrace.coordinator.group.common.GroupSizes;
 import io.millrace.coordinator.group.consumer.ConsumerMember;
 import io.millrace.coordinator.group.event.ConsumerMemberSpec;
 import io.millrace.coordinator.group.event.ShareMemberSpec;
 import io.millrace.coordinator.group.event.StreamsMemberSpec;
 import io.millrace.coordinator.group.migration.Groups;
 import io.millrace.coordinator.group.share.ShareMember;
-import io.millrace.coordinator.group.common.Group;
-import io.millrace.coordinator.group.common.GroupSizes;
 import io.millrace.coordinator.group.streams.StreamsGroup;
 import io.millrace.coordinator.group.streams.StreamsMember;
 import java.util.HashMap;
@@ -57,7 +57,7 @@ final class GroupHeap {
             groupBytes -= before;
         } else if (group.heapBytes() != before) {
             if (!heap.admits(Growth.NEW, 1)) {
-                group.shed();
+                group.trimDiagnostics();
             }
             bytesByGroup.put(group.groupId(), group.heapBytes());
             groupBytes += group.heapBytes() - before;
@@ -91,7 +91,7 @@ final class GroupHeap {
 
     private Optional<OperationError> admit(JoinGroup join) {
         OptionalLong before = groups.classic(join.groupId())
-                .map(group -> group.sizeOfJoining(join))
+                .map(group -> group.existingMemberBytes(join))
                 .orElseGet(() -> consumer(join.groupId(), join.memberId(), join.groupInstanceId())
                         .map(member -> OptionalLong.of(member.specBytes()))
                         .orElse(OptionalLong.empty()));

@@ -9,6 +9,7 @@ import io.millrace.coordinator.group.command.ConsumerGroupDescribe;
 import io.millrace.coordinator.group.command.DescribeGroup;
 import io.millrace.coordinator.group.command.ListGroups;
 import io.millrace.coordinator.group.command.RebalanceHistory;
+import io.millrace.coordinator.group.common.GroupErrors;
 import io.millrace.coordinator.group.consumer.ConsumerGroup;
 import io.millrace.coordinator.group.consumer.ConsumerMember;
 import io.millrace.coordinator.group.consumer.TargetAssignments;
@@ -16,7 +17,6 @@ import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.OpaqueBytes;
 import io.millrace.coordinator.group.event.TopicPartitions;
 import io.millrace.coordinator.group.migration.Groups;
-import io.millrace.coordinator.group.common.GroupErrors;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -36,12 +36,12 @@ public final class GroupQueries {
             DecisionBuilder<GroupEvent> decisionBuilder) {
         Optional<ClassicGroup> group = groups.classic(describe.groupId());
         if (group.isPresent()) {
-            decisionBuilder.answer(replyTo, describe(group.get()));
+            decisionBuilder.respond(replyTo, describe(group.get()));
         } else if (groups.byId(describe.groupId()).isPresent()) {
-            decisionBuilder.refuse(
+            decisionBuilder.reject(
                     replyTo, Reason.GROUP_ID_NOT_FOUND, "Group " + describe.groupId() + " is not a classic group.");
         } else {
-            decisionBuilder.refuse(replyTo, GroupErrors.noGroup(describe.groupId()));
+            decisionBuilder.reject(replyTo, GroupErrors.groupNotFound(describe.groupId()));
         }
     }
 
@@ -65,12 +65,12 @@ public final class GroupQueries {
             DecisionBuilder<GroupEvent> decisionBuilder) {
         Optional<ConsumerGroup> group = groups.consumer(describe.groupId());
         if (group.isPresent()) {
-            decisionBuilder.answer(replyTo, describe(group.get()));
+            decisionBuilder.respond(replyTo, describe(group.get()));
         } else if (groups.byId(describe.groupId()).isPresent()) {
-            decisionBuilder.refuse(
+            decisionBuilder.reject(
                     replyTo, Reason.GROUP_ID_NOT_FOUND, "Group " + describe.groupId() + " is not a consumer group.");
         } else {
-            decisionBuilder.refuse(replyTo, GroupErrors.noGroup(describe.groupId()));
+            decisionBuilder.reject(replyTo, GroupErrors.groupNotFound(describe.groupId()));
         }
     }
 
@@ -89,27 +89,27 @@ public final class GroupQueries {
                 member.memberId(),
                 member.spec().instanceId(),
                 member.spec().rackId(),
-                member.progress().memberEpoch(),
+                member.assignment().memberEpoch(),
                 member.spec().client(),
                 member.spec().topicNames(),
                 member.spec().topicRegex().orElse(""),
-                TopicPartitions.of(member.progress().held()),
+                TopicPartitions.of(member.assignment().held()),
                 TopicPartitions.of(member.target()),
                 member.spec().classic().isPresent());
     }
 
     void list(ListGroups list, ReplyToken<ListGroups.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
-        decisionBuilder.answer(
+        decisionBuilder.respond(
                 replyTo,
                 new ListGroups.Reply(groups.all().stream()
-                        .filter(group -> isAmong(group.stateLabel(), list.states()))
-                        .filter(group -> isAmong(group.typeLabel(), list.types()))
+                        .filter(group -> matchesFilter(group.stateLabel(), list.states()))
+                        .filter(group -> matchesFilter(group.typeLabel(), list.types()))
                         .map(group -> new ListGroups.ListedGroup(
                                 group.groupId(), group.protocolType(), group.stateLabel(), group.typeLabel()))
                         .toList()));
     }
 
-    private static boolean isAmong(String label, Set<String> wanted) {
+    private static boolean matchesFilter(String label, Set<String> wanted) {
         return wanted.isEmpty()
                 || wanted.stream()
                         .anyMatch(each -> each.toLowerCase(Locale.ROOT).equals(label.toLowerCase(Locale.ROOT)));
@@ -121,7 +121,8 @@ public final class GroupQueries {
             DecisionBuilder<GroupEvent> decisionBuilder) {
         groups.byId(history.groupId())
                 .ifPresentOrElse(
-                        group -> decisionBuilder.answer(replyTo, group.history().history()),
-                        () -> decisionBuilder.refuse(replyTo, GroupErrors.noGroup(history.groupId())));
+                        group ->
+                                decisionBuilder.respond(replyTo, group.history().history()),
+                        () -> decisionBuilder.reject(replyTo, GroupErrors.groupNotFound(history.groupId())));
     }
 }

@@ -37,6 +37,15 @@ import io.millrace.coordinator.group.command.SyncGroup;
 import io.millrace.coordinator.group.command.TransactionVerified;
 import io.millrace.coordinator.group.command.ViewGroups;
 import io.millrace.coordinator.group.command.ViewNextGroups;
+import io.millrace.coordinator.group.common.ConsumerTimings;
+import io.millrace.coordinator.group.common.Group;
+import io.millrace.coordinator.group.common.GroupErrors;
+import io.millrace.coordinator.group.common.GroupSettings;
+import io.millrace.coordinator.group.common.GroupTimer;
+import io.millrace.coordinator.group.common.MemberIds;
+import io.millrace.coordinator.group.common.StreamsSettings;
+import io.millrace.coordinator.group.common.TopicCatalog;
+import io.millrace.coordinator.group.common.TopicNames;
 import io.millrace.coordinator.group.consumer.ConsumerGroup;
 import io.millrace.coordinator.group.consumer.ConsumerHeartbeats;
 import io.millrace.coordinator.group.consumer.ConsumerLeave;
@@ -55,15 +64,6 @@ import io.millrace.coordinator.group.offset.OffsetCommandHandler;
 import io.millrace.coordinator.group.offset.OffsetExpiry;
 import io.millrace.coordinator.group.offset.OffsetTransactions;
 import io.millrace.coordinator.group.share.ShareGroup;
-import io.millrace.coordinator.group.common.ConsumerTimings;
-import io.millrace.coordinator.group.common.Group;
-import io.millrace.coordinator.group.common.GroupErrors;
-import io.millrace.coordinator.group.common.GroupSettings;
-import io.millrace.coordinator.group.common.GroupTimer;
-import io.millrace.coordinator.group.common.MemberIds;
-import io.millrace.coordinator.group.common.StreamsSettings;
-import io.millrace.coordinator.group.common.TopicCatalog;
-import io.millrace.coordinator.group.common.TopicNames;
 import io.millrace.coordinator.group.streams.StreamsGroup;
 import io.millrace.coordinator.group.streams.StreamsHeartbeats;
 import java.util.List;
@@ -156,12 +156,12 @@ final class GroupRouter implements GroupCommandHandler {
                 .filter(group -> !group.isAbandoned())
                 .isPresent();
         if (groups.share(join.groupId()).isPresent()) {
-            decisionBuilder.refuse(
+            decisionBuilder.reject(
                     replyTo,
                     Reason.INCONSISTENT_GROUP_PROTOCOL,
                     "Group " + join.groupId() + " is a share group. Use share consumers, or delete the group.");
         } else if (streamsInUse) {
-            decisionBuilder.refuse(
+            decisionBuilder.reject(
                     replyTo,
                     Reason.INCONSISTENT_GROUP_PROTOCOL,
                     "Group " + join.groupId()
@@ -190,26 +190,28 @@ final class GroupRouter implements GroupCommandHandler {
     }
 
     @Override
-    public void commit(
-            OffsetCommit commit, ReplyToken<OffsetCommit.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
-        if (commit.transaction().isPresent()) {
-            transactions.commit(commit, commit.transaction().get(), replyTo, decisionBuilder);
+    public void commitOffsets(
+            OffsetCommit commitOffsets,
+            ReplyToken<OffsetCommit.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        if (commitOffsets.transaction().isPresent()) {
+            transactions.commit(commitOffsets, commitOffsets.transaction().get(), replyTo, decisionBuilder);
         } else {
-            offsets.commit(commit, replyTo, decisionBuilder);
-            classic.committed(commit, decisionBuilder);
+            offsets.commit(commitOffsets, replyTo, decisionBuilder);
+            classic.onOffsetCommit(commitOffsets, decisionBuilder);
         }
     }
 
     @Override
-    public void verified(
-            TransactionVerified verified,
+    public void onTransactionVerified(
+            TransactionVerified onTransactionVerified,
             ReplyToken<TransactionVerified.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
-        transactions.verified(verified, replyTo, decisionBuilder);
+        transactions.onVerified(onTransactionVerified, replyTo, decisionBuilder);
     }
 
     @Override
-    public void endOffsets(
+    public void endOffsetTransaction(
             EndOffsetTransaction end,
             ReplyToken<EndOffsetTransaction.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
@@ -217,15 +219,19 @@ final class GroupRouter implements GroupCommandHandler {
     }
 
     @Override
-    public void fetch(
-            OffsetFetch fetch, ReplyToken<OffsetFetch.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
-        offsets.fetch(fetch, replyTo, decisionBuilder);
+    public void fetchOffsets(
+            OffsetFetch fetchOffsets,
+            ReplyToken<OffsetFetch.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        offsets.fetch(fetchOffsets, replyTo, decisionBuilder);
     }
 
     @Override
-    public void skip(
-            SkipRecords skip, ReplyToken<SkipRecords.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
-        offsets.skip(skip, replyTo, decisionBuilder);
+    public void skipRecords(
+            SkipRecords skipRecords,
+            ReplyToken<SkipRecords.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        offsets.skip(skipRecords, replyTo, decisionBuilder);
     }
 
     @Override
@@ -235,16 +241,16 @@ final class GroupRouter implements GroupCommandHandler {
     }
 
     @Override
-    public void forget(
-            DeletePartitionOffsets forget,
+    public void deletePartitionOffsets(
+            DeletePartitionOffsets deletePartitionOffsets,
             ReplyToken<DeletePartitionOffsets.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
-        sharePartitionLifecycle.forget(
-                forget.partitions().stream()
+        sharePartitionLifecycle.removeDeletedTopics(
+                deletePartitionOffsets.partitions().stream()
                         .map(DeletePartitionOffsets.Deleted::topicId)
                         .collect(Collectors.toSet()),
                 decisionBuilder);
-        deletedPartitions.forget(forget, replyTo, decisionBuilder);
+        deletedPartitions.deleteOffsets(deletePartitionOffsets, replyTo, decisionBuilder);
     }
 
     @Override
@@ -291,7 +297,7 @@ final class GroupRouter implements GroupCommandHandler {
             ViewNextGroups next,
             ReplyToken<ViewNextGroups.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
-        decisionBuilder.answer(replyTo, viewQueues.next(next, decisionBuilder.nowMs()));
+        decisionBuilder.respond(replyTo, viewQueues.next(next, decisionBuilder.nowMs()));
     }
 
     @Override
@@ -299,14 +305,14 @@ final class GroupRouter implements GroupCommandHandler {
             ConsumerGroupHeartbeat heartbeat,
             ReplyToken<ConsumerGroupHeartbeat.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
-        Optional<OperationError> refusal = ConsumerValidation.refusalOf(heartbeat)
+        Optional<OperationError> refusal = ConsumerValidation.validate(heartbeat)
                 .or(() -> groups.byId(heartbeat.groupId())
                         .filter(group -> group instanceof ShareGroup || group instanceof StreamsGroup)
                         .map(group -> new OperationError(
                                 Reason.GROUP_ID_NOT_FOUND,
                                 "Group " + heartbeat.groupId() + " is not a consumer group. It is a "
                                         + group.protocolType() + " group.")));
-        boolean joins = heartbeat.memberEpoch() == ConsumerValidation.JOINS;
+        boolean joins = heartbeat.memberEpoch() == ConsumerValidation.JOIN_EPOCH;
         if (refusal.isEmpty() && joins) {
             refusal = conversion.toConsumer(heartbeat.groupId(), decisionBuilder);
         }
@@ -314,9 +320,9 @@ final class GroupRouter implements GroupCommandHandler {
                 ? Optional.of(groups.consumerToJoin(heartbeat.groupId()))
                 : groups.consumer(heartbeat.groupId());
         if (refusal.isPresent()) {
-            decisionBuilder.refuse(replyTo, refusal.get());
+            decisionBuilder.reject(replyTo, refusal.get());
         } else if (group.isEmpty()) {
-            decisionBuilder.refuse(replyTo, GroupErrors.noGroup(heartbeat.groupId()));
+            decisionBuilder.reject(replyTo, GroupErrors.groupNotFound(heartbeat.groupId()));
         } else if (heartbeat.memberEpoch() < 0) {
             consumerLeaves.leave(group.get(), heartbeat, replyTo, decisionBuilder);
         } else {
@@ -365,47 +371,47 @@ final class GroupRouter implements GroupCommandHandler {
     }
 
     @Override
-    public void changeShares(
+    public void alterSharedTopics(
             AlterSharedTopics change,
             ReplyToken<AlterSharedTopics.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
-        sharePartitionLifecycle.change(change, replyTo, decisionBuilder);
+        sharePartitionLifecycle.alterTopics(change, replyTo, decisionBuilder);
     }
 
     @Override
-    public void sharesInitialized(
+    public void onShareStateInitialized(
             ShareStateInitialized done,
             ReplyToken<ShareStateInitialized.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
-        sharePartitionLifecycle.initialized(done, replyTo, decisionBuilder);
+        sharePartitionLifecycle.onStateInitialized(done, replyTo, decisionBuilder);
     }
 
     @Override
-    public void sharesForgotten(
+    public void onShareStateDeleted(
             ShareStateDeleted done,
             ReplyToken<ShareStateDeleted.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
-        sharePartitionLifecycle.forgotten(done, replyTo, decisionBuilder);
+        sharePartitionLifecycle.onStateDeleted(done, replyTo, decisionBuilder);
     }
 
-    void fire(GroupTimer timer, DecisionBuilder<GroupEvent> decisionBuilder) {
+    void onTimer(GroupTimer timer, DecisionBuilder<GroupEvent> decisionBuilder) {
         if (timer instanceof GroupTimer.OfGroup ofGroup) {
             groups.touch(ofGroup.groupId());
         }
         if (timer instanceof GroupTimer.Session session) {
-            onSessionOver(session, decisionBuilder);
+            onSessionTimeout(session, decisionBuilder);
         } else if (timer instanceof GroupTimer.Revocation revocation) {
             groups.consumer(revocation.groupId())
-                    .ifPresent(
-                            group -> consumerSessions.onRevocationOver(group, revocation.memberId(), decisionBuilder));
-            streams.onRevocationOver(revocation, decisionBuilder);
+                    .ifPresent(group ->
+                            consumerSessions.onRevocationTimeout(group, revocation.memberId(), decisionBuilder));
+            streams.onRevocationTimeout(revocation, decisionBuilder);
         } else if (timer instanceof GroupTimer.Rejoin rejoin) {
             groups.consumer(rejoin.groupId())
-                    .ifPresent(group -> consumerSessions.onRejoinOver(group, rejoin.memberId(), decisionBuilder));
+                    .ifPresent(group -> consumerSessions.onRejoinTimeout(group, rejoin.memberId(), decisionBuilder));
         } else if (timer instanceof GroupTimer.JoinPhase join) {
-            groups.classic(join.groupId()).ifPresent(group -> rebalance.onJoinPhaseOver(group, decisionBuilder));
+            groups.classic(join.groupId()).ifPresent(group -> rebalance.onJoinTimeout(group, decisionBuilder));
         } else if (timer instanceof GroupTimer.SyncPhase sync) {
-            groups.classic(sync.groupId()).ifPresent(group -> syncs.onSyncPhaseOver(group, decisionBuilder));
+            groups.classic(sync.groupId()).ifPresent(group -> syncs.onSyncTimeout(group, decisionBuilder));
         } else if (timer instanceof GroupTimer.OffsetExpiry) {
             expiry.run(decisionBuilder);
         } else if (timer instanceof GroupTimer.DeletedTopics) {
@@ -414,32 +420,32 @@ final class GroupRouter implements GroupCommandHandler {
     }
 
     /** Handling the session timeout may convert the group to another protocol. */
-    private void onSessionOver(GroupTimer.Session session, DecisionBuilder<GroupEvent> decisionBuilder) {
+    private void onSessionTimeout(GroupTimer.Session session, DecisionBuilder<GroupEvent> decisionBuilder) {
         Optional<ConsumerGroup> consumerGroup = groups.consumer(session.groupId());
         Optional<ShareGroup> share = groups.share(session.groupId());
         if (share.isPresent()) {
-            shares.onSessionOver(share.get(), session.memberId(), decisionBuilder);
+            shares.onSessionTimeout(share.get(), session.memberId(), decisionBuilder);
         } else if (groups.streams(session.groupId()).isPresent()) {
-            streams.onSessionOver(session, decisionBuilder);
+            streams.onSessionTimeout(session, decisionBuilder);
         } else if (consumerGroup.isPresent()) {
-            consumerSessions.onSessionOver(consumerGroup.get(), session.memberId(), decisionBuilder);
+            consumerSessions.onSessionTimeout(consumerGroup.get(), session.memberId(), decisionBuilder);
         } else {
-            classic.onSessionOver(session, decisionBuilder);
+            classic.onSessionTimeout(session, decisionBuilder);
         }
     }
 
     /** Starts the session of every loaded member, and makes groups that exceed the size limit shrink. */
-    void loaded(DecisionBuilder<GroupEvent> decisionBuilder) {
+    void onLoaded(DecisionBuilder<GroupEvent> decisionBuilder) {
         expiry.scheduleNext(decisionBuilder);
         for (Group group : List.copyOf(groups.all())) {
             if (group instanceof ClassicGroup loaded) {
-                classic.loaded(loaded, decisionBuilder);
+                classic.onLoaded(loaded, decisionBuilder);
             } else if (group instanceof ConsumerGroup loaded) {
-                consumerSessions.loaded(loaded, decisionBuilder);
+                consumerSessions.onLoaded(loaded, decisionBuilder);
             } else if (group instanceof ShareGroup loaded) {
-                shares.loaded(loaded, decisionBuilder);
+                shares.onLoaded(loaded, decisionBuilder);
             } else if (group instanceof StreamsGroup loaded) {
-                streams.loaded(loaded, decisionBuilder);
+                streams.onLoaded(loaded, decisionBuilder);
             }
         }
     }

@@ -12,17 +12,17 @@ import io.millrace.coordinator.group.command.RebalanceHistory;
 import io.millrace.coordinator.group.command.ViewGroups;
 import io.millrace.coordinator.group.command.ViewGroups.GroupView;
 import io.millrace.coordinator.group.command.ViewGroups.MemberView;
-import io.millrace.coordinator.group.command.ViewGroups.PositionView;
+import io.millrace.coordinator.group.command.ViewGroups.PartitionView;
+import io.millrace.coordinator.group.common.Group;
+import io.millrace.coordinator.group.common.GroupErrors;
+import io.millrace.coordinator.group.common.TopicCatalog;
+import io.millrace.coordinator.group.common.TopicNames;
 import io.millrace.coordinator.group.consumer.ConsumerGroup;
 import io.millrace.coordinator.group.event.CommittedOffset;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.StreamsTopology;
 import io.millrace.coordinator.group.migration.Groups;
 import io.millrace.coordinator.group.share.ShareGroup;
-import io.millrace.coordinator.group.common.Group;
-import io.millrace.coordinator.group.common.GroupErrors;
-import io.millrace.coordinator.group.common.TopicCatalog;
-import io.millrace.coordinator.group.common.TopicNames;
 import io.millrace.coordinator.group.streams.StreamsGroup;
 import io.millrace.coordinator.group.streams.StreamsMember;
 import io.millrace.coordinator.group.streams.task.TaskId;
@@ -56,12 +56,12 @@ final class GroupViews {
         for (String groupId : view.groupIds()) {
             Optional<Group> group = groups.byId(groupId);
             if (group.isEmpty()) {
-                decisionBuilder.refuse(replyTo, GroupErrors.noGroup(groupId));
+                decisionBuilder.reject(replyTo, GroupErrors.groupNotFound(groupId));
                 return;
             }
             views.add(view(group.get()));
         }
-        decisionBuilder.answer(replyTo, new ViewGroups.Reply(views));
+        decisionBuilder.respond(replyTo, new ViewGroups.Reply(views));
     }
 
     GroupView view(Group group) {
@@ -72,7 +72,7 @@ final class GroupViews {
                 group.typeLabel(),
                 group.protocolType(),
                 members(group),
-                positions(group),
+                partitionViews(group),
                 history.count(),
                 history.rebalances());
     }
@@ -84,7 +84,7 @@ final class GroupViews {
                             member.memberId(),
                             member.spec().instanceId(),
                             member.spec().client(),
-                            consumer.lastHeardMs(member.memberId())))
+                            consumer.lastSeenMs(member.memberId())))
                     .toList();
         }
         if (group instanceof ShareGroup share) {
@@ -93,7 +93,7 @@ final class GroupViews {
                             member.memberId(),
                             Optional.empty(),
                             member.spec().client(),
-                            share.lastHeardMs(member.memberId())))
+                            share.lastSeenMs(member.memberId())))
                     .toList();
         }
         if (group instanceof StreamsGroup streams) {
@@ -102,7 +102,7 @@ final class GroupViews {
                             member.memberId(),
                             member.spec().instanceId(),
                             member.spec().client(),
-                            streams.lastHeardMs(member.memberId())))
+                            streams.lastSeenMs(member.memberId())))
                     .toList();
         }
         return group instanceof ClassicGroup classic ? members(classic) : List.of();
@@ -115,26 +115,26 @@ final class GroupViews {
                         member.id(),
                         member.instanceId(),
                         member.client(),
-                        Optional.of(member.lastHeardMs()),
+                        Optional.of(member.lastSeenMs()),
                         isGathering && !member.hasJoined()))
                 .toList();
     }
 
-    private List<PositionView> positions(Group group) {
+    private List<PartitionView> partitionViews(Group group) {
         Map<TopicPartition, CommittedOffset> committed = groups.offsets().ofGroup(group.groupId());
         committed
                 .entrySet()
-                .removeIf(entry -> !catalog.isStill(
+                .removeIf(entry -> !catalog.isCurrentTopic(
                         entry.getKey().topic(), entry.getValue().topicId()));
         Map<TopicPartition, String> owners = owners(group);
         SortedSet<TopicPartition> partitions = new TreeSet<>(BY_NAME);
         partitions.addAll(committed.keySet());
         partitions.addAll(owners.keySet());
         subscription(group).forEach(topic -> catalog.byName(topic).ifPresent(known -> addAll(known, partitions)));
-        List<PositionView> positions = new ArrayList<>(partitions.size());
+        List<PartitionView> positions = new ArrayList<>(partitions.size());
         for (TopicPartition partition : partitions) {
             Optional<CommittedOffset> position = Optional.ofNullable(committed.get(partition));
-            positions.add(new PositionView(
+            positions.add(new PartitionView(
                     topicId(partition, position), partition, position, Optional.ofNullable(owners.get(partition))));
         }
         return positions;
@@ -158,21 +158,21 @@ final class GroupViews {
         Map<TopicPartition, String> owners = new HashMap<>();
         if (group instanceof ConsumerGroup consumer) {
             consumer.members()
-                    .forEach(member -> own(names.byName(member.progress().held()), member.memberId(), owners));
+                    .forEach(member -> addOwner(names.byName(member.assignment().held()), member.memberId(), owners));
         } else if (group instanceof StreamsGroup streams) {
-            streams.members().forEach(member -> own(reads(streams, member), member.memberId(), owners));
+            streams.members().forEach(member -> addOwner(inputPartitions(streams, member), member.memberId(), owners));
         } else if (group instanceof ClassicGroup classic
                 && classic.protocolType().equals(ConsumerSubscription.PROTOCOL_TYPE)) {
             classic.members()
                     .all()
                     .forEach(member -> ConsumerProtocol.assignment(member.assignment())
-                            .ifPresent(given -> own(given.partitions(), member.id(), owners)));
+                            .ifPresent(given -> addOwner(given.partitions(), member.id(), owners)));
         }
         return owners;
     }
 
     /** Returns the input partitions of a member's active tasks. */
-    private Map<String, List<Integer>> reads(StreamsGroup group, StreamsMember member) {
+    private Map<String, List<Integer>> inputPartitions(StreamsGroup group, StreamsMember member) {
         Map<String, List<Integer>> partitions = new HashMap<>();
         for (TaskId task : member.running().active()) {
             List<String> topics = group.topology()
@@ -190,7 +190,8 @@ final class GroupViews {
         return partitions;
     }
 
-    private static void own(Map<String, List<Integer>> byTopic, String memberId, Map<TopicPartition, String> owners) {
+    private static void addOwner(
+            Map<String, List<Integer>> byTopic, String memberId, Map<TopicPartition, String> owners) {
         byTopic.forEach((topic, partitions) ->
                 partitions.forEach(partition -> owners.put(new TopicPartition(topic, partition), memberId)));
     }

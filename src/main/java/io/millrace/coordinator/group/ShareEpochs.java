@@ -1,11 +1,11 @@
 package io.millrace.coordinator.group;
 
 import io.millrace.coordinator.DecisionBuilder;
+import io.millrace.coordinator.group.common.RebalanceCause;
+import io.millrace.coordinator.group.common.TopicCatalog;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.ShareGroupEvent;
 import io.millrace.coordinator.group.share.ShareGroup;
-import io.millrace.coordinator.group.common.RebalanceCause;
-import io.millrace.coordinator.group.common.TopicCatalog;
 
 /** Bumps the epoch of a share group when its members or subscribed topics change. Owned by its coordinator. */
 final class ShareEpochs {
@@ -17,8 +17,8 @@ final class ShareEpochs {
 
     /** Bumps the group epoch, so that a new target assignment is computed. */
     void bump(ShareGroup group, RebalanceCause cause, DecisionBuilder<GroupEvent> decisionBuilder) {
-        group.history().note(cause, decisionBuilder.nowMs());
-        group.changed(decisionBuilder.nowMs());
+        group.history().recordCause(cause, decisionBuilder.nowMs());
+        group.recordEpochBump(decisionBuilder.nowMs());
         decisionBuilder.emit(new ShareGroupEvent.GroupEpoch(group.groupId(), group.nextEpoch(), hash(group)));
     }
 

@@ -8,6 +8,11 @@ import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.group.assignor.PartitionSet;
 import io.millrace.coordinator.group.command.ShareGroupDescribe;
 import io.millrace.coordinator.group.command.ShareGroupHeartbeat;
+import io.millrace.coordinator.group.common.GroupErrors;
+import io.millrace.coordinator.group.common.GroupTimer;
+import io.millrace.coordinator.group.common.RebalanceCause;
+import io.millrace.coordinator.group.common.ShareTimings;
+import io.millrace.coordinator.group.common.TopicCatalog;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.ShareGroupEvent;
 import io.millrace.coordinator.group.event.ShareGroupEvent.SharedTopic;
@@ -17,11 +22,6 @@ import io.millrace.coordinator.group.migration.Groups;
 import io.millrace.coordinator.group.share.ShareGroup;
 import io.millrace.coordinator.group.share.ShareMember;
 import io.millrace.coordinator.group.share.ShareTargets;
-import io.millrace.coordinator.group.common.GroupErrors;
-import io.millrace.coordinator.group.common.GroupTimer;
-import io.millrace.coordinator.group.common.RebalanceCause;
-import io.millrace.coordinator.group.common.ShareTimings;
-import io.millrace.coordinator.group.common.TopicCatalog;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -33,10 +33,10 @@ import java.util.Optional;
  */
 final class ShareGroups {
     /** The heartbeat interval of a member that has no partitions yet. It would otherwise wait for seconds. */
-    static final int SOON_MS = 100;
+    static final int FAST_HEARTBEAT_MS = 100;
 
     /** How long the target assignment waits for share partitions to be initialized, to avoid computing it twice. */
-    static final int STATES_PATIENCE_MS = 1_000;
+    static final int STATE_INIT_TIMEOUT_MS = 1_000;
 
     private final Groups groups;
     private final TopicCatalog catalog;
@@ -67,28 +67,28 @@ final class ShareGroups {
             ReplyToken<ShareGroupHeartbeat.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
         Optional<OperationError> refusal =
-                contradiction(heartbeat).or(() -> ShareGroup.otherType(groups.byId(heartbeat.groupId())));
-        boolean joins = heartbeat.memberEpoch() == ShareGroupHeartbeat.JOINS;
+                validate(heartbeat).or(() -> ShareGroup.checkGroupType(groups.byId(heartbeat.groupId())));
+        boolean joins = heartbeat.memberEpoch() == ShareGroupHeartbeat.JOIN_EPOCH;
         Optional<ShareGroup> group = refusal.isEmpty() && joins
                 ? Optional.of(groups.shareToJoin(heartbeat.groupId()))
                 : groups.share(heartbeat.groupId());
         if (refusal.isPresent()) {
-            decisionBuilder.refuse(replyTo, refusal.get());
+            decisionBuilder.reject(replyTo, refusal.get());
         } else if (group.isEmpty()) {
-            decisionBuilder.refuse(replyTo, GroupErrors.noGroup(heartbeat.groupId()));
-        } else if (heartbeat.memberEpoch() == ShareGroupHeartbeat.LEAVES) {
+            decisionBuilder.reject(replyTo, GroupErrors.groupNotFound(heartbeat.groupId()));
+        } else if (heartbeat.memberEpoch() == ShareGroupHeartbeat.LEAVE_EPOCH) {
             leave(group.get(), heartbeat, replyTo, decisionBuilder);
         } else {
-            Outcome<ShareMember> enrolled = enrol(group.get(), heartbeat, decisionBuilder);
+            Outcome<ShareMember> enrolled = registerMember(group.get(), heartbeat, decisionBuilder);
             if (enrolled instanceof Outcome.Refused<ShareMember> refused) {
-                decisionBuilder.refuse(replyTo, refused.refusal());
+                decisionBuilder.reject(replyTo, refused.error());
             } else if (enrolled instanceof Outcome.Done<ShareMember> member) {
-                proceed(group.get(), member.value(), heartbeat, replyTo, decisionBuilder);
+                reconcile(group.get(), member.value(), heartbeat, replyTo, decisionBuilder);
             }
         }
     }
 
-    private static Optional<OperationError> contradiction(ShareGroupHeartbeat heartbeat) {
+    private static Optional<OperationError> validate(ShareGroupHeartbeat heartbeat) {
         String wrong = "";
         if (heartbeat.groupId().isBlank()) {
             wrong = "GroupId can't be empty.";
@@ -96,21 +96,21 @@ final class ShareGroups {
             wrong = "MemberId can't be empty.";
         } else if (heartbeat.rackId().map(String::isBlank).orElse(false)) {
             wrong = "RackId can't be empty.";
-        } else if (heartbeat.memberEpoch() < ShareGroupHeartbeat.LEAVES) {
+        } else if (heartbeat.memberEpoch() < ShareGroupHeartbeat.LEAVE_EPOCH) {
             wrong = "MemberEpoch " + heartbeat.memberEpoch() + " is invalid.";
-        } else if (heartbeat.memberEpoch() == ShareGroupHeartbeat.JOINS
+        } else if (heartbeat.memberEpoch() == ShareGroupHeartbeat.JOIN_EPOCH
                 && heartbeat.subscribedTopicNames().map(List::isEmpty).orElse(true)) {
             wrong = "SubscribedTopicNames must be set in the first request.";
         }
         return wrong.isEmpty() ? Optional.empty() : Optional.of(new OperationError(Reason.INVALID_REQUEST, wrong));
     }
 
-    private Outcome<ShareMember> enrol(
+    private Outcome<ShareMember> registerMember(
             ShareGroup group, ShareGroupHeartbeat heartbeat, DecisionBuilder<GroupEvent> decisionBuilder) {
         Optional<ShareMember> known = group.member(heartbeat.memberId());
-        boolean joins = heartbeat.memberEpoch() == ShareGroupHeartbeat.JOINS;
+        boolean joins = heartbeat.memberEpoch() == ShareGroupHeartbeat.JOIN_EPOCH;
         if (known.isEmpty() && !joins) {
-            return new Outcome.Refused<>(GroupErrors.stranger(group.groupId(), heartbeat.memberId()));
+            return new Outcome.Refused<>(GroupErrors.unknownMember(group.groupId(), heartbeat.memberId()));
         }
         if (known.isEmpty() && group.members().size() >= maxSize) {
             return Outcome.refused(
@@ -118,7 +118,7 @@ final class ShareGroups {
                     "Share group " + group.groupId() + " has reached its maximum size of " + maxSize
                             + " members (group.share.max.size).");
         }
-        ShareMember member = known.orElseGet(() -> ShareMember.unknown(heartbeat.memberId()));
+        ShareMember member = known.orElseGet(() -> ShareMember.placeholder(heartbeat.memberId()));
         boolean inEpoch =
                 heartbeat.memberEpoch() == member.epoch() || heartbeat.memberEpoch() == member.previousEpoch();
         if (!joins && !inEpoch) {
@@ -132,58 +132,59 @@ final class ShareGroups {
             decisionBuilder.emit(new ShareGroupEvent.MemberSpecified(group.groupId(), member.memberId(), next));
         }
         if (known.isEmpty()) {
-            epochs.bump(group, RebalanceCause.wish("member " + member.memberId() + " joined"), decisionBuilder);
+            epochs.bump(group, RebalanceCause.requested("member " + member.memberId() + " joined"), decisionBuilder);
         } else if (!next.topicNames().equals(member.spec().topicNames())) {
             epochs.bump(
                     group,
-                    RebalanceCause.wish("member " + member.memberId() + " changed its subscription"),
+                    RebalanceCause.requested("member " + member.memberId() + " changed its subscription"),
                     decisionBuilder);
         }
         return Outcome.done(group.member(member.memberId()).orElseThrow());
     }
 
-    private void proceed(
+    private void reconcile(
             ShareGroup group,
             ShareMember enrolled,
             ShareGroupHeartbeat heartbeat,
             ReplyToken<ShareGroupHeartbeat.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
-        Optional<OperationError> noStates = group.statesRejected(decisionBuilder.nowMs());
+        Optional<OperationError> noStates = group.initializationError(decisionBuilder.nowMs());
         if (noStates.isPresent() && group.initialized().isEmpty()) {
             // The member could never get a record. A group that has other partitions keeps consuming those.
             remove(
                     group,
                     enrolled.memberId(),
-                    RebalanceCause.wish("member " + enrolled.memberId() + " was rejected"),
+                    RebalanceCause.requested("member " + enrolled.memberId() + " was rejected"),
                     decisionBuilder);
-            decisionBuilder.refuse(
+            decisionBuilder.reject(
                     replyTo, Reason.GROUP_MAX_SIZE_REACHED, noStates.get().message());
             return;
         }
         if (epochs.hash(group) != group.metadataHash()) {
-            epochs.bump(group, RebalanceCause.wish("the metadata of the subscribed topics changed"), decisionBuilder);
+            epochs.bump(
+                    group, RebalanceCause.requested("the metadata of the subscribed topics changed"), decisionBuilder);
         }
-        states.begin(group, decisionBuilder);
+        states.initializeMissing(group, decisionBuilder);
         if (group.isTargetDue(decisionBuilder.nowMs(), timings.assignmentIntervalMs(group.groupId()))
-                && !group.awaitsStates(decisionBuilder.nowMs(), STATES_PATIENCE_MS)) {
-            targets.make(group, decisionBuilder);
+                && !group.awaitsInitialization(decisionBuilder.nowMs(), STATE_INIT_TIMEOUT_MS)) {
+            targets.compute(group, decisionBuilder);
             group.history().finish(group.groupEpoch(), group.members().size(), decisionBuilder.nowMs());
         }
         ShareMember member = group.member(enrolled.memberId()).orElseThrow();
         PartitionSet before = member.assigned();
         // Every change that invalidates the target assignment bumps the group epoch.
         boolean current = member.epoch() == group.targetEpoch() && group.targetEpoch() == group.groupEpoch();
-        PartitionSet wanted = current ? before : wanted(member);
+        PartitionSet wanted = current ? before : effectiveTarget(member);
         if (member.epoch() != group.targetEpoch() || !before.equals(wanted)) {
             decisionBuilder.emit(new ShareGroupEvent.MemberTold(
                     group.groupId(), member.memberId(), group.targetEpoch(), member.epoch(), wanted));
             member = group.member(enrolled.memberId()).orElseThrow();
         }
         startSession(group, member.memberId(), decisionBuilder);
-        boolean full = heartbeat.memberEpoch() == ShareGroupHeartbeat.JOINS
+        boolean full = heartbeat.memberEpoch() == ShareGroupHeartbeat.JOIN_EPOCH
                 || heartbeat.subscribedTopicNames().isPresent();
         boolean tell = full || !member.assigned().equals(before);
-        decisionBuilder.answer(
+        decisionBuilder.respond(
                 replyTo,
                 new ShareGroupHeartbeat.Reply(
                         member.memberId(),
@@ -193,7 +194,7 @@ final class ShareGroups {
     }
 
     /** The target assignment may predate the latest subscription or a topic deletion. */
-    private PartitionSet wanted(ShareMember member) {
+    private PartitionSet effectiveTarget(ShareMember member) {
         return member.target()
                 .filter((id, partition) -> catalog.byId(id)
                         .filter(topic -> member.spec().topicNames().contains(topic.name()))
@@ -206,7 +207,7 @@ final class ShareGroups {
                 || (member.assigned().isEmpty()
                         && member.spec().topicNames().stream()
                                 .anyMatch(name -> catalog.byName(name).isPresent()));
-        return waits ? Math.min(usual, SOON_MS) : usual;
+        return waits ? Math.min(usual, FAST_HEARTBEAT_MS) : usual;
     }
 
     private void leave(
@@ -215,17 +216,18 @@ final class ShareGroups {
             ReplyToken<ShareGroupHeartbeat.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
         if (group.member(heartbeat.memberId()).isEmpty()) {
-            decisionBuilder.refuse(replyTo, GroupErrors.stranger(group.groupId(), heartbeat.memberId()));
+            decisionBuilder.reject(replyTo, GroupErrors.unknownMember(group.groupId(), heartbeat.memberId()));
             return;
         }
         remove(
                 group,
                 heartbeat.memberId(),
-                RebalanceCause.wish("member " + heartbeat.memberId() + " left"),
+                RebalanceCause.requested("member " + heartbeat.memberId() + " left"),
                 decisionBuilder);
-        decisionBuilder.answer(
+        decisionBuilder.respond(
                 replyTo,
-                new ShareGroupHeartbeat.Reply(heartbeat.memberId(), ShareGroupHeartbeat.LEAVES, 0, Optional.empty()));
+                new ShareGroupHeartbeat.Reply(
+                        heartbeat.memberId(), ShareGroupHeartbeat.LEAVE_EPOCH, 0, Optional.empty()));
     }
 
     private void remove(
@@ -238,21 +240,21 @@ final class ShareGroups {
     }
 
     private void startSession(ShareGroup group, String memberId, DecisionBuilder<GroupEvent> decisionBuilder) {
-        group.heard(memberId, decisionBuilder.nowMs());
+        group.markSeen(memberId, decisionBuilder.nowMs());
         decisionBuilder.schedule(
                 new GroupTimer.Session(group.groupId(), memberId), timings.sessionTimeoutMs(group.groupId()));
     }
 
-    void onSessionOver(ShareGroup group, String memberId, DecisionBuilder<GroupEvent> decisionBuilder) {
+    void onSessionTimeout(ShareGroup group, String memberId, DecisionBuilder<GroupEvent> decisionBuilder) {
         if (group.member(memberId).isPresent()) {
             String silence = "member " + memberId + " sent no heartbeat for "
                     + timings.sessionTimeoutMs(group.groupId()) + " ms";
-            remove(group, memberId, RebalanceCause.trouble(silence), decisionBuilder);
+            remove(group, memberId, RebalanceCause.failure(silence), decisionBuilder);
         }
     }
 
     /** Restarts the timeouts of all loaded members. */
-    void loaded(ShareGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
+    void onLoaded(ShareGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
         group.members().forEach(member -> startSession(group, member.memberId(), decisionBuilder));
     }
 
@@ -262,17 +264,17 @@ final class ShareGroups {
             DecisionBuilder<GroupEvent> decisionBuilder) {
         Optional<ShareGroup> group = groups.share(describe.groupId());
         if (group.isEmpty()) {
-            decisionBuilder.refuse(
+            decisionBuilder.reject(
                     replyTo,
                     groups.byId(describe.groupId()).isEmpty()
-                            ? GroupErrors.noGroup(describe.groupId())
+                            ? GroupErrors.groupNotFound(describe.groupId())
                             : new OperationError(
                                     Reason.GROUP_ID_NOT_FOUND,
                                     "Group " + describe.groupId() + " is not a share group."));
             return;
         }
         ShareGroup known = group.get();
-        decisionBuilder.answer(
+        decisionBuilder.respond(
                 replyTo,
                 new ShareGroupDescribe.Reply(
                         known.groupId(),

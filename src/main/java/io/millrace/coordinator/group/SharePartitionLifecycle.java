@@ -11,13 +11,13 @@ import io.millrace.coordinator.group.command.DeleteShareState;
 import io.millrace.coordinator.group.command.InitializeShareState;
 import io.millrace.coordinator.group.command.ShareStateDeleted;
 import io.millrace.coordinator.group.command.ShareStateInitialized;
+import io.millrace.coordinator.group.common.RebalanceCause;
+import io.millrace.coordinator.group.common.TopicCatalog;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.ShareGroupEvent;
 import io.millrace.coordinator.group.event.ShareGroupEvent.SharedTopic;
 import io.millrace.coordinator.group.migration.Groups;
 import io.millrace.coordinator.group.share.ShareGroup;
-import io.millrace.coordinator.group.common.RebalanceCause;
-import io.millrace.coordinator.group.common.TopicCatalog;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -51,8 +51,8 @@ final class SharePartitionLifecycle {
     }
 
     /** Requests initialization of the partitions that have no state. They are not assigned until then. */
-    void begin(ShareGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
-        if (!group.mayNeedStates(decisionBuilder.nowMs())) {
+    void initializeMissing(ShareGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
+        if (!group.mayNeedInitialization(decisionBuilder.nowMs())) {
             return;
         }
         for (String name : group.subscriptions().names()) {
@@ -68,73 +68,73 @@ final class SharePartitionLifecycle {
                             .filter(partition -> !present.contains(partition))
                             .boxed()
                             .toList();
-                    decisionBuilder.effect(new InitializeShareState(
+                    decisionBuilder.addEffect(new InitializeShareState(
                             group.groupId(), List.of(new SharedTopic(topic.id(), name, missing))));
                 }
             });
         }
         if (group.initializing().isEmpty()) {
-            group.foundAllStates();
+            group.markFullyInitialized();
         }
     }
 
     /** Records the initialized partitions. Failures are retried on the next heartbeat. */
-    void initialized(
+    void onStateInitialized(
             ShareStateInitialized done,
             ReplyToken<ShareStateInitialized.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
-        decisionBuilder.answer(replyTo, new ShareStateInitialized.Reply());
+        decisionBuilder.respond(replyTo, new ShareStateInitialized.Reply());
         Optional<ShareGroup> found = groups.share(done.groupId());
         if (found.isEmpty()) {
             return;
         }
         ShareGroup group = found.get();
-        done.refusal()
+        done.error()
                 .filter(why -> why.reason() == Reason.POLICY_VIOLATION)
-                .ifPresent(why -> group.rejectStates(why, decisionBuilder.nowMs()));
+                .ifPresent(why -> group.failInitialization(why, decisionBuilder.nowMs()));
         Map<TopicId, SharedTopic> all = new LinkedHashMap<>(group.initialized());
         for (SharedTopic topic : done.topics()) {
             group.initializing().remove(topic.topicId());
-            if (done.refusal().isPresent()) {
+            if (done.error().isPresent()) {
                 continue;
             }
-            all.merge(topic.topicId(), topic, SharePartitionLifecycle::together);
+            all.merge(topic.topicId(), topic, SharePartitionLifecycle::merge);
         }
         if (!all.equals(group.initialized())) {
             decisionBuilder.emit(new ShareGroupEvent.StatesKept(group.groupId(), List.copyOf(all.values())));
             if (group.targetEpoch()
                     >= group.groupEpoch()) { // Otherwise the pending target assignment will include them.
-                epochs.bump(group, RebalanceCause.wish("share partitions were initialized"), decisionBuilder);
+                epochs.bump(group, RebalanceCause.requested("share partitions were initialized"), decisionBuilder);
             }
         }
     }
 
     /** Adds or removes topics because an administrator alters or deletes offsets. */
-    void change(
-            AlterSharedTopics change,
+    void alterTopics(
+            AlterSharedTopics alterTopics,
             ReplyToken<AlterSharedTopics.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
-        Optional<ShareGroup> known = groups.share(change.groupId());
-        Optional<OperationError> refusal =
-                ShareGroup.otherType(groups.byId(change.groupId())).or(() -> known.flatMap(ShareGroup::admitDelete));
+        Optional<ShareGroup> known = groups.share(alterTopics.groupId());
+        Optional<OperationError> refusal = ShareGroup.checkGroupType(groups.byId(alterTopics.groupId()))
+                .or(() -> known.flatMap(ShareGroup::validateDeleteGroup));
         if (refusal.isPresent()) {
-            decisionBuilder.refuse(replyTo, refusal.get());
+            decisionBuilder.reject(replyTo, refusal.get());
             return;
         }
         Map<TopicId, SharedTopic> all =
                 new LinkedHashMap<>(known.map(ShareGroup::initialized).orElse(Map.of()));
-        change.removed().forEach(all::remove);
-        change.added().forEach(topic -> all.merge(topic.topicId(), topic, SharePartitionLifecycle::together));
+        alterTopics.removed().forEach(all::remove);
+        alterTopics.added().forEach(topic -> all.merge(topic.topicId(), topic, SharePartitionLifecycle::merge));
         if (!all.equals(known.map(ShareGroup::initialized).orElse(Map.of()))) {
-            ShareGroup group = groups.shareToJoin(change.groupId());
-            decisionBuilder.emit(new ShareGroupEvent.StatesKept(change.groupId(), List.copyOf(all.values())));
+            ShareGroup group = groups.shareToJoin(alterTopics.groupId());
+            decisionBuilder.emit(new ShareGroupEvent.StatesKept(alterTopics.groupId(), List.copyOf(all.values())));
             decisionBuilder.emit(
-                    new ShareGroupEvent.GroupEpoch(change.groupId(), group.nextEpoch(), epochs.hash(group)));
+                    new ShareGroupEvent.GroupEpoch(alterTopics.groupId(), group.nextEpoch(), epochs.hash(group)));
         }
-        decisionBuilder.answer(replyTo, new AlterSharedTopics.Reply(List.copyOf(all.values())));
+        decisionBuilder.respond(replyTo, new AlterSharedTopics.Reply(List.copyOf(all.values())));
     }
 
-    private static SharedTopic together(SharedTopic one, SharedTopic other) {
+    private static SharedTopic merge(SharedTopic one, SharedTopic other) {
         Set<Integer> partitions = new TreeSet<>(one.partitions());
         partitions.addAll(other.partitions());
         return new SharedTopic(one.topicId(), one.name(), List.copyOf(partitions));
@@ -142,25 +142,25 @@ final class SharePartitionLifecycle {
 
     /** Deletes an empty group after its share state is deleted, so that a new group with the same ID starts fresh. */
     void delete(ShareGroup group, ReplyToken<DeleteGroup.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
-        Optional<OperationError> refusal = group.admitDelete();
+        Optional<OperationError> refusal = group.validateDeleteGroup();
         if (refusal.isPresent()) {
-            decisionBuilder.refuse(replyTo, refusal.get());
+            decisionBuilder.reject(replyTo, refusal.get());
             return;
         }
         deleting.computeIfAbsent(group.groupId(), id -> new ArrayList<>()).add(replyTo);
-        decisionBuilder.effect(new DeleteShareState(
+        decisionBuilder.addEffect(new DeleteShareState(
                 group.groupId(), List.copyOf(group.initialized().values()), true));
     }
 
     /** Removes the state of deleted topics. */
-    void forget(Set<TopicId> deleted, DecisionBuilder<GroupEvent> decisionBuilder) {
+    void removeDeletedTopics(Set<TopicId> deleted, DecisionBuilder<GroupEvent> decisionBuilder) {
         for (ShareGroup share : List.copyOf(shareGroups.values())) {
             if (deleted.stream().anyMatch(share.initialized()::containsKey)) {
                 Map<Boolean, List<SharedTopic>> gone = share.initialized().values().stream()
                         .collect(Collectors.partitioningBy(topic -> deleted.contains(topic.topicId())));
                 decisionBuilder.emit(
                         new ShareGroupEvent.StatesKept(share.groupId(), gone.getOrDefault(false, List.of())));
-                decisionBuilder.effect(
+                decisionBuilder.addEffect(
                         new DeleteShareState(share.groupId(), gone.getOrDefault(true, List.of()), false));
             }
         }
@@ -173,20 +173,20 @@ final class SharePartitionLifecycle {
     }
 
     /** Handles the completed deletion of share state, and deletes the group if it was waiting for that. */
-    void forgotten(
+    void onStateDeleted(
             ShareStateDeleted done,
             ReplyToken<ShareStateDeleted.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
-        decisionBuilder.answer(replyTo, new ShareStateDeleted.Reply());
+        decisionBuilder.respond(replyTo, new ShareStateDeleted.Reply());
         List<ReplyToken<DeleteGroup.Reply>> waiting =
                 Optional.ofNullable(deleting.remove(done.groupId())).orElse(List.of());
         Optional<ShareGroup> group = groups.share(done.groupId());
-        Optional<OperationError> refusal = done.refusal().or(() -> group.flatMap(ShareGroup::admitDelete));
+        Optional<OperationError> refusal = done.error().or(() -> group.flatMap(ShareGroup::validateDeleteGroup));
         if (refusal.isEmpty()) {
-            group.ifPresent(known -> known.forgetting().forEach(decisionBuilder::emit));
+            group.ifPresent(known -> known.tombstones().forEach(decisionBuilder::emit));
         }
         waiting.forEach(token -> refusal.ifPresentOrElse(
-                why -> decisionBuilder.refuse(token, why),
-                () -> decisionBuilder.answer(token, new DeleteGroup.Reply())));
+                why -> decisionBuilder.reject(token, why),
+                () -> decisionBuilder.respond(token, new DeleteGroup.Reply())));
     }
 }

@@ -5,12 +5,12 @@ import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.group.command.StreamsGroupDescribe;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat;
-import io.millrace.coordinator.group.event.GroupEvent;
-import io.millrace.coordinator.group.migration.Groups;
-import io.millrace.coordinator.group.migration.ProtocolConversion;
 import io.millrace.coordinator.group.common.GroupErrors;
 import io.millrace.coordinator.group.common.GroupTimer;
 import io.millrace.coordinator.group.common.TopicCatalog;
+import io.millrace.coordinator.group.event.GroupEvent;
+import io.millrace.coordinator.group.migration.Groups;
+import io.millrace.coordinator.group.migration.ProtocolConversion;
 import io.millrace.coordinator.group.streams.StreamsDescriptions;
 import io.millrace.coordinator.group.streams.StreamsGroup;
 import io.millrace.coordinator.group.streams.StreamsHeartbeats;
@@ -36,11 +36,11 @@ final class StreamsGroups {
             ReplyToken<StreamsGroupHeartbeat.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
         String groupId = heartbeat.groupId();
-        boolean joins = heartbeat.memberEpoch() == StreamsGroupHeartbeat.JOINS;
-        Optional<OperationError> refusal = StreamsValidation.refusalOf(heartbeat)
-                .or(() -> joins ? conversion.toStreams(groupId, decisionBuilder) : absence(groupId));
+        boolean joins = heartbeat.memberEpoch() == StreamsGroupHeartbeat.JOIN_EPOCH;
+        Optional<OperationError> refusal = StreamsValidation.validate(heartbeat)
+                .or(() -> joins ? conversion.toStreams(groupId, decisionBuilder) : checkExists(groupId));
         if (refusal.isPresent()) {
-            decisionBuilder.refuse(replyTo, refusal.get());
+            decisionBuilder.reject(replyTo, refusal.get());
             return;
         }
         StreamsGroup group = groups.streamsToJoin(groupId);
@@ -52,39 +52,39 @@ final class StreamsGroups {
         }
     }
 
-    private Optional<OperationError> absence(String groupId) {
+    private Optional<OperationError> checkExists(String groupId) {
         return groups.streams(groupId).isPresent()
                 ? Optional.empty()
                 : Optional.of(groups.byId(groupId)
-                        .map(StreamsGroup::otherType)
-                        .orElseGet(() -> GroupErrors.noGroup(groupId)));
+                        .map(StreamsGroup::wrongTypeError)
+                        .orElseGet(() -> GroupErrors.groupNotFound(groupId)));
     }
 
     void describe(
             StreamsGroupDescribe describe,
             ReplyToken<StreamsGroupDescribe.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
-        absence(describe.groupId())
+        checkExists(describe.groupId())
                 .ifPresentOrElse(
-                        operationError -> decisionBuilder.refuse(replyTo, operationError),
-                        () -> decisionBuilder.answer(
+                        operationError -> decisionBuilder.reject(replyTo, operationError),
+                        () -> decisionBuilder.respond(
                                 replyTo,
                                 StreamsDescriptions.of(
                                         groups.streams(describe.groupId()).orElseThrow(), catalog)));
     }
 
-    void onSessionOver(GroupTimer.Session session, DecisionBuilder<GroupEvent> decisionBuilder) {
+    void onSessionTimeout(GroupTimer.Session session, DecisionBuilder<GroupEvent> decisionBuilder) {
         groups.streams(session.groupId())
-                .ifPresent(group -> heartbeats.sessions().onSessionOver(group, session.memberId(), decisionBuilder));
+                .ifPresent(group -> heartbeats.sessions().onSessionTimeout(group, session.memberId(), decisionBuilder));
     }
 
-    void onRevocationOver(GroupTimer.Revocation revocation, DecisionBuilder<GroupEvent> decisionBuilder) {
+    void onRevocationTimeout(GroupTimer.Revocation revocation, DecisionBuilder<GroupEvent> decisionBuilder) {
         groups.streams(revocation.groupId())
-                .ifPresent(
-                        group -> heartbeats.sessions().onRevocationOver(group, revocation.memberId(), decisionBuilder));
+                .ifPresent(group ->
+                        heartbeats.sessions().onRevocationTimeout(group, revocation.memberId(), decisionBuilder));
     }
 
-    void loaded(StreamsGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
-        heartbeats.sessions().loaded(group, decisionBuilder);
+    void onLoaded(StreamsGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
+        heartbeats.sessions().onLoaded(group, decisionBuilder);
     }
 }

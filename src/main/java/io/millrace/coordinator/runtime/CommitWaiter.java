@@ -15,23 +15,23 @@ final class CommitWaiter implements FetchWaiter {
     private final HostedPartition partition;
     private final Context context;
     private final long offset;
-    private final Runnable onOver;
-    private final AtomicBoolean over = new AtomicBoolean();
+    private final Runnable onComplete;
+    private final AtomicBoolean completed = new AtomicBoolean();
 
-    private CommitWaiter(HostedPartition partition, Context context, long offset, Runnable onOver) {
+    private CommitWaiter(HostedPartition partition, Context context, long offset, Runnable onComplete) {
         this.partition = partition;
         this.context = context;
         this.offset = offset;
-        this.onOver = onOver;
+        this.onComplete = onComplete;
     }
 
-    /** Runs {@code onOver} on {@code context} when the wait ends. The caller must check the outcome. */
-    static void await(HostedPartition partition, Context context, long offset, Runnable onOver) {
-        CommitWaiter waiter = new CommitWaiter(partition, context, offset, onOver);
-        partition.fetches().park(waiter);
+    /** Runs {@code onComplete} on {@code context} when the wait ends. The caller must check the outcome. */
+    static void await(HostedPartition partition, Context context, long offset, Runnable onComplete) {
+        CommitWaiter waiter = new CommitWaiter(partition, context, offset, onComplete);
+        partition.pendingFetches().park(waiter);
         // Recheck after registering. The owner publishes before it wakes waiters, so no update is missed.
         PartitionSnapshot now = partition.snapshot();
-        if ((now.closed().isPresent() || reached(now, offset)) && waiter.over.compareAndSet(false, true)) {
+        if ((now.clientError().isPresent() || reached(now, offset)) && waiter.completed.compareAndSet(false, true)) {
             context.runOnContext(ignored -> waiter.deliver());
         }
     }
@@ -41,13 +41,13 @@ final class CommitWaiter implements FetchWaiter {
     }
 
     @Override
-    public boolean advanced(PartitionSnapshot before, PartitionSnapshot after) {
-        return reached(after, offset) && over.compareAndSet(false, true);
+    public boolean onAdvanced(PartitionSnapshot before, PartitionSnapshot after) {
+        return reached(after, offset) && completed.compareAndSet(false, true);
     }
 
     @Override
-    public boolean disturbed() {
-        return over.compareAndSet(false, true);
+    public boolean onStateChanged() {
+        return completed.compareAndSet(false, true);
     }
 
     @Override
@@ -57,7 +57,7 @@ final class CommitWaiter implements FetchWaiter {
 
     @Override
     public void deliver() {
-        partition.fetches().unpark(this);
-        onOver.run();
+        partition.pendingFetches().unpark(this);
+        onComplete.run();
     }
 }

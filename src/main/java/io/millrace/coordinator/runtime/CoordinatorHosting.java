@@ -1,11 +1,11 @@
 package io.millrace.coordinator.runtime;
 
+import io.millrace.common.Clock;
+import io.millrace.coordinator.CoordinatorHeap;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.runtime.ImageListener;
-import io.millrace.common.Clock;
-import io.millrace.coordinator.CoordinatorHeap;
 import io.millrace.partition.HostedPartitions;
 import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
@@ -31,7 +31,7 @@ public final class CoordinatorHosting<E> implements ImageListener {
     private final Clock clock;
     private final int nodeId;
     private final HostedPartitions partitions;
-    private final LeadershipCheck terms;
+    private final LeadershipCheck leadershipCheck;
     private final CoordinatorKind<E> kind;
     private final CoordinatorDirectory<E> directory = new CoordinatorDirectory<>();
     private final List<Context> workers = new ArrayList<>();
@@ -42,13 +42,13 @@ public final class CoordinatorHosting<E> implements ImageListener {
             Clock clock,
             int nodeId,
             HostedPartitions partitions,
-            LeadershipCheck terms,
+            LeadershipCheck leadershipCheck,
             CoordinatorKind<E> kind) {
         this.vertx = vertx;
         this.clock = clock;
         this.nodeId = nodeId;
         this.partitions = partitions;
-        this.terms = terms;
+        this.leadershipCheck = leadershipCheck;
         this.kind = kind;
     }
 
@@ -83,7 +83,7 @@ public final class CoordinatorHosting<E> implements ImageListener {
 
     /** Stops every shard and fails all pending commands. */
     public Future<Void> stop() {
-        return tellAll(Map.of());
+        return updateLeadership(Map.of());
     }
 
     public CoordinatorDirectory<E> directory() {
@@ -108,7 +108,7 @@ public final class CoordinatorHosting<E> implements ImageListener {
         heap.ifPresent(ofShards ->
                 ofShards.setFailoverFactor(topic.map(registration -> failoverFactor(registration, led.size()))
                         .orElse(1.0)));
-        return tellAll(led);
+        return updateLeadership(led);
     }
 
     /**
@@ -126,7 +126,7 @@ public final class CoordinatorHosting<E> implements ImageListener {
     }
 
     private CoordinatorShard<E> newShard(int partition) {
-        return new CoordinatorShard<>(kind, partition, partitions, terms, vertx, workerOf(partition), clock);
+        return new CoordinatorShard<>(kind, partition, partitions, leadershipCheck, vertx, workerOf(partition), clock);
     }
 
     private Context workerOf(int partition) {
@@ -134,7 +134,7 @@ public final class CoordinatorHosting<E> implements ImageListener {
     }
 
     /** Passes each shard its leader epoch, or makes it resign. */
-    private Future<Void> tellAll(Map<Integer, Leadership> led) {
+    private Future<Void> updateLeadership(Map<Integer, Leadership> led) {
         List<Future<Void>> told = new ArrayList<>();
         for (CoordinatorShard<E> shard : directory.all()) {
             int partition = shard.topicPartition().partition();
@@ -144,7 +144,7 @@ public final class CoordinatorHosting<E> implements ImageListener {
                 if (term == null) {
                     shard.resign();
                 } else {
-                    shard.lead(term);
+                    shard.becomeLeader(term);
                 }
                 done.complete();
             });

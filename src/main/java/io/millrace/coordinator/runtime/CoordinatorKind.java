@@ -8,29 +8,29 @@ import java.util.function.Supplier;
  * The definition of one kind of coordinator. Immutable.
  *
  * @param topic the internal topic that stores its state
- * @param machines creates an empty state machine
+ * @param stateMachineFactory creates an empty state machine
  * @param effects runs the side effects of the state machines
  * @param commitTimeoutMs how long an append may wait for the in-sync replicas
  * @param loadBufferBytes how much of the log is replayed at a time
- * @param othersWrite whether external clients may also write to the topic, in which case the state machine is reloaded
+ * @param hasExternalWriters whether external clients may also write to the topic, in which case the state machine is reloaded
  *     after such a write
  */
 public record CoordinatorKind<E>(
         String topic,
-        Supplier<? extends Coordinator<E>> machines,
+        Supplier<? extends Coordinator<E>> stateMachineFactory,
         EventCodec<E> codec,
         Effects effects,
         int commitTimeoutMs,
         int loadBufferBytes,
-        boolean othersWrite) {
+        boolean hasExternalWriters) {
     /** Creates a kind whose topic has no external writers. */
     public CoordinatorKind(
             String topic,
-            Supplier<? extends Coordinator<E>> machines,
+            Supplier<? extends Coordinator<E>> stateMachineFactory,
             EventCodec<E> codec,
             Effects effects,
             int commitTimeoutMs,
             int loadBufferBytes) {
-        this(topic, machines, codec, effects, commitTimeoutMs, loadBufferBytes, false);
+        this(topic, stateMachineFactory, codec, effects, commitTimeoutMs, loadBufferBytes, false);
     }
 }

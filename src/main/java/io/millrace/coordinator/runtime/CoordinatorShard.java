@@ -38,14 +38,14 @@ public final class CoordinatorShard<E> {
      * The initial backoff before reloading after a failed commit. It doubles on consecutive failures, up to one second,
      * so that a failing disk or unavailable replicas do not cause a tight replay loop.
      */
-    private static final long FIRST_RELOAD_MS = 100;
+    private static final long INITIAL_RELOAD_BACKOFF_MS = 100;
 
-    private static final long LAST_RELOAD_MS = 1_000;
+    private static final long MAX_RELOAD_BACKOFF_MS = 1_000;
 
     private final CoordinatorKind<E> kind;
     private final TopicPartition shard;
     private final HostedPartitions partitions;
-    private final LeadershipCheck terms;
+    private final LeadershipCheck leadershipCheck;
     private final Vertx vertx;
     private final Context context;
     private final Clock clock;
@@ -53,9 +53,9 @@ public final class CoordinatorShard<E> {
 
     private final ConcurrentLinkedQueue<QueuedCommand<?>> inbox = new ConcurrentLinkedQueue<>();
     private final AtomicInteger waiting = new AtomicInteger();
-    private final AtomicBoolean turnScheduled = new AtomicBoolean();
+    private final AtomicBoolean iterationScheduled = new AtomicBoolean();
 
-    private long reloadMs = FIRST_RELOAD_MS;
+    private long reloadBackoffMs = INITIAL_RELOAD_BACKOFF_MS;
     private long failedMs = Long.MIN_VALUE / 2;
     private @Nullable Leadership leadership;
     private @Nullable ShardLoad<E> load;
@@ -65,14 +65,14 @@ public final class CoordinatorShard<E> {
             CoordinatorKind<E> kind,
             int partition,
             HostedPartitions partitions,
-            LeadershipCheck terms,
+            LeadershipCheck leadershipCheck,
             Vertx vertx,
             Context context,
             Clock clock) {
         this.kind = kind;
         this.shard = new TopicPartition(kind.topic(), partition);
         this.partitions = partitions;
-        this.terms = terms;
+        this.leadershipCheck = leadershipCheck;
         this.vertx = vertx;
         this.context = context;
         this.clock = clock;
@@ -92,7 +92,7 @@ public final class CoordinatorShard<E> {
         int before = waiting.getAndIncrement();
         if (before >= MAX_WAITING) {
             waiting.decrementAndGet();
-            reply.refuse(ShardErrors.busy(shard, before));
+            reply.reject(ShardErrors.busy(shard, before));
         } else {
             inbox.add(new QueuedCommand<>(command, reply));
             wake();
@@ -101,18 +101,19 @@ public final class CoordinatorShard<E> {
     }
 
     private void wake() {
-        if (turnScheduled.compareAndSet(false, true)) {
-            context.runOnContext(ignored -> turn());
+        if (iterationScheduled.compareAndSet(false, true)) {
+            context.runOnContext(ignored -> runIteration());
         }
     }
 
-    private void turn() {
-        turnScheduled.set(false); // Before draining the inbox, so that a later command schedules another iteration.
+    private void runIteration() {
+        iterationScheduled.set(
+                false); // Before draining the inbox, so that a later command schedules another iteration.
         LoadedShard<E> current = serving;
         if (current != null) {
             current.serve(this::next);
         } else {
-            refuseWaiting(whyNotServing());
+            rejectQueued(notServingError());
         }
     }
 
@@ -120,13 +121,13 @@ public final class CoordinatorShard<E> {
      * Clients keep retrying a coordinator that reports loading. If the load is blocked for lack of a majority, they
      * must look for a new coordinator instead.
      */
-    private OperationError whyNotServing() {
+    private OperationError notServingError() {
         if (load == null || leadership == null) {
-            return ShardErrors.elsewhere(shard);
+            return ShardErrors.notCoordinator(shard);
         }
         return partitions
                 .find(leadership.topicId(), shard.partition())
-                .flatMap(HostedPartition::separated)
+                .flatMap(HostedPartition::isolationError)
                 .map(separated -> ShardErrors.unconfirmed(shard, separated))
                 .orElseGet(() -> ShardErrors.loading(shard));
     }
@@ -139,13 +140,13 @@ public final class CoordinatorShard<E> {
         return command;
     }
 
-    private void refuseWaiting(OperationError operationError) {
+    private void rejectQueued(OperationError operationError) {
         for (QueuedCommand<?> command = next(); command != null; command = next()) {
-            command.reply().refuse(operationError);
+            command.reply().reject(operationError);
         }
     }
 
-    private void turnOver() {
+    private void onIterationComplete() {
         if (!inbox.isEmpty()) {
             wake();
         }
@@ -157,18 +158,18 @@ public final class CoordinatorShard<E> {
     // ---- leadership; on the shard's context
 
     /** Becomes leader for the given epoch and loads the state, unless it is already loaded. */
-    void lead(Leadership term) {
+    void becomeLeader(Leadership term) {
         if (term.equals(leadership)) {
             return;
         }
-        unload(ShardErrors.elsewhere(shard));
+        unload(ShardErrors.notCoordinator(shard));
         leadership = term;
         startLoad(term).begin();
     }
 
     /** Stops serving because this broker no longer leads the partition. */
     void resign() {
-        unload(ShardErrors.elsewhere(shard));
+        unload(ShardErrors.notCoordinator(shard));
         leadership = null;
     }
 
@@ -189,21 +190,21 @@ public final class CoordinatorShard<E> {
     private void serve(Coordinator<E> machine, HostedPartition partition, long endOffset, Leadership term) {
         load = null;
         LoadedShard<E> loaded = new LoadedShard<>(
-                kind, machine, partition, endOffset, term.leaderEpoch(), context, clock, new LoadedShard.Events() {
+                kind, machine, partition, endOffset, term.leaderEpoch(), context, clock, new LoadedShard.Listener() {
                     @Override
                     public void turnOver() {
-                        CoordinatorShard.this.turnOver();
+                        CoordinatorShard.this.onIterationComplete();
                     }
 
                     @Override
-                    public void failed(OperationError operationError) {
+                    public void onFailure(OperationError operationError) {
                         unload(operationError);
-                        startLoad(term).beginIn(nextReloadMs());
+                        startLoad(term).beginAfter(nextReloadMs());
                     }
 
                     @Override
-                    public Future<Optional<OperationError>> doubt(long deadlineNanos) {
-                        return terms.doubt(context, partition, term.leaderEpoch(), deadlineNanos);
+                    public Future<Optional<OperationError>> verifyLeadership(long deadlineNanos) {
+                        return leadershipCheck.verify(context, partition, term.leaderEpoch(), deadlineNanos);
                     }
 
                     @Override
@@ -217,10 +218,10 @@ public final class CoordinatorShard<E> {
 
     private long nextReloadMs() {
         long nowMs = clock.monotonicMs();
-        boolean again = nowMs - failedMs <= 2 * reloadMs;
-        reloadMs = again ? Math.min(2 * reloadMs, LAST_RELOAD_MS) : FIRST_RELOAD_MS;
+        boolean again = nowMs - failedMs <= 2 * reloadBackoffMs;
+        reloadBackoffMs = again ? Math.min(2 * reloadBackoffMs, MAX_RELOAD_BACKOFF_MS) : INITIAL_RELOAD_BACKOFF_MS;
         failedMs = nowMs;
-        return reloadMs;
+        return reloadBackoffMs;
     }
 
     private void unload(OperationError operationError) {

@@ -31,10 +31,10 @@ final class DecisionBatch<E> {
     private final EventCodec<E> codec;
     private final int maxBatchBytes;
     private final Deque<ByteBuffer> finished = new ArrayDeque<>();
-    private final List<CommandResponse<?>> answers = new ArrayList<>();
+    private final List<CommandResponse<?>> responses = new ArrayList<>();
     private final List<Effect> effects = new ArrayList<>();
     private Framing framing = Framing.PLAIN;
-    private RecordBatchBuilder current = RecordBatchBuilder.plain();
+    private RecordBatchBuilder current = RecordBatchBuilder.uncompressed();
     private int finishedBytes;
     private int decisions;
 
@@ -54,7 +54,7 @@ final class DecisionBatch<E> {
                 add(wanted, codec.encode(event), nowMs);
             }
         }
-        answers.addAll(decision.answers());
+        responses.addAll(decision.responses());
         effects.addAll(decision.effects());
     }
 
@@ -74,7 +74,7 @@ final class DecisionBatch<E> {
             finish(current.build());
         }
         framing = next;
-        current = RecordBatchBuilder.plain();
+        current = RecordBatchBuilder.uncompressed();
         if (next instanceof Framing.InTransaction transaction) {
             current.transactional()
                     .producer(transaction.producerId(), transaction.producerEpoch(), RecordBatch.NO_SEQUENCE);
@@ -83,7 +83,7 @@ final class DecisionBatch<E> {
 
     private static ByteBuffer marker(Framing.EndOfTransaction end, long nowMs) {
         ControlRecord.Type type = end.commit() ? ControlRecord.Type.COMMIT : ControlRecord.Type.ABORT;
-        return RecordBatchBuilder.plain()
+        return RecordBatchBuilder.uncompressed()
                 .producer(end.producerId(), end.producerEpoch(), RecordBatch.NO_SEQUENCE)
                 .transactional()
                 .control()
@@ -107,7 +107,7 @@ final class DecisionBatch<E> {
     }
 
     /** Returns whether another decision of typical size fits. */
-    boolean hasRoom() {
+    boolean hasCapacity() {
         return finishedBytes + current.sizeBytes() < maxBatchBytes / 2;
     }
 
@@ -133,8 +133,8 @@ final class DecisionBatch<E> {
         return Optional.of(run.flip());
     }
 
-    List<CommandResponse<?>> answers() {
-        return answers;
+    List<CommandResponse<?>> responses() {
+        return responses;
     }
 
     List<Effect> effects() {

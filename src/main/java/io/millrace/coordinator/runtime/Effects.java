@@ -10,5 +10,5 @@ public interface Effects {
     };
 
     /** Starts an effect. Must not block. */
-    void begin(Effect effect, ServingShard shard);
+    void execute(Effect effect, ServingShard shard);
 }

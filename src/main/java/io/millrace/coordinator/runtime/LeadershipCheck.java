@@ -18,6 +18,6 @@ public interface LeadershipCheck {
      * @param deadlineNanos the monotonic time at which the check times out
      * @return a future that completes on {@code caller} with the error if leadership is unconfirmed; never fails
      */
-    Future<Optional<OperationError>> doubt(
+    Future<Optional<OperationError>> verify(
             Context caller, HostedPartition partition, int leaderEpoch, long deadlineNanos);
 }

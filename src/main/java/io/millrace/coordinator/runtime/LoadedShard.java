@@ -9,8 +9,8 @@ import io.millrace.coordinator.CommandResponse;
 import io.millrace.coordinator.Coordinator;
 import io.millrace.coordinator.Decision;
 import io.millrace.coordinator.TimerKey;
-import io.millrace.partition.HostedPartition;
 import io.millrace.log.AppendOutcome;
+import io.millrace.partition.HostedPartition;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -42,7 +42,7 @@ final class LoadedShard<E> implements ServingShard {
     private static final Logger LOGGER = LoggerFactory.getLogger(LoadedShard.class);
 
     /** Limits the decisions per iteration, so that other shards on the same worker are not starved. */
-    private static final int MAX_DECISIONS_PER_TURN = 500;
+    private static final int MAX_DECISIONS_PER_BATCH = 500;
 
     private final CoordinatorKind<E> kind;
     private final Coordinator<E> machine;
@@ -50,12 +50,13 @@ final class LoadedShard<E> implements ServingShard {
     private final int leaderEpoch;
     private final Context context;
     private final Clock clock;
-    private final Events events;
+    private final Listener events;
     private final ShardTimers timers = new ShardTimers();
-    private final DeferredResponses held = new DeferredResponses(this::checkTerm, this::releaseUnless);
+    private final DeferredResponses deferredResponses =
+            new DeferredResponses(this::checkLeadership, this::releaseOrReject);
 
     /** Commands that the state machine has received but not completed, or whose response awaits a commit. */
-    private final Set<PendingReply<?>> open = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<PendingReply<?>> pendingReplies = Collections.newSetFromMap(new IdentityHashMap<>());
 
     /** The log end offset as known to the state machine. */
     private long endOffset;
@@ -64,15 +65,15 @@ final class LoadedShard<E> implements ServingShard {
     private boolean dropped;
 
     /** Callbacks into the owning shard. */
-    interface Events {
+    interface Listener {
         /** Called when an iteration has finished and its responses are released. */
         void turnOver();
 
         /** Called when the state machine has diverged from the log. */
-        void failed(OperationError operationError);
+        void onFailure(OperationError operationError);
 
         /** Confirms that this broker is still the leader, or yields the reason why it cannot. See {@link LeadershipCheck}. */
-        Future<Optional<OperationError>> doubt(long deadlineNanos);
+        Future<Optional<OperationError>> verifyLeadership(long deadlineNanos);
 
         /** Submits the result of an effect. */
         <R> Future<Outcome<R>> submit(Command<R> command);
@@ -86,7 +87,7 @@ final class LoadedShard<E> implements ServingShard {
             int leaderEpoch,
             Context context,
             Clock clock,
-            Events events) {
+            Listener events) {
         this.kind = kind;
         this.machine = machine;
         this.partition = partition;
@@ -100,7 +101,7 @@ final class LoadedShard<E> implements ServingShard {
     /** Runs the first iteration, in which the state machine schedules its timers. */
     void begin() {
         long nowMs = clock.nowMs();
-        turn((turn, nowNanos) -> decided(turn, machine.loaded(nowMs), nowMs, nowNanos));
+        runIteration((turn, nowNanos) -> addDecision(turn, machine.onLoaded(nowMs), nowMs, nowNanos));
     }
 
     /** Processes expired timers and queued commands. Does nothing while a commit is in flight. */
@@ -112,123 +113,123 @@ final class LoadedShard<E> implements ServingShard {
             return;
         }
         long nowMs = clock.nowMs();
-        turn((turn, nowNanos) -> {
-            while (wantsMore(turn)) {
+        runIteration((turn, nowNanos) -> {
+            while (canAddDecision(turn)) {
                 // A zero-delay timer set in this iteration waits for the next one, so that commands are served between
                 // slices.
                 Optional<TimerKey> due = timers.pollDue(nowNanos - 1);
                 if (due.isEmpty()) {
                     break;
                 }
-                decided(turn, machine.fire(due.get(), nowMs), nowMs, nowNanos);
+                addDecision(turn, machine.onTimer(due.get(), nowMs), nowMs, nowNanos);
             }
-            while (wantsMore(turn)) {
+            while (canAddDecision(turn)) {
                 QueuedCommand<?> next = inbox.get();
                 if (next == null) {
                     break;
                 }
-                open.add(next.reply());
-                decided(turn, next.decide(machine, nowMs), nowMs, nowNanos);
+                pendingReplies.add(next.reply());
+                addDecision(turn, next.decide(machine, nowMs), nowMs, nowNanos);
             }
         });
     }
 
     /** Returns whether another writer has appended to the log, in which case the state machine is discarded. */
     private boolean isOutdated(long foundOffset) {
-        if (!kind.othersWrite() || foundOffset == endOffset) {
+        if (!kind.hasExternalWriters() || foundOffset == endOffset) {
             return false;
         }
         LOGGER.info("Reloading {} because another writer appended to it", partition.topicPartition());
-        events.failed(ShardErrors.loading(partition.topicPartition()));
+        events.onFailure(ShardErrors.loading(partition.topicPartition()));
         return true;
     }
 
-    private boolean wantsMore(DecisionBatch<E> turn) {
-        return turn.hasRoom() && turn.decisions() < MAX_DECISIONS_PER_TURN;
+    private boolean canAddDecision(DecisionBatch<E> runIteration) {
+        return runIteration.hasCapacity() && runIteration.decisions() < MAX_DECISIONS_PER_BATCH;
     }
 
-    private interface Deciding<E> {
-        void into(DecisionBatch<E> turn, long nowNanos);
+    private interface DecisionSource<E> {
+        void addTo(DecisionBatch<E> turn, long nowNanos);
     }
 
-    private void turn(Deciding<E> deciding) {
+    private void runIteration(DecisionSource<E> deciding) {
         DecisionBatch<E> turn =
                 new DecisionBatch<>(kind.codec(), partition.log().config().maxMessageBytes());
         try {
-            deciding.into(turn, clock.nowNanos());
+            deciding.addTo(turn, clock.nowNanos());
         } catch (RuntimeException broken) {
             LOGGER.error("The coordinator for {} failed. Reloading its state", partition.topicPartition(), broken);
-            events.failed(ShardErrors.broken(partition.topicPartition()));
+            events.onFailure(ShardErrors.broken(partition.topicPartition()));
             return;
         }
         commit(turn);
     }
 
-    private void decided(DecisionBatch<E> turn, Decision<E> decision, long nowMs, long nowNanos) {
-        turn.add(decision, nowMs);
+    private void addDecision(DecisionBatch<E> runIteration, Decision<E> decision, long nowMs, long nowNanos) {
+        runIteration.add(decision, nowMs);
         decision.timers().forEach(change -> timers.change(change, nowMs, nowNanos));
     }
 
-    private void commit(DecisionBatch<E> turn) {
-        Optional<ByteBuffer> batch = turn.nextBatches();
+    private void commit(DecisionBatch<E> runIteration) {
+        Optional<ByteBuffer> batch = runIteration.nextBatches();
         committing = batch.isPresent();
         if (batch.isEmpty()) {
-            answer(turn);
-            turn.effects().forEach(effect -> kind.effects().begin(effect, this));
+            releaseResponses(runIteration);
+            runIteration.effects().forEach(effect -> kind.effects().execute(effect, this));
             events.turnOver();
             return;
         }
         partition
-                .appendOfCoordinator(context, batch.get(), leaderEpoch, deadlineNanos())
-                .onComplete(appended -> onAppended(turn, appended));
+                .appendAsCoordinator(context, batch.get(), leaderEpoch, deadlineNanos())
+                .onComplete(appended -> onAppended(runIteration, appended));
     }
 
     private long deadlineNanos() {
         return clock.nowNanos() + kind.commitTimeoutMs() * 1_000_000L;
     }
 
-    private void onAppended(DecisionBatch<E> turn, AsyncResult<AppendOutcome> appended) {
+    private void onAppended(DecisionBatch<E> runIteration, AsyncResult<AppendOutcome> appended) {
         if (dropped) {
             return;
         }
         if (appended.failed()) {
             LOGGER.error("The coordinator failed to append to {}", partition.topicPartition(), appended.cause());
-            events.failed(ShardErrors.broken(partition.topicPartition()));
-        } else if (appended.result() instanceof AppendOutcome.Refused refused) {
-            OperationError operationError = ShardErrors.notCommitted(partition.topicPartition(), refused.refusal());
+            events.onFailure(ShardErrors.broken(partition.topicPartition()));
+        } else if (appended.result() instanceof AppendOutcome.Rejected refused) {
+            OperationError operationError = ShardErrors.notCommitted(partition.topicPartition(), refused.error());
             LOGGER.warn("Reloading the coordinator state: {}", operationError.message());
-            events.failed(operationError);
+            events.onFailure(operationError);
         } else {
-            appended(turn, appended.result());
+            appended(runIteration, appended.result());
         }
     }
 
-    private void appended(DecisionBatch<E> turn, AppendOutcome outcome) {
+    private void appended(DecisionBatch<E> runIteration, AppendOutcome outcome) {
         if (outcome instanceof AppendOutcome.Appended done) {
             if (isOutdated(done.baseOffset())) {
                 return; // The events are in the log, but after records that the state machine has not seen.
             }
             endOffset = done.end().offset();
         }
-        commit(turn);
+        commit(runIteration);
     }
 
-    private void answer(DecisionBatch<E> turn) {
-        for (CommandResponse<?> commandResponse : turn.answers()) {
-            if (turn.hasEvents() || !((PendingReply<?>) commandResponse.to()).needsLatest()) {
+    private void releaseResponses(DecisionBatch<E> runIteration) {
+        for (CommandResponse<?> commandResponse : runIteration.responses()) {
+            if (runIteration.hasEvents() || !((PendingReply<?>) commandResponse.to()).needsLeadershipCheck()) {
                 release(commandResponse);
             } else {
-                held.add(commandResponse);
+                deferredResponses.add(commandResponse);
             }
         }
-        held.check();
+        deferredResponses.check();
     }
 
-    private Future<Optional<OperationError>> checkTerm() {
-        return events.doubt(deadlineNanos());
+    private Future<Optional<OperationError>> checkLeadership() {
+        return events.verifyLeadership(deadlineNanos());
     }
 
-    private <R> void releaseUnless(CommandResponse<R> commandResponse, Optional<OperationError> doubt) {
+    private <R> void releaseOrReject(CommandResponse<R> commandResponse, Optional<OperationError> doubt) {
         if (doubt.isEmpty()) {
             release(commandResponse);
         } else {
@@ -239,7 +240,7 @@ final class LoadedShard<E> implements ServingShard {
 
     private <R> void release(CommandResponse<R> commandResponse) {
         PendingReply<R> reply = (PendingReply<R>) commandResponse.to();
-        open.remove(reply);
+        pendingReplies.remove(reply);
         reply.complete(commandResponse.outcome());
     }
 
@@ -265,14 +266,14 @@ final class LoadedShard<E> implements ServingShard {
 
     /** Returns the earliest time at which a timer may expire, or empty if none is scheduled. */
     OptionalLong nextTimerNanos() {
-        return committing ? OptionalLong.empty() : timers.nextLookNanos();
+        return committing ? OptionalLong.empty() : timers.nextPollNanos();
     }
 
     /** Stops serving. Pending commands fail, and the results of in-flight work are ignored. */
     void drop(OperationError operationError) {
         dropped = true;
-        machine.unloaded();
-        open.forEach(reply -> reply.refuse(operationError));
-        open.clear();
+        machine.onUnloaded();
+        pendingReplies.forEach(reply -> reply.reject(operationError));
+        pendingReplies.clear();
     }
 }

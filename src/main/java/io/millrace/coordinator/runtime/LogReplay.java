@@ -3,13 +3,13 @@ package io.millrace.coordinator.runtime;
 import io.millrace.common.Outcome;
 import io.millrace.coordinator.EventCodec;
 import io.millrace.coordinator.Framing;
+import io.millrace.log.LogPosition;
+import io.millrace.log.PartitionLog;
 import io.millrace.log.record.ControlRecord;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordReader;
 import io.millrace.log.record.RecordSlice;
-import io.millrace.log.LogPosition;
-import io.millrace.log.PartitionLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -51,7 +51,7 @@ final class LogReplay<E> {
         return events;
     }
 
-    SkippedRecords passedOver() {
+    SkippedRecords skippedRecords() {
         return skippedRecords;
     }
 
@@ -63,7 +63,7 @@ final class LogReplay<E> {
     void advance(Consumer<E> apply) throws IOException, CorruptRecordException {
         Outcome<RecordSlice> outcome = log.read(nextOffset, sliceBytes, end, true);
         if (outcome instanceof Outcome.Refused<RecordSlice> refused) {
-            restart(refused.refusal().message());
+            restart(refused.error().message());
             return;
         }
         // Not retained between slices: all shards of a broker load concurrently and would hold one buffer each.
@@ -141,11 +141,11 @@ final class LogReplay<E> {
         try {
             Optional<E> event = decode(batch, key, value);
             if (value != null && !batch.isControl()) {
-                codec.missed(key).ifPresent(skippedRecords::note);
+                codec.describeSkipped(key).ifPresent(skippedRecords::recordSkipped);
             }
             return event;
         } catch (IllegalArgumentException unreadable) {
-            skippedRecords.noteUnreadable(offset, unreadable);
+            skippedRecords.recordUnreadable(offset, unreadable);
             return Optional.empty();
         }
     }

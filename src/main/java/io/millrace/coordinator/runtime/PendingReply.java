@@ -15,21 +15,22 @@ import io.vertx.core.internal.ContextInternal;
  */
 final class PendingReply<R> implements ReplyToken<R> {
     private final Promise<Outcome<R>> promise;
-    private final boolean needsLatest;
+    private final boolean needsLeadershipCheck;
 
-    private PendingReply(Promise<Outcome<R>> promise, boolean needsLatest) {
+    private PendingReply(Promise<Outcome<R>> promise, boolean needsLeadershipCheck) {
         this.promise = promise;
-        this.needsLatest = needsLatest;
+        this.needsLeadershipCheck = needsLeadershipCheck;
     }
 
     /** Creates a reply that completes on the current context. */
     static <R> PendingReply<R> toCaller(Vertx vertx, Command<R> command) {
-        return new PendingReply<>(((ContextInternal) vertx.getOrCreateContext()).promise(), command.needsLatest());
+        return new PendingReply<>(
+                ((ContextInternal) vertx.getOrCreateContext()).promise(), command.needsLeadershipCheck());
     }
 
-    /** See {@link Command#needsLatest}. */
-    boolean needsLatest() {
-        return needsLatest;
+    /** See {@link Command#needsLeadershipCheck}. */
+    boolean needsLeadershipCheck() {
+        return needsLeadershipCheck;
     }
 
     Future<Outcome<R>> future() {
@@ -40,7 +41,7 @@ final class PendingReply<R> implements ReplyToken<R> {
         promise.tryComplete(outcome);
     }
 
-    void refuse(OperationError operationError) {
+    void reject(OperationError operationError) {
         promise.tryComplete(new Outcome.Refused<>(operationError));
     }
 }

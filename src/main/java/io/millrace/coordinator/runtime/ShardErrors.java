@@ -16,7 +16,7 @@ final class ShardErrors {
                 Reason.COORDINATOR_LOAD_IN_PROGRESS, "The coordinator is loading " + shard + ". Retry shortly.");
     }
 
-    static OperationError elsewhere(TopicPartition shard) {
+    static OperationError notCoordinator(TopicPartition shard) {
         return new OperationError(
                 Reason.NOT_COORDINATOR, "This broker is not the leader of " + shard + ". Rediscover the coordinator.");
     }

@@ -3,9 +3,9 @@ package io.millrace.coordinator.runtime;
 import io.millrace.common.Clock;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.Coordinator;
+import io.millrace.log.record.CorruptRecordException;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
-import io.millrace.log.record.CorruptRecordException;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -33,20 +33,20 @@ final class ShardLoad<E> {
     private final Vertx vertx;
     private final Context context;
     private final Clock clock;
-    private final Loaded<E> onLoaded;
+    private final LoadListener<E> onLoaded;
     private boolean cancelled;
 
     /** The state machine of the current attempt, until it is handed over. */
     private @Nullable Coordinator<E> loading;
 
     /** Receives the loaded state machine. */
-    interface Loaded<E> {
+    interface LoadListener<E> {
         void accept(Coordinator<E> machine, HostedPartition partition, long endOffset);
     }
 
     /** One attempt to replay the log into a state machine. */
     private record Attempt<E>(
-            HostedPartition partition, Coordinator<E> machine, LogReplay<E> replay, long beganNanos) {}
+            HostedPartition partition, Coordinator<E> machine, LogReplay<E> replay, long startNanos) {}
 
     ShardLoad(
             CoordinatorKind<E> kind,
@@ -56,7 +56,7 @@ final class ShardLoad<E> {
             Vertx vertx,
             Context context,
             Clock clock,
-            Loaded<E> onLoaded) {
+            LoadListener<E> onLoaded) {
         this.kind = kind;
         this.shard = shard;
         this.leadership = leadership;
@@ -73,22 +73,23 @@ final class ShardLoad<E> {
             return;
         }
         Optional<HostedPartition> open =
-                partitions.find(leadership.topicId(), shard.partition()).filter(this::servesThisTerm);
+                partitions.find(leadership.topicId(), shard.partition()).filter(this::matchesLeaderEpoch);
         if (open.isEmpty()) {
-            beginIn(RETRY_MS); // The partition is not open yet or has a different leader epoch. A metadata image will
+            beginAfter(
+                    RETRY_MS); // The partition is not open yet or has a different leader epoch. A metadata image will
             // follow.
             return;
         }
         HostedPartition partition = open.get();
         LogReplay<E> replay =
                 new LogReplay<>(partition.log(), partition.snapshot().logEnd(), kind.codec(), kind.loadBufferBytes());
-        Coordinator<E> machine = kind.machines().get();
+        Coordinator<E> machine = kind.stateMachineFactory().get();
         loading = machine;
         step(new Attempt<>(partition, machine, replay, clock.nowNanos()));
     }
 
     /** Like {@link #begin}, after a delay. */
-    void beginIn(long delayMs) {
+    void beginAfter(long delayMs) {
         dropAttempt();
         vertx.setTimer(delayMs, ignored -> begin());
     }
@@ -100,13 +101,13 @@ final class ShardLoad<E> {
 
     private void dropAttempt() {
         if (loading != null) {
-            loading.unloaded();
+            loading.onUnloaded();
             loading = null;
         }
     }
 
-    private boolean servesThisTerm(HostedPartition partition) {
-        return partition.snapshot().closed().isEmpty()
+    private boolean matchesLeaderEpoch(HostedPartition partition) {
+        return partition.snapshot().clientError().isEmpty()
                 && partition.snapshot().leaderEpoch() == leadership.leaderEpoch();
     }
 
@@ -121,7 +122,7 @@ final class ShardLoad<E> {
             }
         } catch (IOException | CorruptRecordException | RuntimeException unreadable) {
             LOGGER.error("Failed to load the coordinator state from {}. Retrying", shard, unreadable);
-            beginIn(RETRY_MS);
+            beginAfter(RETRY_MS);
             return;
         }
         if (replay.done()) {
@@ -144,10 +145,10 @@ final class ShardLoad<E> {
         if (cancelled) {
             return;
         }
-        if (!servesThisTerm(attempt.partition())
+        if (!matchesLeaderEpoch(attempt.partition())
                 || !CommitWaiter.reached(
                         attempt.partition().snapshot(), attempt.replay().endOffset())) {
-            beginIn(RETRY_MS);
+            beginAfter(RETRY_MS);
             return;
         }
         if (attempt.replay().events() > 0) {
@@ -157,9 +158,9 @@ final class ShardLoad<E> {
                     leadership.leaderEpoch(),
                     attempt.replay().events(),
                     attempt.replay().endOffset(),
-                    (clock.nowNanos() - attempt.beganNanos()) / 1_000_000);
+                    (clock.nowNanos() - attempt.startNanos()) / 1_000_000);
         }
-        attempt.replay().passedOver().report();
+        attempt.replay().skippedRecords().report();
         loading = null;
         onLoaded.accept(attempt.machine(), attempt.partition(), attempt.replay().endOffset());
     }

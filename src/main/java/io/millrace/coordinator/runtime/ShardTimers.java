@@ -89,7 +89,7 @@ final class ShardTimers {
     }
 
     /** Returns when to poll next, which is at or before the earliest deadline. */
-    OptionalLong nextLookNanos() {
+    OptionalLong nextPollNanos() {
         Queued next = queue.peek();
         return next == null ? OptionalLong.empty() : OptionalLong.of(next.deadlineNanos());
     }

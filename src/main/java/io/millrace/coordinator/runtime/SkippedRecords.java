@@ -14,7 +14,7 @@ final class SkippedRecords {
     private static final Logger LOGGER = LoggerFactory.getLogger(SkippedRecords.class);
 
     /** Further unreadable records in the same log are counted but not logged. */
-    private static final int UNREADABLE_SHOWN = 10;
+    private static final int MAX_UNREADABLE_LOGGED = 10;
 
     private final TopicPartition shard;
     private final Map<String, Integer> countByKind = new TreeMap<>();
@@ -24,14 +24,14 @@ final class SkippedRecords {
         this.shard = shard;
     }
 
-    void note(String kind) {
+    void recordSkipped(String kind) {
         countByKind.merge(kind, 1, Integer::sum);
     }
 
     /** Notes a record of a known type that is malformed or has a newer version. */
-    void noteUnreadable(long offset, IllegalArgumentException why) {
+    void recordUnreadable(long offset, IllegalArgumentException why) {
         unreadable++;
-        if (unreadable <= UNREADABLE_SHOWN) {
+        if (unreadable <= MAX_UNREADABLE_LOGGED) {
             LOGGER.error(
                     "{}: Skipping the unreadable record at offset {}. The group or transaction state in it is not"
                             + " loaded: {}",
@@ -48,7 +48,7 @@ final class SkippedRecords {
                     shard,
                     countByKind);
         }
-        if (unreadable > UNREADABLE_SHOWN) {
+        if (unreadable > MAX_UNREADABLE_LOGGED) {
             LOGGER.error("{}: Skipped {} unreadable records in total", shard, unreadable);
         }
     }

@@ -14,7 +14,7 @@ public record AbortTimedOut(String transactionalId, ProducerIdentity producer, l
     public record Reply() {}
 
     @Override
-    public void decideOn(
+    public void dispatch(
             TransactionCommandHandler decisions,
             ReplyToken<Reply> replyTo,
             DecisionBuilder<TransactionEvent> decisionBuilder) {

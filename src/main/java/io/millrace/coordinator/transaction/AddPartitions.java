@@ -25,23 +25,23 @@ public record AddPartitions(
     }
 
     /** The error for each partition in request order, or empty where it is part of the transaction. Immutable. */
-    public record Reply(List<Optional<OperationError>> refusals) {
+    public record Reply(List<Optional<OperationError>> errors) {
         public Reply {
-            refusals = List.copyOf(refusals);
+            errors = List.copyOf(errors);
         }
     }
 
     /** Records must not be admitted to a transaction that a newer coordinator has ended. */
     @Override
-    public boolean needsLatest() {
+    public boolean needsLeadershipCheck() {
         return true;
     }
 
     @Override
-    public void decideOn(
+    public void dispatch(
             TransactionCommandHandler decisions,
             ReplyToken<Reply> replyTo,
             DecisionBuilder<TransactionEvent> decisionBuilder) {
-        decisions.add(this, replyTo, decisionBuilder);
+        decisions.addPartitions(this, replyTo, decisionBuilder);
     }
 }

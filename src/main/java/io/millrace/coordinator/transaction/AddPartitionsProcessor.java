@@ -41,16 +41,16 @@ final class AddPartitionsProcessor {
         Optional<Transaction> known =
                 transactions.find(id).filter(found -> found.afterwards().producerId() == producer.producerId());
         if (known.isEmpty()) {
-            decisionBuilder.refuse(replyTo, TransactionErrors.unknownProducer(id, producer));
+            decisionBuilder.reject(replyTo, TransactionErrors.unknownProducer(id, producer));
             return;
         }
         Transaction transaction = known.get();
         if (!producer.equals(transaction.afterwards())) {
-            decisionBuilder.refuse(replyTo, TransactionErrors.fenced(id, producer));
+            decisionBuilder.reject(replyTo, TransactionErrors.fenced(id, producer));
         } else if (transaction.state().isPrepared()) {
-            deferredCommands.park(id, command, replyTo, decisionBuilder);
+            deferredCommands.defer(id, command, replyTo, decisionBuilder);
         } else if (command.verifyOnly()) {
-            decisionBuilder.answer(replyTo, verify(id, transaction, command.partitions()));
+            decisionBuilder.respond(replyTo, verify(id, transaction, command.partitions()));
         } else {
             extend(command, transaction, replyTo, decisionBuilder);
         }
@@ -78,12 +78,12 @@ final class AddPartitionsProcessor {
             Transaction extended =
                     transaction.with(command.partitions(), command.clientVersion(), decisionBuilder.nowMs());
             if (sizeBytes(extended.partitions()) > MAX_PARTITIONS_BYTES) {
-                decisionBuilder.refuse(replyTo, TransactionErrors.tooLarge(id));
+                decisionBuilder.reject(replyTo, TransactionErrors.tooLarge(id));
                 return;
             }
             long bytes = Transactions.heapBytes(id, extended);
             if (!heap.admits(CoordinatorHeap.Growth.RESIZE, bytes - Transactions.heapBytes(id, transaction))) {
-                decisionBuilder.refuse(
+                decisionBuilder.reject(
                         replyTo, heap.reject(Reason.POLICY_VIOLATION, "add partitions to the transaction of " + id));
                 return;
             }
@@ -92,7 +92,7 @@ final class AddPartitionsProcessor {
         if (!ongoing) {
             decisionBuilder.schedule(new TransactionTimer.Timeout(id), transaction.timeoutMs());
         }
-        decisionBuilder.answer(
+        decisionBuilder.respond(
                 replyTo,
                 new AddPartitions.Reply(Collections.nCopies(command.partitions().size(), Optional.empty())));
     }

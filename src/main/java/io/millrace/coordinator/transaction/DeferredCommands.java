@@ -20,56 +20,56 @@ import java.util.Map;
 final class DeferredCommands {
     private static final int MAX_WAITING = 100;
 
-    private final long patienceMs;
-    private final Map<String, Deque<Parked<?>>> byId = new HashMap<>();
-    private final Deque<Parked<?>> released = new ArrayDeque<>();
+    private final long timeoutMs;
+    private final Map<String, Deque<Deferred<?>>> byId = new HashMap<>();
+    private final Deque<Deferred<?>> released = new ArrayDeque<>();
 
-    private record Parked<R>(TransactionCommand<R> command, ReplyToken<R> replyTo) {
-        void decideOn(TransactionCommandHandler decisions, DecisionBuilder<TransactionEvent> decisionBuilder) {
-            command.decideOn(decisions, replyTo, decisionBuilder);
+    private record Deferred<R>(TransactionCommand<R> command, ReplyToken<R> replyTo) {
+        void dispatch(TransactionCommandHandler decisions, DecisionBuilder<TransactionEvent> decisionBuilder) {
+            command.dispatch(decisions, replyTo, decisionBuilder);
         }
     }
 
-    DeferredCommands(long patienceMs) {
-        this.patienceMs = patienceMs;
+    DeferredCommands(long timeoutMs) {
+        this.timeoutMs = timeoutMs;
     }
 
-    <R> void park(
+    <R> void defer(
             String transactionalId,
             TransactionCommand<R> command,
             ReplyToken<R> replyTo,
             DecisionBuilder<TransactionEvent> decisionBuilder) {
-        Deque<Parked<?>> parked = byId.computeIfAbsent(transactionalId, id -> new ArrayDeque<>(1));
+        Deque<Deferred<?>> parked = byId.computeIfAbsent(transactionalId, id -> new ArrayDeque<>(1));
         if (parked.size() >= MAX_WAITING) {
-            decisionBuilder.refuse(replyTo, concurrent(transactionalId));
+            decisionBuilder.reject(replyTo, concurrent(transactionalId));
             return;
         }
         if (parked.isEmpty()) {
-            decisionBuilder.schedule(new TransactionTimer.Patience(transactionalId), patienceMs);
+            decisionBuilder.schedule(new TransactionTimer.DeferTimeout(transactionalId), timeoutMs);
         }
-        parked.add(new Parked<>(command, replyTo));
+        parked.add(new Deferred<>(command, replyTo));
     }
 
-    /** Releases the commands that waited for a transaction to complete, for {@link #decideReleased} to process. */
+    /** Releases the commands that waited for a transaction to complete, for {@link #dispatchReleased} to process. */
     void release(String transactionalId, DecisionBuilder<TransactionEvent> decisionBuilder) {
-        Deque<Parked<?>> parked = byId.remove(transactionalId);
+        Deque<Deferred<?>> parked = byId.remove(transactionalId);
         if (parked != null) {
-            decisionBuilder.cancel(new TransactionTimer.Patience(transactionalId));
+            decisionBuilder.cancel(new TransactionTimer.DeferTimeout(transactionalId));
             released.addAll(parked);
         }
     }
 
     /** Processes the commands released in this decision, in arrival order. */
-    void decideReleased(TransactionCommandHandler decisions, DecisionBuilder<TransactionEvent> decisionBuilder) {
-        for (Parked<?> next = released.poll(); next != null; next = released.poll()) {
-            next.decideOn(decisions, decisionBuilder);
+    void dispatchReleased(TransactionCommandHandler decisions, DecisionBuilder<TransactionEvent> decisionBuilder) {
+        for (Deferred<?> next = released.poll(); next != null; next = released.poll()) {
+            next.dispatch(decisions, decisionBuilder);
         }
     }
 
-    void giveUp(String transactionalId, DecisionBuilder<TransactionEvent> decisionBuilder) {
-        Deque<Parked<?>> parked = byId.remove(transactionalId);
+    void onTimeout(String transactionalId, DecisionBuilder<TransactionEvent> decisionBuilder) {
+        Deque<Deferred<?>> parked = byId.remove(transactionalId);
         if (parked != null) {
-            parked.forEach(waiting -> decisionBuilder.refuse(waiting.replyTo(), concurrent(transactionalId)));
+            parked.forEach(waiting -> decisionBuilder.reject(waiting.replyTo(), concurrent(transactionalId)));
         }
     }
 

@@ -9,7 +9,7 @@ public record DescribeTransaction(String transactionalId) implements Transaction
     public record Reply(Transaction transaction) {}
 
     @Override
-    public void decideOn(
+    public void dispatch(
             TransactionCommandHandler decisions,
             ReplyToken<Reply> replyTo,
             DecisionBuilder<TransactionEvent> decisionBuilder) {

@@ -25,17 +25,17 @@ public record EndTransaction(
         /**
          * Nothing was done because the producer's epochs are exhausted. The caller must retry with a new producer ID.
          */
-        record FreshProducerIdWanted() implements Reply {}
+        record NewProducerIdRequired() implements Reply {}
     }
 
     /** A stale epoch would fence the current producer. */
     @Override
-    public boolean needsLatest() {
+    public boolean needsLeadershipCheck() {
         return true;
     }
 
     @Override
-    public void decideOn(
+    public void dispatch(
             TransactionCommandHandler decisions,
             ReplyToken<Reply> replyTo,
             DecisionBuilder<TransactionEvent> decisionBuilder) {

@@ -20,13 +20,13 @@ import java.util.Optional;
  */
 final class EndTransactionProcessor {
     private final Transactions transactions;
-    private final TransactionCompletion ending;
+    private final TransactionCompletion completion;
     private final DeferredCommands deferredCommands;
 
     EndTransactionProcessor(
-            Transactions transactions, TransactionCompletion ending, DeferredCommands deferredCommands) {
+            Transactions transactions, TransactionCompletion completion, DeferredCommands deferredCommands) {
         this.transactions = transactions;
-        this.ending = ending;
+        this.completion = completion;
         this.deferredCommands = deferredCommands;
     }
 
@@ -35,20 +35,20 @@ final class EndTransactionProcessor {
             ReplyToken<EndTransaction.Reply> replyTo,
             DecisionBuilder<TransactionEvent> decisionBuilder) {
         Optional<Transaction> known = transactions.find(command.transactionalId());
-        Optional<OperationError> refusal = known.map(transaction -> identityRefusal(command, transaction))
+        Optional<OperationError> refusal = known.map(transaction -> validateProducer(command, transaction))
                 .orElseGet(() ->
                         Optional.of(TransactionErrors.unknownProducer(command.transactionalId(), command.producer())));
         if (refusal.isPresent()) {
-            decisionBuilder.refuse(replyTo, refusal.get());
+            decisionBuilder.reject(replyTo, refusal.get());
             return;
         }
         Transaction transaction = known.orElseThrow();
         if (!transaction.state().isPrepared()) {
-            endOrRepeat(command, transaction, replyTo, decisionBuilder);
-        } else if (isRepeated(command, transaction)) {
-            repeat(command, transaction, replyTo, decisionBuilder);
+            endOrHandleRetry(command, transaction, replyTo, decisionBuilder);
+        } else if (isRetry(command, transaction)) {
+            handleRetry(command, transaction, replyTo, decisionBuilder);
         } else {
-            deferredCommands.park(
+            deferredCommands.defer(
                     command.transactionalId(),
                     command,
                     replyTo,
@@ -56,9 +56,9 @@ final class EndTransactionProcessor {
         }
     }
 
-    private static Optional<OperationError> identityRefusal(EndTransaction command, Transaction transaction) {
+    private static Optional<OperationError> validateProducer(EndTransaction command, Transaction transaction) {
         ProducerIdentity producer = command.producer();
-        if (producer.equals(transaction.afterwards()) || isRepeated(command, transaction)) {
+        if (producer.equals(transaction.afterwards()) || isRetry(command, transaction)) {
             return Optional.empty();
         }
         boolean otherId = producer.producerId() != transaction.producer().producerId()
@@ -70,7 +70,7 @@ final class EndTransactionProcessor {
     }
 
     /** Returns whether the request may be a retry of the one that led to the current state. */
-    private static boolean isRepeated(EndTransaction command, Transaction transaction) {
+    private static boolean isRetry(EndTransaction command, Transaction transaction) {
         TransactionState state = transaction.state();
         if (state == TransactionState.EMPTY || state == TransactionState.ONGOING) {
             return false;
@@ -86,30 +86,30 @@ final class EndTransactionProcessor {
         return nextEpoch || nextId;
     }
 
-    private void endOrRepeat(
+    private void endOrHandleRetry(
             EndTransaction command,
             Transaction transaction,
             ReplyToken<EndTransaction.Reply> replyTo,
             DecisionBuilder<TransactionEvent> decisionBuilder) {
         boolean ownEpochs = command.clientVersion() >= Transaction.EPOCH_FOR_EACH;
         boolean ongoing = transaction.state() == TransactionState.ONGOING;
-        if (isRepeated(command, transaction)) {
-            repeat(command, transaction, replyTo, decisionBuilder);
+        if (isRetry(command, transaction)) {
+            handleRetry(command, transaction, replyTo, decisionBuilder);
         } else if (!ongoing && (command.commit() || !ownEpochs)) {
-            decisionBuilder.refuse(
+            decisionBuilder.reject(
                     replyTo, TransactionErrors.wrongState(command.transactionalId(), transaction, command.commit()));
         } else if (!ownEpochs) {
-            decisionBuilder.answer(
+            decisionBuilder.respond(
                     replyTo,
-                    new EndTransaction.Reply.Decided(
-                            ending.decide(command.transactionalId(), transaction, outcome(command), decisionBuilder)));
+                    new EndTransaction.Reply.Decided(completion.prepare(
+                            command.transactionalId(), transaction, outcome(command), decisionBuilder)));
         } else if (transaction.producer().isExhausted()
                 && command.freshProducerId().isEmpty()) {
-            decisionBuilder.answer(replyTo, new EndTransaction.Reply.FreshProducerIdWanted());
+            decisionBuilder.respond(replyTo, new EndTransaction.Reply.NewProducerIdRequired());
         } else {
-            decisionBuilder.answer(
+            decisionBuilder.respond(
                     replyTo,
-                    new EndTransaction.Reply.Decided(ending.decideWithNextEpoch(
+                    new EndTransaction.Reply.Decided(completion.prepareWithEpochBump(
                             command.transactionalId(),
                             transaction,
                             outcome(command),
@@ -118,7 +118,7 @@ final class EndTransactionProcessor {
         }
     }
 
-    private static void repeat(
+    private static void handleRetry(
             EndTransaction command,
             Transaction transaction,
             ReplyToken<EndTransaction.Reply> replyTo,
@@ -126,9 +126,9 @@ final class EndTransactionProcessor {
         boolean committed = transaction.state() == TransactionState.PREPARE_COMMIT
                 || transaction.state() == TransactionState.COMPLETE_COMMIT;
         if (committed == command.commit()) {
-            decisionBuilder.answer(replyTo, new EndTransaction.Reply.Decided(transaction.afterwards()));
+            decisionBuilder.respond(replyTo, new EndTransaction.Reply.Decided(transaction.afterwards()));
         } else {
-            decisionBuilder.refuse(
+            decisionBuilder.reject(
                     replyTo, TransactionErrors.wrongState(command.transactionalId(), transaction, command.commit()));
         }
     }

@@ -29,7 +29,7 @@ final class IdExpiry {
                 // A timestamp in the future, after the clock was set back, must not hide the IDs after it.
                 .filter(entry -> entry.getValue().updatedMs() <= decisionBuilder.nowMs())
                 .takeWhile(entry -> decisionBuilder.nowMs() - entry.getValue().updatedMs() >= settings.idExpirationMs())
-                .filter(entry -> entry.getValue().state().isAtRest())
+                .filter(entry -> entry.getValue().state().isIdle())
                 .limit(SLICE)
                 .map(Map.Entry::getKey)
                 .toList();

@@ -9,14 +9,14 @@ import java.util.Optional;
  *
  * @param expected the producer's current ID and epoch, if it requests an epoch bump (KIP-360)
  * @param freshProducerId an unused producer ID, used if needed
- * @param leastProducerId a producer ID below this is replaced with the fresh one
+ * @param minProducerId a producer ID below this is replaced with the fresh one
  */
 public record InitProducer(
         String transactionalId,
         int timeoutMs,
         Optional<ProducerIdentity> expected,
         long freshProducerId,
-        long leastProducerId)
+        long minProducerId)
         implements TransactionCommand<InitProducer.Reply> {
     /** Creates a command for a cluster in which every producer ID remains valid. */
     public InitProducer(
@@ -29,15 +29,15 @@ public record InitProducer(
 
     /** A stale epoch would fence the current producer. */
     @Override
-    public boolean needsLatest() {
+    public boolean needsLeadershipCheck() {
         return true;
     }
 
     @Override
-    public void decideOn(
+    public void dispatch(
             TransactionCommandHandler decisions,
             ReplyToken<Reply> replyTo,
             DecisionBuilder<TransactionEvent> decisionBuilder) {
-        decisions.init(this, replyTo, decisionBuilder);
+        decisions.initProducer(this, replyTo, decisionBuilder);
     }
 }

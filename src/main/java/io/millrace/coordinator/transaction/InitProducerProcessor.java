@@ -15,19 +15,19 @@ import java.util.OptionalLong;
 final class InitProducerProcessor {
     private final TransactionSettings settings;
     private final Transactions transactions;
-    private final TransactionCompletion ending;
+    private final TransactionCompletion completion;
     private final DeferredCommands deferredCommands;
     private final HeapShare heap;
 
     InitProducerProcessor(
             TransactionSettings settings,
             Transactions transactions,
-            TransactionCompletion ending,
+            TransactionCompletion completion,
             DeferredCommands deferredCommands,
             HeapShare heap) {
         this.settings = settings;
         this.transactions = transactions;
-        this.ending = ending;
+        this.completion = completion;
         this.deferredCommands = deferredCommands;
         this.heap = heap;
     }
@@ -38,7 +38,7 @@ final class InitProducerProcessor {
             DecisionBuilder<TransactionEvent> decisionBuilder) {
         String id = command.transactionalId();
         if (command.timeoutMs() <= 0 || command.timeoutMs() > settings.maxTimeoutMs()) {
-            decisionBuilder.refuse(replyTo, TransactionErrors.timeout(command.timeoutMs(), settings.maxTimeoutMs()));
+            decisionBuilder.reject(replyTo, TransactionErrors.timeout(command.timeoutMs(), settings.maxTimeoutMs()));
             return;
         }
         Optional<Transaction> known = transactions.find(id);
@@ -51,13 +51,13 @@ final class InitProducerProcessor {
                 .filter(expected ->
                         !expected.equals(transaction.afterwards()) && !transactions.isSuperseded(id, expected));
         if (zombie.isPresent()) {
-            decisionBuilder.refuse(replyTo, TransactionErrors.fenced(id, zombie.get()));
-        } else if (transaction.state().isAtRest()) {
-            take(command, transaction, replyTo, decisionBuilder);
+            decisionBuilder.reject(replyTo, TransactionErrors.fenced(id, zombie.get()));
+        } else if (transaction.state().isIdle()) {
+            reinitialize(command, transaction, replyTo, decisionBuilder);
         } else {
-            deferredCommands.park(id, command, replyTo, decisionBuilder);
+            deferredCommands.defer(id, command, replyTo, decisionBuilder);
             if (transaction.state() == TransactionState.ONGOING) {
-                ending.decideWithNextEpoch(
+                completion.prepareWithEpochBump(
                         id,
                         transaction,
                         TransactionState.PREPARE_ABORT,
@@ -76,13 +76,13 @@ final class InitProducerProcessor {
                 ProducerIdentity.first(command.freshProducerId()), command.timeoutMs(), decisionBuilder.nowMs());
         if (heap.admits(CoordinatorHeap.Growth.NEW, Transactions.heapBytes(id, first))) {
             decisionBuilder.emit(new TransactionEvent.Stored(id, first));
-            decisionBuilder.answer(replyTo, new InitProducer.Reply(first.producer()));
+            decisionBuilder.respond(replyTo, new InitProducer.Reply(first.producer()));
         } else {
-            decisionBuilder.refuse(replyTo, heap.reject(Reason.POLICY_VIOLATION, "create transactional ID " + id));
+            decisionBuilder.reject(replyTo, heap.reject(Reason.POLICY_VIOLATION, "create transactional ID " + id));
         }
     }
 
-    private void take(
+    private void reinitialize(
             InitProducer command,
             Transaction transaction,
             ReplyToken<InitProducer.Reply> replyTo,
@@ -97,7 +97,7 @@ final class InitProducerProcessor {
         }
         decisionBuilder.emit(new TransactionEvent.Stored(
                 id, transaction.taken(producer, command.timeoutMs(), decisionBuilder.nowMs())));
-        decisionBuilder.answer(replyTo, new InitProducer.Reply(producer));
+        decisionBuilder.respond(replyTo, new InitProducer.Reply(producer));
     }
 
     /** Returns the next epoch, the current one for a retry, or a new producer ID if the epochs are exhausted. */
@@ -107,7 +107,7 @@ final class InitProducerProcessor {
         if (sentAgain && before.epoch() <= ProducerIdentity.LAST_EPOCH) {
             return before;
         }
-        return before.isExhausted() || before.producerId() < command.leastProducerId()
+        return before.isExhausted() || before.producerId() < command.minProducerId()
                 ? ProducerIdentity.first(command.freshProducerId())
                 : before.next();
     }

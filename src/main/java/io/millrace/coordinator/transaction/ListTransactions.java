@@ -45,7 +45,7 @@ public record ListTransactions(
     }
 
     @Override
-    public void decideOn(
+    public void dispatch(
             TransactionCommandHandler decisions,
             ReplyToken<Reply> replyTo,
             DecisionBuilder<TransactionEvent> decisionBuilder) {

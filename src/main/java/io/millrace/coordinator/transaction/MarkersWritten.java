@@ -10,10 +10,10 @@ public record MarkersWritten(String transactionalId, ProducerIdentity producer)
     public record Reply() {}
 
     @Override
-    public void decideOn(
+    public void dispatch(
             TransactionCommandHandler decisions,
             ReplyToken<Reply> replyTo,
             DecisionBuilder<TransactionEvent> decisionBuilder) {
-        decisions.written(this, replyTo, decisionBuilder);
+        decisions.onMarkersWritten(this, replyTo, decisionBuilder);
     }
 }

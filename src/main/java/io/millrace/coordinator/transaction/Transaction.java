@@ -69,7 +69,7 @@ public record Transaction(
 
     /** Returns the state for a new producer or a new epoch, with no open transaction. */
     Transaction taken(ProducerIdentity by, int newTimeoutMs, long nowMs) {
-        Invariants.check(state.isAtRest(), "cannot reinitialize the producer in state %s", state);
+        Invariants.check(state.isIdle(), "cannot reinitialize the producer in state %s", state);
         return new Transaction(
                 by,
                 producer.producerId(),

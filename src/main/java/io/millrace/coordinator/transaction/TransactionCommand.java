@@ -18,7 +18,7 @@ public sealed interface TransactionCommand<R> extends Command<R>
                 DescribeTransaction,
                 ListTransactions {
     /** Dispatches this command to its handler method. */
-    void decideOn(
+    void dispatch(
             TransactionCommandHandler decisions,
             ReplyToken<R> replyTo,
             DecisionBuilder<TransactionEvent> decisionBuilder);

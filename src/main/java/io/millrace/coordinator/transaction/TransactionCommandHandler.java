@@ -5,12 +5,12 @@ import io.millrace.coordinator.ReplyToken;
 
 /** A visitor with one handler method for each {@link TransactionCommand}. */
 interface TransactionCommandHandler {
-    void init(
+    void initProducer(
             InitProducer command,
             ReplyToken<InitProducer.Reply> replyTo,
             DecisionBuilder<TransactionEvent> decisionBuilder);
 
-    void add(
+    void addPartitions(
             AddPartitions command,
             ReplyToken<AddPartitions.Reply> replyTo,
             DecisionBuilder<TransactionEvent> decisionBuilder);
@@ -25,7 +25,7 @@ interface TransactionCommandHandler {
             ReplyToken<AbortTimedOut.Reply> replyTo,
             DecisionBuilder<TransactionEvent> decisionBuilder);
 
-    void written(
+    void onMarkersWritten(
             MarkersWritten command,
             ReplyToken<MarkersWritten.Reply> replyTo,
             DecisionBuilder<TransactionEvent> decisionBuilder);

@@ -18,12 +18,12 @@ final class TransactionCompletion {
      *
      * @return the producer ID and epoch for the next transaction
      */
-    ProducerIdentity decide(
+    ProducerIdentity prepare(
             String id,
             Transaction transaction,
             TransactionState outcome,
             DecisionBuilder<TransactionEvent> decisionBuilder) {
-        return decided(id, transaction.prepared(outcome, decisionBuilder.nowMs()), decisionBuilder);
+        return storePrepared(id, transaction.prepared(outcome, decisionBuilder.nowMs()), decisionBuilder);
     }
 
     /**
@@ -33,7 +33,7 @@ final class TransactionCompletion {
      * @param freshProducerId required if the producer's epochs are exhausted
      * @return the producer ID and epoch for the next transaction
      */
-    ProducerIdentity decideWithNextEpoch(
+    ProducerIdentity prepareWithEpochBump(
             String id,
             Transaction transaction,
             TransactionState outcome,
@@ -41,23 +41,24 @@ final class TransactionCompletion {
             DecisionBuilder<TransactionEvent> decisionBuilder) {
         long next = transaction.producer().isExhausted() ? freshProducerId.orElseThrow() : ProducerIdentity.NO_ID;
         transactions.supersede(id, transaction.producer());
-        return decided(id, transaction.preparedWithNextEpoch(outcome, next, decisionBuilder.nowMs()), decisionBuilder);
+        return storePrepared(
+                id, transaction.preparedWithNextEpoch(outcome, next, decisionBuilder.nowMs()), decisionBuilder);
     }
 
-    private ProducerIdentity decided(
+    private ProducerIdentity storePrepared(
             String id, Transaction prepared, DecisionBuilder<TransactionEvent> decisionBuilder) {
         decisionBuilder.emit(new TransactionEvent.Stored(id, prepared));
         decisionBuilder.cancel(new TransactionTimer.Timeout(id));
-        carryOut(id, prepared, decisionBuilder);
+        requestMarkers(id, prepared, decisionBuilder);
         return prepared.afterwards();
     }
 
     /** Requests the markers of a prepared transaction, for the first time or again after a failover. */
-    void carryOut(String id, Transaction prepared, DecisionBuilder<TransactionEvent> decisionBuilder) {
+    void requestMarkers(String id, Transaction prepared, DecisionBuilder<TransactionEvent> decisionBuilder) {
         if (prepared.partitions().isEmpty()) {
             complete(id, prepared, decisionBuilder);
         } else {
-            decisionBuilder.effect(WriteMarkers.of(id, prepared));
+            decisionBuilder.addEffect(WriteMarkers.of(id, prepared));
         }
     }
 

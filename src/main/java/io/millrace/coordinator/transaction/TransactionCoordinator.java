@@ -32,14 +32,14 @@ public final class TransactionCoordinator implements Coordinator<TransactionEven
         Invariants.check(command instanceof TransactionCommand, "not a transaction command: %s", command);
         DecisionBuilder<TransactionEvent> decisionBuilder = new DecisionBuilder<>(nowMs, this::apply);
         router.decide((TransactionCommand<R>) command, replyTo, decisionBuilder);
-        return decisionBuilder.decision();
+        return decisionBuilder.build();
     }
 
     @Override
-    public Decision<TransactionEvent> fire(TimerKey timer, long nowMs) {
+    public Decision<TransactionEvent> onTimer(TimerKey timer, long nowMs) {
         DecisionBuilder<TransactionEvent> decisionBuilder = new DecisionBuilder<>(nowMs, this::apply);
-        router.fire((TransactionTimer) timer, decisionBuilder);
-        return decisionBuilder.decision();
+        router.onTimer((TransactionTimer) timer, decisionBuilder);
+        return decisionBuilder.build();
     }
 
     @Override
@@ -49,16 +49,16 @@ public final class TransactionCoordinator implements Coordinator<TransactionEven
     }
 
     @Override
-    public void unloaded() {
+    public void onUnloaded() {
         heap.release();
     }
 
     @Override
-    public Decision<TransactionEvent> loaded(long nowMs) {
+    public Decision<TransactionEvent> onLoaded(long nowMs) {
         DecisionBuilder<TransactionEvent> decisionBuilder = new DecisionBuilder<>(nowMs, this::apply);
-        heap.loaded();
-        router.loaded(decisionBuilder);
-        return decisionBuilder.decision();
+        heap.onLoaded();
+        router.onLoaded(decisionBuilder);
+        return decisionBuilder.build();
     }
 
     /** Returns the durable state, for comparing two state machines. */

@@ -26,7 +26,7 @@ final class TransactionErrors {
         return new OperationError(
                 Reason.INVALID_TXN_STATE,
                 "Transactional ID '" + transactionalId + "' is in state "
-                        + transaction.state().title() + " and has no transaction to "
+                        + transaction.state().label() + " and has no transaction to "
                         + (commit ? "commit." : "abort."));
     }
 

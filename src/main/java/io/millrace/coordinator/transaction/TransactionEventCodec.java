@@ -50,9 +50,9 @@ public final class TransactionEventCodec implements EventCodec<TransactionEvent>
                 .writeInt(transaction.timeoutMs())
                 .writeByte(transaction.state().code());
         if (transaction.state() == TransactionState.EMPTY) {
-            value.writeNoList();
+            value.writeNullArray();
         } else {
-            value.writeAll(byTopic(transaction.partitions()).entrySet(), TransactionEventCodec::writeTopic);
+            value.writeArray(byTopic(transaction.partitions()).entrySet(), TransactionEventCodec::writeTopic);
         }
         value.writeLong(transaction.updatedMs()).writeLong(transaction.startedMs());
         if (transaction.previousProducerId() != ProducerIdentity.NO_ID) {
@@ -77,7 +77,7 @@ public final class TransactionEventCodec implements EventCodec<TransactionEvent>
 
     private static void writeTopic(RecordWriter value, Map.Entry<String, List<Integer>> topic) {
         value.writeString(topic.getKey())
-                .writeAll(topic.getValue(), RecordWriter::writeInt)
+                .writeArray(topic.getValue(), RecordWriter::writeInt)
                 .end();
     }
 
@@ -95,7 +95,7 @@ public final class TransactionEventCodec implements EventCodec<TransactionEvent>
     }
 
     @Override
-    public Optional<String> missed(ByteBuffer key) {
+    public Optional<String> describeSkipped(ByteBuffer key) {
         int kind = new RecordReader(key).readShort();
         return kind == KIND ? Optional.empty() : Optional.of("record type " + kind);
     }
@@ -107,7 +107,7 @@ public final class TransactionEventCodec implements EventCodec<TransactionEvent>
         int timeoutMs = value.readInt();
         TransactionState state = state(value.readByte());
         NavigableSet<TopicPartition> partitions = new TreeSet<>(Transaction.ORDER);
-        value.readOptionalAll(TransactionEventCodec::readTopic).forEach(partitions::addAll);
+        value.readNullableArray(TransactionEventCodec::readTopic).forEach(partitions::addAll);
         long updatedMs = value.readLong();
         long startedMs = value.readLong();
         long[] tagged = {ProducerIdentity.NO_ID, ProducerIdentity.NO_ID, 0};
@@ -130,7 +130,7 @@ public final class TransactionEventCodec implements EventCodec<TransactionEvent>
 
     private static List<TopicPartition> readTopic(RecordReader value) {
         String topic = value.readString();
-        List<TopicPartition> partitions = value.readAll(element -> new TopicPartition(topic, element.readInt()));
+        List<TopicPartition> partitions = value.readArray(element -> new TopicPartition(topic, element.readInt()));
         value.end();
         return partitions;
     }

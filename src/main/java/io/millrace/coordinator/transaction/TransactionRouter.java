@@ -9,7 +9,7 @@ import java.util.List;
 final class TransactionRouter implements TransactionCommandHandler {
     private final Transactions transactions;
     private final DeferredCommands deferredCommands;
-    private final TransactionCompletion ending;
+    private final TransactionCompletion completion;
     private final InitProducerProcessor producers;
     private final AddPartitionsProcessor partitions;
     private final EndTransactionProcessor ends;
@@ -18,47 +18,47 @@ final class TransactionRouter implements TransactionCommandHandler {
 
     TransactionRouter(TransactionSettings settings, Transactions transactions, HeapShare heap) {
         this.transactions = transactions;
-        this.deferredCommands = new DeferredCommands(settings.patienceMs());
-        this.ending = new TransactionCompletion(transactions, deferredCommands);
-        this.producers = new InitProducerProcessor(settings, transactions, ending, deferredCommands, heap);
+        this.deferredCommands = new DeferredCommands(settings.deferTimeoutMs());
+        this.completion = new TransactionCompletion(transactions, deferredCommands);
+        this.producers = new InitProducerProcessor(settings, transactions, completion, deferredCommands, heap);
         this.partitions = new AddPartitionsProcessor(transactions, deferredCommands, heap);
-        this.ends = new EndTransactionProcessor(transactions, ending, deferredCommands);
-        this.timeouts = new TransactionTimeouts(transactions, ending);
+        this.ends = new EndTransactionProcessor(transactions, completion, deferredCommands);
+        this.timeouts = new TransactionTimeouts(transactions, completion);
         this.expiry = new IdExpiry(settings, transactions);
     }
 
     <R> void decide(
             TransactionCommand<R> command, ReplyToken<R> replyTo, DecisionBuilder<TransactionEvent> decisionBuilder) {
-        command.decideOn(this, replyTo, decisionBuilder);
-        deferredCommands.decideReleased(this, decisionBuilder);
+        command.dispatch(this, replyTo, decisionBuilder);
+        deferredCommands.dispatchReleased(this, decisionBuilder);
     }
 
-    void fire(TransactionTimer timer, DecisionBuilder<TransactionEvent> decisionBuilder) {
+    void onTimer(TransactionTimer timer, DecisionBuilder<TransactionEvent> decisionBuilder) {
         if (timer instanceof TransactionTimer.Timeout timeout) {
-            timeouts.timeOut(timeout.transactionalId(), decisionBuilder);
-        } else if (timer instanceof TransactionTimer.Patience patience) {
-            deferredCommands.giveUp(patience.transactionalId(), decisionBuilder);
+            timeouts.onTimeout(timeout.transactionalId(), decisionBuilder);
+        } else if (timer instanceof TransactionTimer.DeferTimeout patience) {
+            deferredCommands.onTimeout(patience.transactionalId(), decisionBuilder);
         } else {
             expiry.run(decisionBuilder);
         }
-        deferredCommands.decideReleased(this, decisionBuilder);
+        deferredCommands.dispatchReleased(this, decisionBuilder);
     }
 
     /** Resumes the transactions that the log shows to be in progress. */
-    void loaded(DecisionBuilder<TransactionEvent> decisionBuilder) {
+    void onLoaded(DecisionBuilder<TransactionEvent> decisionBuilder) {
         for (String id : List.copyOf(transactions.all().keySet())) {
             Transaction transaction = transactions.find(id).orElseThrow();
             if (transaction.state() == TransactionState.ONGOING) {
                 timeouts.resume(id, transaction, decisionBuilder);
             } else if (transaction.state().isPrepared()) {
-                ending.carryOut(id, transaction, decisionBuilder);
+                completion.requestMarkers(id, transaction, decisionBuilder);
             }
         }
         expiry.scheduleNext(decisionBuilder);
     }
 
     @Override
-    public void init(
+    public void initProducer(
             InitProducer command,
             ReplyToken<InitProducer.Reply> replyTo,
             DecisionBuilder<TransactionEvent> decisionBuilder) {
@@ -66,7 +66,7 @@ final class TransactionRouter implements TransactionCommandHandler {
     }
 
     @Override
-    public void add(
+    public void addPartitions(
             AddPartitions command,
             ReplyToken<AddPartitions.Reply> replyTo,
             DecisionBuilder<TransactionEvent> decisionBuilder) {
@@ -90,7 +90,7 @@ final class TransactionRouter implements TransactionCommandHandler {
     }
 
     @Override
-    public void written(
+    public void onMarkersWritten(
             MarkersWritten command,
             ReplyToken<MarkersWritten.Reply> replyTo,
             DecisionBuilder<TransactionEvent> decisionBuilder) {
@@ -98,8 +98,8 @@ final class TransactionRouter implements TransactionCommandHandler {
         transactions
                 .find(id)
                 .filter(found -> found.state().isPrepared() && found.producer().equals(command.producer()))
-                .ifPresent(prepared -> ending.complete(id, prepared, decisionBuilder));
-        decisionBuilder.answer(replyTo, new MarkersWritten.Reply());
+                .ifPresent(prepared -> completion.complete(id, prepared, decisionBuilder));
+        decisionBuilder.respond(replyTo, new MarkersWritten.Reply());
     }
 
     @Override
@@ -110,8 +110,8 @@ final class TransactionRouter implements TransactionCommandHandler {
         transactions
                 .find(command.transactionalId())
                 .ifPresentOrElse(
-                        found -> decisionBuilder.answer(replyTo, new DescribeTransaction.Reply(found)),
-                        () -> decisionBuilder.refuse(replyTo, TransactionErrors.notFound(command.transactionalId())));
+                        found -> decisionBuilder.respond(replyTo, new DescribeTransaction.Reply(found)),
+                        () -> decisionBuilder.reject(replyTo, TransactionErrors.notFound(command.transactionalId())));
     }
 
     @Override
@@ -123,6 +123,6 @@ final class TransactionRouter implements TransactionCommandHandler {
                 .filter(entry -> command.matches(entry.getKey(), entry.getValue(), decisionBuilder.nowMs()))
                 .map(entry -> new ListTransactions.Listed(entry.getKey(), entry.getValue()))
                 .toList();
-        decisionBuilder.answer(replyTo, new ListTransactions.Reply(listed));
+        decisionBuilder.respond(replyTo, new ListTransactions.Reply(listed));
     }
 }

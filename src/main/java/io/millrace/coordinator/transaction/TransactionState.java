@@ -22,16 +22,16 @@ public enum TransactionState {
     PREPARE_EPOCH_FENCE(7, "PrepareEpochFence");
 
     private final int code;
-    private final String title;
+    private final String label;
 
-    TransactionState(int code, String title) {
+    TransactionState(int code, String label) {
         this.code = code;
-        this.title = title;
+        this.label = label;
     }
 
     /** Returns the name that clients use. */
-    public String title() {
-        return title;
+    public String label() {
+        return label;
     }
 
     /** Returns the code in Kafka's records. */
@@ -50,9 +50,9 @@ public enum TransactionState {
     }
 
     /** Returns the state with this client-facing name. */
-    public static Optional<TransactionState> ofTitle(String title) {
+    public static Optional<TransactionState> ofLabel(String label) {
         for (TransactionState state : values()) {
-            if (state.title.equals(title)) {
+            if (state.label.equals(label)) {
                 return Optional.of(state);
             }
         }
@@ -65,7 +65,7 @@ public enum TransactionState {
     }
 
     /** Returns whether no transaction is open, so that a new transaction or producer can start. */
-    boolean isAtRest() {
+    boolean isIdle() {
         return this == EMPTY || this == COMPLETE_COMMIT || this == COMPLETE_ABORT;
     }
 }

@@ -11,11 +11,11 @@ final class TransactionTimeouts {
     private static final Logger LOGGER = LoggerFactory.getLogger(TransactionTimeouts.class);
 
     private final Transactions transactions;
-    private final TransactionCompletion ending;
+    private final TransactionCompletion completion;
 
-    TransactionTimeouts(Transactions transactions, TransactionCompletion ending) {
+    TransactionTimeouts(Transactions transactions, TransactionCompletion completion) {
         this.transactions = transactions;
-        this.ending = ending;
+        this.completion = completion;
     }
 
     /** Schedules the timeout of a loaded transaction. A clock that went backward does not extend it. */
@@ -24,13 +24,13 @@ final class TransactionTimeouts {
         decisionBuilder.schedule(new TransactionTimer.Timeout(id), Math.max(0, ongoing.timeoutMs() - ageMs));
     }
 
-    void timeOut(String id, DecisionBuilder<TransactionEvent> decisionBuilder) {
+    void onTimeout(String id, DecisionBuilder<TransactionEvent> decisionBuilder) {
         transactions
                 .find(id)
                 .filter(found -> found.state() == TransactionState.ONGOING)
                 .ifPresent(ongoing -> {
                     if (ongoing.producer().isExhausted()) {
-                        decisionBuilder.effect(new FreshProducerIdForAbort(id, ongoing.producer()));
+                        decisionBuilder.addEffect(new FreshProducerIdForAbort(id, ongoing.producer()));
                     } else {
                         abort(id, ongoing, OptionalLong.empty(), decisionBuilder);
                     }
@@ -47,7 +47,7 @@ final class TransactionTimeouts {
                 .filter(found -> found.state() == TransactionState.ONGOING
                         && found.producer().equals(command.producer()))
                 .ifPresent(ongoing -> abort(id, ongoing, OptionalLong.of(command.freshProducerId()), decisionBuilder));
-        decisionBuilder.answer(replyTo, new AbortTimedOut.Reply());
+        decisionBuilder.respond(replyTo, new AbortTimedOut.Reply());
     }
 
     private void abort(
@@ -62,6 +62,6 @@ final class TransactionTimeouts {
                 ongoing.producer().producerId(),
                 ongoing.producer().epoch(),
                 ongoing.timeoutMs());
-        ending.decideWithNextEpoch(id, ongoing, TransactionState.PREPARE_ABORT, freshProducerId, decisionBuilder);
+        completion.prepareWithEpochBump(id, ongoing, TransactionState.PREPARE_ABORT, freshProducerId, decisionBuilder);
     }
 }

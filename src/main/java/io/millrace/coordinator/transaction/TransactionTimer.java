@@ -8,7 +8,7 @@ sealed interface TransactionTimer extends TimerKey {
     record Timeout(String transactionalId) implements TransactionTimer {}
 
     /** The timeout of commands that wait for the previous transaction to complete. */
-    record Patience(String transactionalId) implements TransactionTimer {}
+    record DeferTimeout(String transactionalId) implements TransactionTimer {}
 
     /** The periodic check for expired transactional IDs. */
     record Expiry() implements TransactionTimer {}

@@ -15,7 +15,7 @@ import java.util.Set;
  * brokers that help serve it trust that decision. Thread-safe because it has no state of its own.
  */
 public final class HttpAccess {
-    private final AclAuthorizer control;
+    private final AclAuthorizer authorizer;
     private final Set<String> open;
 
     /**
@@ -23,30 +23,30 @@ public final class HttpAccess {
      *
      * @param open the routes that require no permission
      */
-    public HttpAccess(AclAuthorizer control, Set<String> open) {
-        this.control = control;
+    public HttpAccess(AclAuthorizer authorizer, Set<String> open) {
+        this.authorizer = authorizer;
         this.open = Set.copyOf(open);
     }
 
-    public boolean isOn() {
-        return control.isOn();
+    public boolean isEnabled() {
+        return authorizer.isEnabled();
     }
 
     /** Authorizes a request by its path and query. Returns the error, or empty if it is allowed. */
-    public Optional<Problem> complaint(
+    public Optional<Problem> authorize(
             Caller caller, Endpoint endpoint, Map<String, String> path, Map<String, String> query) {
         String principal = caller.principal();
-        Access access = control.of(caller);
-        if (access == Access.EVERYTHING || open.contains(endpoint.path())) {
+        Access access = authorizer.of(caller);
+        if (access == Access.ALLOW_ALL || open.contains(endpoint.path())) {
             return Optional.empty();
         }
         return endpoint.needs().of(path, query).stream()
-                .flatMap(routePermission -> routePermission.complaint(access, principal).stream())
+                .flatMap(routePermission -> routePermission.denial(access, principal).stream())
                 .findFirst();
     }
 
     /** Returns a caller's permissions, which are evaluated on each check. */
-    public CallerPermissions of(Caller caller) {
-        return CallerPermissions.of(caller, control);
+    public CallerPermissions permissionsOf(Caller caller) {
+        return CallerPermissions.of(caller, authorizer);
     }
 }

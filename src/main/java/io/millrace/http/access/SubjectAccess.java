@@ -1,12 +1,12 @@
 package io.millrace.http.access;
 
 import io.millrace.feature.schemas.coordinator.SubjectName;
+import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RoutePermission;
 import io.millrace.security.access.Access;
 import io.millrace.security.access.Operation;
-import io.millrace.feature.schemas.service.SchemaLookup;
 import java.util.List;
 import java.util.Map;
 
@@ -17,7 +17,7 @@ import java.util.Map;
  */
 public final class SubjectAccess {
     /** The suffixes that follow the topic name in a subject name. */
-    private static final List<String> ENDS = List.of("-value", "-key");
+    private static final List<String> SUFFIXES = List.of("-value", "-key");
 
     /**
      * Requires permission to see the subject in the path. If the path names only a context, the resource filters out
@@ -30,7 +30,7 @@ public final class SubjectAccess {
     /** Called for every decoded record. */
     static String topicOf(SubjectName subject) {
         String name = subject.name();
-        for (String end : ENDS) {
+        for (String end : SUFFIXES) {
             if (name.endsWith(end) && name.length() > end.length()) {
                 return name.substring(0, name.length() - end.length());
             }
@@ -48,19 +48,19 @@ public final class SubjectAccess {
      * Returns the scope of a path: a subject, a context or the whole registry. Shared by authorization and resources.
      */
     public static SubjectName scope(Map<String, String> path) {
-        return context(path).sibling(path.getOrDefault("subject", ""));
+        return context(path).resolve(path.getOrDefault("subject", ""));
     }
 
     /** Returns whether a subject is visible to the caller. */
-    public static boolean sees(CallerPermissions callerPermissions, SubjectName subject) {
-        return callerPermissions.seeTopic(topicOf(subject));
+    public static boolean canSee(CallerPermissions callerPermissions, SubjectName subject) {
+        return callerPermissions.canSeeTopic(topicOf(subject));
     }
 
     /** Returns a lookup of the schemas visible to the caller. An ID is not found if all its subjects are hidden. */
-    public static SchemaLookup seen(SchemaLookup schemas, CallerPermissions callerPermissions) {
-        return callerPermissions.access() == Access.EVERYTHING
+    public static SchemaLookup visibleSchemas(SchemaLookup schemas, CallerPermissions callerPermissions) {
+        return callerPermissions.access() == Access.ALLOW_ALL
                 ? schemas
-                : schemas.seenBy(subject -> sees(callerPermissions, subject));
+                : schemas.restrictedTo(subject -> canSee(callerPermissions, subject));
     }
 
     /** Requires an operation on the subject in the path. A path that names only a context covers everything in it. */
@@ -69,7 +69,7 @@ public final class SubjectAccess {
     }
 
     /** Requires an operation on the config of the subject in the path, of a context or of the registry. */
-    public static RequiredPermissions toSettings(Operation operation) {
+    public static RequiredPermissions toConfig(Operation operation) {
         return on(operation, List.of(RoutePermission.onCluster(operation)));
     }
 

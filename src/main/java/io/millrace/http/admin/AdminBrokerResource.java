@@ -5,11 +5,6 @@ import static io.millrace.security.access.Operation.ALTER_CONFIGS;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.Operation.DESCRIBE_CONFIGS;
 
-import io.millrace.metadata.BrokerRegistration;
-import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.MetadataChange;
-import io.millrace.metadata.controller.AlterConfig;
 import io.millrace.common.config.ConfigValue;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
@@ -19,10 +14,15 @@ import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
-import io.millrace.monitoring.QuorumStatus;
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.controller.AlterConfig;
 import io.millrace.metadata.service.ConfigService;
+import io.millrace.monitoring.QuorumStatus;
 import io.millrace.partition.logdir.LogDirService;
-import io.millrace.partition.logdir.LogDirService.LogDirFacts;
+import io.millrace.partition.logdir.LogDirService.LogDirDescription;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -74,13 +74,13 @@ public final class AdminBrokerResource {
                         onCluster(DESCRIBE_CONFIGS),
                         byBroker("broker-configs", this::describeConfigs))
                 .patch("/admin/brokers/{broker}/configs", onCluster(ALTER_CONFIGS), this::alterConfigs, "dry_run")
-                .takes(ConfigRequests.BODY)
+                .body(ConfigRequests.BODY)
                 .get(
                         "/admin/brokers/{broker}/log-dirs",
                         onCluster(DESCRIBE),
                         byBroker("broker-log-dirs", this::describeLogDirs))
                 .patch("/admin/cluster/configs", onCluster(ALTER_CONFIGS), this::alterDefaults, "dry_run")
-                .takes(ConfigRequests.BODY);
+                .body(ConfigRequests.BODY);
     }
 
     private ApiHandler byBroker(String name, ApiHandler handler) {
@@ -190,7 +190,7 @@ public final class AdminBrokerResource {
     }
 
     private Future<ApiReply> alter(ApiRequest request, AlterConfig.Target target) {
-        boolean dryRun = request.querySwitch("dry_run");
+        boolean dryRun = request.queryFlag("dry_run");
         AlterConfig command = ConfigRequests.read(request, target);
         boolean other = target instanceof AlterConfig.BrokerTarget broker
                 && broker.nodeId() != nodeId
@@ -211,7 +211,7 @@ public final class AdminBrokerResource {
         });
     }
 
-    private static JsonObject toJson(LogDirFacts directory) {
+    private static JsonObject toJson(LogDirDescription directory) {
         JsonArray replicas = new JsonArray();
         directory
                 .replicas()

@@ -1,32 +1,32 @@
 package io.millrace.http.admin;
 
-import static io.millrace.http.RequiredPermissions.ASKED_BY_RESOURCE;
+import static io.millrace.http.RequiredPermissions.CHECKED_BY_RESOURCE;
 import static io.millrace.http.RequiredPermissions.onGroup;
 import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.DELETE;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.Operation.READ;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
 import io.millrace.coordinator.group.command.DeleteGroup;
 import io.millrace.coordinator.group.command.RebalanceHistory;
 import io.millrace.coordinator.group.monitor.GroupLag;
 import io.millrace.coordinator.group.monitor.LogView;
 import io.millrace.coordinator.group.monitor.PartitionLag;
+import io.millrace.coordinator.group.service.GroupDiagnostics;
+import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.Problems;
 import io.millrace.http.RouteTable;
-import io.millrace.http.proxy.TopicViews;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.group.GroupMonitorResource;
-import io.millrace.monitoring.UnavailablePartitions;
-import io.millrace.coordinator.group.service.GroupDiagnostics;
-import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.http.proxy.TopicViews;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.service.CoordinatorLookup;
+import io.millrace.monitoring.UnavailablePartitions;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -47,7 +47,7 @@ public final class AdminGroupResource {
     private final ForwardedRequests forwarded;
     private final ClusterView cluster;
     private final ScatterGather nodes;
-    private final GroupDiagnostics insight;
+    private final GroupDiagnostics diagnostics;
     private final Supplier<UnavailablePartitions> unavailable;
     private final GroupDescriptions descriptions;
     private final GroupOffsetReset reset;
@@ -58,7 +58,7 @@ public final class AdminGroupResource {
             ForwardedRequests forwarded,
             ClusterView cluster,
             ScatterGather nodes,
-            GroupDiagnostics insight,
+            GroupDiagnostics diagnostics,
             Supplier<UnavailablePartitions> unavailable,
             GroupDescriptions descriptions,
             GroupOffsetReset reset) {
@@ -67,17 +67,17 @@ public final class AdminGroupResource {
         this.forwarded = forwarded;
         this.cluster = cluster;
         this.nodes = nodes;
-        this.insight = insight;
+        this.diagnostics = diagnostics;
         this.unavailable = unavailable;
         this.descriptions = descriptions;
         this.reset = reset;
     }
 
     public void addTo(RouteTable.Builder routes) {
-        GroupList list = new GroupList(groups, insight, unavailable, nodes);
+        GroupList list = new GroupList(groups, diagnostics, unavailable, nodes);
         list.register();
-        nodes.registerNow(OF_TOPIC_HERE, this::ofTopicHere);
-        routes.get("/admin/groups", ASKED_BY_RESOURCE, list::list, "page", "page_size", "search", "sort", "order")
+        nodes.registerSync(OF_TOPIC_HERE, this::ofTopicHere);
+        routes.get("/admin/groups", CHECKED_BY_RESOURCE, list::list, "page", "page_size", "search", "sort", "order")
                 .get("/admin/topics/{topic}/groups", onTopic(DESCRIBE), this::ofTopic)
                 .get("/admin/groups/{group}", onGroup(DESCRIBE), byCoordinator("group", this::describe))
                 .get("/admin/groups/{group}/lag", onGroup(DESCRIBE), byCoordinator("group-lag", this::lag))
@@ -87,7 +87,7 @@ public final class AdminGroupResource {
                         onGroup(READ),
                         forwarded.byOwner("group-reset", this::resetBy, TIMEOUT_MS, reset::reset),
                         "dry_run")
-                .takes(GroupOffsetReset.BODY)
+                .body(GroupOffsetReset.BODY)
                 .delete(
                         "/admin/groups/{group}",
                         onGroup(DELETE),
@@ -110,7 +110,7 @@ public final class AdminGroupResource {
      * cluster has never had a group.
      */
     private Future<Integer> resetBy(ApiRequest request) {
-        return reset.isPlanBeforeAllGroups(request)
+        return reset.isDryRunWithoutCoordinator(request)
                 ? Future.succeededFuture(forwarded.nodeId())
                 : coordinators
                         .ofGroup(request.pathParameter("group"))
@@ -120,31 +120,33 @@ public final class AdminGroupResource {
     /** Lists the groups with committed offsets in a topic, as of the latest group check. */
     private Future<ApiReply> ofTopic(ApiRequest request) {
         new TopicViews(cluster).topic(request);
-        return nodes.askLeaders(OF_TOPIC_HERE, request, InternalTopics.CONSUMER_OFFSETS)
-                .map(answers -> new ScatterGather.Answers(
-                                answers.found().stream()
-                                        .filter(group -> GroupViews.isSeen(group, request.rights()))
+        return nodes.queryLeaders(OF_TOPIC_HERE, request, InternalTopics.CONSUMER_OFFSETS)
+                .map(answers -> new ScatterGather.Responses(
+                                answers.results().stream()
+                                        .filter(group -> GroupViews.isVisible(group, request.permissions()))
                                         .toList(),
-                                answers.unanswered())
+                                answers.unresponsive())
                         .reply("groups"));
     }
 
     private JsonArray ofTopicHere(ApiRequest request) {
         String topic = request.pathParameter("topic");
         boolean unknown = unavailable.get().hasAnyOf(topic);
-        return new JsonArray(GroupList.ofTopic(insight, topic)
+        return new JsonArray(GroupList.ofTopic(diagnostics, topic)
                 .map(group -> unknown ? group.putNull("lag").putNull("lag_ms") : group)
                 .toList());
     }
 
     private Future<ApiReply> describe(ApiRequest request) {
-        return descriptions.of(request.pathParameter("group"), request.rights()).map(ApiReply::json);
+        return descriptions
+                .of(request.pathParameter("group"), request.permissions())
+                .map(ApiReply::json);
     }
 
     /** Returns committed offsets and their lag. Unknown values are null. */
     private Future<ApiReply> lag(ApiRequest request) {
-        return insight.lag(request.pathParameter("group")).map(outcome -> {
-            GroupLag group = Problems.valueOf(outcome).in(request.rights()::seeTopic);
+        return diagnostics.lag(request.pathParameter("group")).map(outcome -> {
+            GroupLag group = Problems.valueOf(outcome).filterTopics(request.permissions()::canSeeTopic);
             JsonArray positions = new JsonArray();
             for (PartitionLag partition : group.partitions()) {
                 partition
@@ -176,9 +178,9 @@ public final class AdminGroupResource {
 
     private Future<ApiReply> delete(ApiRequest request) {
         String groupId = request.pathParameter("group");
-        boolean dryRun = request.querySwitch("dry_run");
+        boolean dryRun = request.queryFlag("dry_run");
         return descriptions
-                .withoutMembers(groupId, request.rights())
+                .requireEmpty(groupId, request.permissions())
                 .compose(group -> dryRun
                         ? Future.succeededFuture()
                         : groups.submit(groupId, new DeleteGroup(groupId)).map(Problems::valueOf))

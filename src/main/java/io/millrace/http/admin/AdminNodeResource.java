@@ -6,11 +6,6 @@ import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
-import io.millrace.metadata.BrokerRegistration;
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.controller.AlterConfig;
-import io.millrace.metadata.controller.ConfigOperation;
-import io.millrace.metadata.controller.placement.DrainPreview;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.JsonFields;
@@ -19,8 +14,13 @@ import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
-import io.millrace.monitoring.PartitionInstances;
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.controller.AlterConfig;
+import io.millrace.metadata.controller.ConfigOperation;
+import io.millrace.metadata.controller.placement.DrainPreview;
 import io.millrace.metadata.service.ConfigService;
+import io.millrace.monitoring.PartitionInstances;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -71,9 +71,9 @@ public final class AdminNodeResource {
                         onCluster(ALTER),
                         forwarded.byOwner("instances-set", this::owner, TIMEOUT_MS, this::setInstances),
                         "dry_run")
-                .takes(object().needs("count", number()))
+                .body(object().withRequired("count", number()))
                 .post("/admin/brokers/{broker}/drain", onCluster(ALTER), this::drain, "dry_run")
-                .delete("/admin/brokers/{broker}/drain", onCluster(ALTER), this::stay, "dry_run");
+                .delete("/admin/brokers/{broker}/drain", onCluster(ALTER), this::cancelDrain, "dry_run");
     }
 
     private Future<Integer> owner(ApiRequest request) {
@@ -103,12 +103,12 @@ public final class AdminNodeResource {
 
     /** Expects a body such as {@code {"count": 4}}. */
     private Future<ApiReply> setInstances(ApiRequest request) {
-        boolean dryRun = request.querySwitch("dry_run");
+        boolean dryRun = request.queryFlag("dry_run");
         JsonFields body = request.json();
         int count = (int) body.requiredNumber("count", 1, 1_000);
-        body.end();
+        body.rejectUnknownFields();
         int before = instances.partitions().size();
-        int moving = instances.movingAt(count);
+        int moving = instances.partitionsMovedAt(count);
         return alter(nodeId, ConfigOperation.set(INSTANCES, Integer.toString(count)), dryRun)
                 .map(done -> ApiReply.json(new JsonObject()
                         .put("dry_run", dryRun)
@@ -131,7 +131,7 @@ public final class AdminNodeResource {
      * ones.
      */
     private Future<ApiReply> drain(ApiRequest request) {
-        boolean dryRun = request.querySwitch("dry_run");
+        boolean dryRun = request.queryFlag("dry_run");
         BrokerRegistration broker = broker(request);
         if (cluster.image().brokers().size() == 1) {
             throw new RequestRejectedException(
@@ -171,8 +171,8 @@ public final class AdminNodeResource {
     }
 
     /** Cancels a drain. Partitions that have already moved are not moved back. */
-    private Future<ApiReply> stay(ApiRequest request) {
-        boolean dryRun = request.querySwitch("dry_run");
+    private Future<ApiReply> cancelDrain(ApiRequest request) {
+        boolean dryRun = request.queryFlag("dry_run");
         int broker = broker(request).nodeId();
         ConfigOperation back = new ConfigOperation(ConfigOperation.Kind.DELETE, DRAINING, Optional.empty());
         return alter(broker, back, dryRun)

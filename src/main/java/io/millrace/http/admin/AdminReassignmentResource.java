@@ -8,10 +8,6 @@ import static io.millrace.http.BodySchema.text;
 import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.MetadataChange.PartitionChanged;
-import io.millrace.metadata.controller.AlterReassignment;
-import io.millrace.metadata.controller.ElectLeader;
 import io.millrace.common.Outcome;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
@@ -22,6 +18,10 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.MetadataChange.PartitionChanged;
+import io.millrace.metadata.controller.AlterReassignment;
+import io.millrace.metadata.controller.ElectLeader;
 import io.millrace.metadata.service.PartitionAdminService;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -36,26 +36,26 @@ public final class AdminReassignmentResource {
 
     private final ClusterView cluster;
     private final PartitionAdminService partitions;
-    private final PartitionAdminService tentative;
+    private final PartitionAdminService dryRunPartitions;
 
     /**
      * Creates the resource.
      *
-     * @param tentative the dry-run service, which validates without committing
+     * @param dryRunPartitions the dry-run service, which validates without committing
      */
     public AdminReassignmentResource(
-            ClusterView cluster, PartitionAdminService partitions, PartitionAdminService tentative) {
+            ClusterView cluster, PartitionAdminService partitions, PartitionAdminService dryRunPartitions) {
         this.cluster = cluster;
         this.partitions = partitions;
-        this.tentative = tentative;
+        this.dryRunPartitions = dryRunPartitions;
     }
 
     public void addTo(RouteTable.Builder routes) {
-        BodySchema place = object().needs("topic", text()).needs("partition", number());
+        BodySchema place = object().withRequired("topic", text()).withRequired("partition", number());
         routes.post("/admin/reassignments", onCluster(ALTER), this::reassign, "dry_run")
-                .takes(object().needs("partitions", listOf(place.with("replicas", listOf(number())))))
+                .body(object().withRequired("partitions", listOf(place.with("replicas", listOf(number())))))
                 .post("/admin/elections", onCluster(ALTER), this::elect, "dry_run")
-                .takes(object().with("kind", oneOf("preferred", "unclean")).needs("partitions", listOf(place)));
+                .body(object().with("kind", oneOf("preferred", "unclean")).withRequired("partitions", listOf(place)));
     }
 
     /**
@@ -72,12 +72,12 @@ public final class AdminReassignmentResource {
                     (int) partition.requiredNumber("partition", 0, MAX_NODE_ID),
                     replicas.isEmpty() ? Optional.empty() : Optional.of(replicas),
                     true));
-            partition.end();
+            partition.rejectUnknownFields();
         }
-        body.end();
-        requireSome(commands);
-        boolean dryRun = request.querySwitch("dry_run");
-        return (dryRun ? tentative : partitions).reassign(commands).map(outcomes -> {
+        body.rejectUnknownFields();
+        requireNonEmpty(commands);
+        boolean dryRun = request.queryFlag("dry_run");
+        return (dryRun ? dryRunPartitions : partitions).reassign(commands).map(outcomes -> {
             JsonArray plan = new JsonArray();
             for (int index = 0; index < commands.size(); index++) {
                 plan.add(result(commands.get(index).topic(), commands.get(index).partition(), outcomes.get(index)));
@@ -96,12 +96,12 @@ public final class AdminReassignmentResource {
                     partition.requiredText("topic"),
                     (int) partition.requiredNumber("partition", 0, MAX_NODE_ID),
                     kind));
-            partition.end();
+            partition.rejectUnknownFields();
         }
-        body.end();
-        requireSome(commands);
-        boolean dryRun = request.querySwitch("dry_run");
-        return (dryRun ? tentative : partitions).elect(commands).map(elections -> {
+        body.rejectUnknownFields();
+        requireNonEmpty(commands);
+        boolean dryRun = request.queryFlag("dry_run");
+        return (dryRun ? dryRunPartitions : partitions).elect(commands).map(elections -> {
             JsonArray plan = new JsonArray();
             elections.forEach(election -> plan.add(
                     result(election.command().topic(), election.command().partition(), election.outcome())));
@@ -119,7 +119,7 @@ public final class AdminReassignmentResource {
                 ProblemCode.UNPROCESSABLE, "Unknown election kind '" + name + "'. Valid values: preferred, unclean.");
     }
 
-    private static void requireSome(List<?> commands) {
+    private static void requireNonEmpty(List<?> commands) {
         if (commands.isEmpty()) {
             throw new RequestRejectedException(ProblemCode.UNPROCESSABLE, "The request body contains no partitions.");
         }
@@ -129,7 +129,7 @@ public final class AdminReassignmentResource {
         if (outcome instanceof Outcome.Done<PartitionChanged> done) {
             return Partitions.toJson(cluster.image(), topic, done.value().partition());
         }
-        Problem problem = Problems.of(((Outcome.Refused<PartitionChanged>) outcome).refusal());
+        Problem problem = Problems.of(((Outcome.Refused<PartitionChanged>) outcome).error());
         return new JsonObject()
                 .put("topic", topic)
                 .put("partition", partition)

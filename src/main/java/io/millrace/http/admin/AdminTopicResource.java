@@ -2,7 +2,7 @@ package io.millrace.http.admin;
 
 import static io.millrace.http.BodySchema.number;
 import static io.millrace.http.BodySchema.object;
-import static io.millrace.http.RequiredPermissions.ASKED_BY_RESOURCE;
+import static io.millrace.http.RequiredPermissions.CHECKED_BY_RESOURCE;
 import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.ALTER;
@@ -11,15 +11,6 @@ import static io.millrace.security.access.Operation.DELETE;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.Operation.DESCRIBE_CONFIGS;
 
-import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
-import io.millrace.metadata.MetadataChange;
-import io.millrace.metadata.PartitionRegistration;
-import io.millrace.metadata.TopicRegistration;
-import io.millrace.metadata.controller.AddPartitions;
-import io.millrace.metadata.controller.AlterConfig;
-import io.millrace.metadata.controller.TopicSelector;
 import io.millrace.common.config.ConfigValue;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.http.ApiReply;
@@ -31,9 +22,18 @@ import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.proxy.TopicViews;
-import io.millrace.monitoring.QuorumStatus;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.controller.AddPartitions;
+import io.millrace.metadata.controller.AlterConfig;
+import io.millrace.metadata.controller.TopicSelector;
 import io.millrace.metadata.service.ConfigService;
 import io.millrace.metadata.service.TopicService;
+import io.millrace.monitoring.QuorumStatus;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -60,41 +60,41 @@ public final class AdminTopicResource {
     private final Supplier<QuorumStatus> quorum;
     private final TopicViews views;
     private final TopicService topics;
-    private final TopicService tentative;
+    private final TopicService dryRunTopics;
     private final ConfigService configs;
-    private final TopicStats figures;
-    private final TopicUsage use;
+    private final TopicStats topicStats;
+    private final TopicUsage topicUsage;
     private final RetentionEffects effects;
 
     /**
      * Creates the resource.
      *
-     * @param tentative the dry-run service, which validates without committing
+     * @param dryRunTopics the dry-run service, which validates without committing
      */
     public AdminTopicResource(
             ClusterView cluster,
             Supplier<QuorumStatus> quorum,
             TopicService topics,
-            TopicService tentative,
+            TopicService dryRunTopics,
             ConfigService configs,
-            TopicStats figures,
-            TopicUsage use,
+            TopicStats topicStats,
+            TopicUsage topicUsage,
             RetentionEffects effects) {
-        this.figures = figures;
-        this.use = use;
+        this.topicStats = topicStats;
+        this.topicUsage = topicUsage;
         this.effects = effects;
         this.cluster = cluster;
         this.quorum = quorum;
         this.views = new TopicViews(cluster);
         this.topics = topics;
-        this.tentative = tentative;
+        this.dryRunTopics = dryRunTopics;
         this.configs = configs;
     }
 
     public void addTo(RouteTable.Builder routes) {
         routes.get(
                         "/admin/topics",
-                        ASKED_BY_RESOURCE,
+                        CHECKED_BY_RESOURCE,
                         this::list,
                         "page",
                         "page_size",
@@ -107,12 +107,12 @@ public final class AdminTopicResource {
                 .delete("/admin/topics/{topic}", onTopic(DELETE), this::delete, "dry_run")
                 .get("/admin/topics/{topic}/configs", onTopic(DESCRIBE_CONFIGS), this::configs)
                 .patch("/admin/topics/{topic}/configs", onTopic(ALTER_CONFIGS), this::alter, "dry_run")
-                .takes(ConfigRequests.BODY)
+                .body(ConfigRequests.BODY)
                 .post("/admin/topics/{topic}/partitions", onTopic(ALTER), this::addPartitions, "dry_run")
-                .takes(object().needs("count", number()))
+                .body(object().withRequired("count", number()))
                 .get(
                         "/admin/partitions",
-                        ASKED_BY_RESOURCE,
+                        CHECKED_BY_RESOURCE,
                         this::partitions,
                         "page",
                         "page_size",
@@ -124,20 +124,20 @@ public final class AdminTopicResource {
     private Future<ApiReply> list(ApiRequest request) {
         Page page = Page.of(request);
         TopicOrder order = TopicOrder.of(request);
-        boolean internal = request.querySwitch("internal");
+        boolean internal = request.queryFlag("internal");
         List<TopicRegistration> found = views.image(request).topicsByName().values().stream()
-                .filter(topic -> page.finds(topic.name())
-                        || page.finds(about(topic, "description"))
-                        || page.finds(about(topic, "owner")))
+                .filter(topic -> page.matches(topic.name())
+                        || page.matches(annotation(topic, "description"))
+                        || page.matches(annotation(topic, "owner")))
                 .filter(topic -> internal || !InternalTopics.contains(topic.name()))
                 .toList();
-        if (order.needsFigures()) {
-            return figures.ofAll().map(known -> reply(page, order.sorted(found, known), known));
+        if (order.needsMetrics()) {
+            return topicStats.ofAll().map(known -> reply(page, order.sorted(found, known), known));
         }
         List<TopicRegistration> sorted = order.sorted(found, Map.of());
         List<String> shown =
                 page.of(sorted).stream().map(TopicRegistration::name).toList();
-        return figures.of(shown).map(known -> reply(page, sorted, known));
+        return topicStats.of(shown).map(known -> reply(page, sorted, known));
     }
 
     private ApiReply reply(Page page, List<TopicRegistration> topics, Map<String, JsonObject> known) {
@@ -169,13 +169,13 @@ public final class AdminTopicResource {
                 .put("under_replicated", stale ? null : underReplicated)
                 .put("leaderless", stale ? null : leaderless)
                 .put("overrides", topic.overrides().size())
-                .put("description", about(topic, "description"))
-                .put("owner", about(topic, "owner"))
-                .put("nodes", new JsonArray(topic.nodes()));
+                .put("description", annotation(topic, "description"))
+                .put("owner", annotation(topic, "owner"))
+                .put("nodes", new JsonArray(topic.replicaBrokers()));
     }
 
     /** Returns a user-supplied annotation of a topic, or an empty string if there is none. */
-    private static String about(TopicRegistration topic, String key) {
+    private static String annotation(TopicRegistration topic, String key) {
         return topic.overrides().getOrDefault(key, "");
     }
 
@@ -205,30 +205,30 @@ public final class AdminTopicResource {
 
     private Future<ApiReply> alter(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
-        boolean dryRun = request.querySwitch("dry_run");
+        boolean dryRun = request.queryFlag("dry_run");
         AlterConfig command = ConfigRequests.read(request, new AlterConfig.TopicTarget(topic.name()));
         List<ConfigValue> before = configs.effective(topic).describe();
         return configs.alter(List.of(command), dryRun).compose(outcomes -> {
             MetadataChange change = Problems.valueOf(outcomes.get(0));
             JsonObject plan = ConfigRequests.plan(command, dryRun, before).put("topic", topic.name());
             return dryRun
-                    ? withUse(request, topic, plan)
+                    ? withUsage(request, topic, plan)
                             .compose(used -> effects.of(change).map(lost -> ApiReply.json(used.mergeIn(lost))))
                     : Future.succeededFuture(ApiReply.json(plan));
         });
     }
 
     /** Adds the topic's current contents and usage to a plan. */
-    private Future<JsonObject> withUse(ApiRequest request, TopicRegistration topic, JsonObject plan) {
-        return use.of(topic, request.rights()).map(used -> plan.put("use", used));
+    private Future<JsonObject> withUsage(ApiRequest request, TopicRegistration topic, JsonObject plan) {
+        return topicUsage.of(topic, request.permissions()).map(used -> plan.put("use", used));
     }
 
     private Future<ApiReply> addPartitions(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
         JsonFields body = request.json();
         int count = (int) body.requiredNumber("count", 1, 100_000);
-        body.end();
-        boolean dryRun = request.querySwitch("dry_run");
+        body.rejectUnknownFields();
+        boolean dryRun = request.queryFlag("dry_run");
         return topics.addPartitions(List.of(new AddPartitions(topic.name(), count, Optional.empty())), dryRun)
                 .map(outcomes -> {
                     JsonArray added = new JsonArray();
@@ -246,8 +246,8 @@ public final class AdminTopicResource {
 
     private Future<ApiReply> delete(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
-        boolean dryRun = request.querySwitch("dry_run");
-        return (dryRun ? tentative : topics)
+        boolean dryRun = request.queryFlag("dry_run");
+        return (dryRun ? dryRunTopics : topics)
                 .delete(List.of(new TopicSelector.ById(topic.id())))
                 .compose(outcomes -> {
                     TopicRegistration deleted = Problems.valueOf(outcomes.get(0));
@@ -255,11 +255,12 @@ public final class AdminTopicResource {
                             .put("dry_run", dryRun)
                             .put("topic", deleted.name())
                             .put("partitions", deleted.partitions().size());
-                    return (dryRun ? withUse(request, topic, plan) : Future.succeededFuture(plan)).map(ApiReply::json);
+                    return (dryRun ? withUsage(request, topic, plan) : Future.succeededFuture(plan))
+                            .map(ApiReply::json);
                 });
     }
 
-    private record Place(String topic, PartitionRegistration partition) {}
+    private record PartitionEntry(String topic, PartitionRegistration partition) {}
 
     private Future<ApiReply> partitions(ApiRequest request) {
         ClusterImage image = views.image(request);
@@ -273,15 +274,15 @@ public final class AdminTopicResource {
                             + " under-replicated. Start the brokers that are down, or query another broker.");
         }
         long broker = request.queryNumber("broker", ANY_BROKER, 0, Integer.MAX_VALUE);
-        List<Place> found = new ArrayList<>();
+        List<PartitionEntry> found = new ArrayList<>();
         image.topicsByName().values().stream()
-                .filter(topic -> page.finds(topic.name()))
+                .filter(topic -> page.matches(topic.name()))
                 .sorted(ORDINARY_FIRST)
                 .forEach(topic -> topic.partitions().stream()
-                        .filter(partition -> filter.takes(image, partition))
+                        .filter(partition -> filter.matches(image, partition))
                         .filter(partition ->
                                 broker == ANY_BROKER || partition.replicas().contains((int) broker))
-                        .forEach(partition -> found.add(new Place(topic.name(), partition))));
+                        .forEach(partition -> found.add(new PartitionEntry(topic.name(), partition))));
         return Future.succeededFuture(page.reply(
                 "partitions",
                 found,

@@ -1,11 +1,10 @@
 package io.millrace.http.admin;
 
-import static io.millrace.http.RequiredPermissions.ASKED_BY_RESOURCE;
+import static io.millrace.http.RequiredPermissions.CHECKED_BY_RESOURCE;
 import static io.millrace.http.RequiredPermissions.onTransaction;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.Operation.WRITE;
 
-import io.millrace.metadata.InternalTopics;
 import io.millrace.common.Clock;
 import io.millrace.common.TopN;
 import io.millrace.common.TopicPartition;
@@ -13,6 +12,9 @@ import io.millrace.coordinator.transaction.ListTransactions;
 import io.millrace.coordinator.transaction.ListTransactions.Listed;
 import io.millrace.coordinator.transaction.Transaction;
 import io.millrace.coordinator.transaction.TransactionState;
+import io.millrace.coordinator.transaction.service.TransactionOwners;
+import io.millrace.coordinator.transaction.service.TransactionOwners.Owner;
+import io.millrace.coordinator.transaction.service.TransactionService;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
@@ -24,11 +26,9 @@ import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.ScatterGather;
-import io.millrace.security.access.ResourceKind;
+import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.service.CoordinatorLookup;
-import io.millrace.coordinator.transaction.service.TransactionOwners;
-import io.millrace.coordinator.transaction.service.TransactionOwners.Owner;
-import io.millrace.coordinator.transaction.service.TransactionService;
+import io.millrace.security.access.ResourceKind;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -103,7 +103,7 @@ public final class AdminTransactionResource {
 
     public void addTo(RouteTable.Builder routes) {
         nodes.register(LIST_HERE, this::listHere);
-        routes.get("/admin/transactions", ASKED_BY_RESOURCE, this::list, "page", "page_size", "search", "state")
+        routes.get("/admin/transactions", CHECKED_BY_RESOURCE, this::list, "page", "page_size", "search", "state")
                 .get("/admin/transactions/{id}", onTransaction(DESCRIBE), byCoordinator("transaction", this::describe))
                 .post(
                         "/admin/transactions/{id}/abort",
@@ -126,26 +126,26 @@ public final class AdminTransactionResource {
     private Future<ApiReply> list(ApiRequest request) {
         Page page = Page.of(request);
         states(request);
-        return nodes.askLeaders(LIST_HERE, request.withQuery(PAGED, "true"), InternalTopics.TRANSACTION_STATE)
+        return nodes.queryLeaders(LIST_HERE, request.withQuery(PAGED, "true"), InternalTopics.TRANSACTION_STATE)
                 .map(answers -> {
                     List<JsonObject> found = new ArrayList<>();
                     long omitted = 0;
-                    for (JsonObject row : answers.found()) {
+                    for (JsonObject row : answers.results()) {
                         if (row.containsKey(OMITTED)) {
                             omitted += row.getLong(OMITTED);
-                        } else if (isWanted(row.getString("transactional_id"), page, request.rights())) {
+                        } else if (isWanted(row.getString("transactional_id"), page, request.permissions())) {
                             found.add(row);
                         }
                     }
                     found.sort(OLDEST_FIRST);
                     return ApiReply.json(page.json("transactions", found, transaction -> transaction)
                             .put("total", found.size() + omitted)
-                            .put("unanswered", answers.unanswered()));
+                            .put("unanswered", answers.unresponsive()));
                 });
     }
 
     private static boolean isWanted(String id, Page page, CallerPermissions callerPermissions) {
-        return page.finds(id) && callerPermissions.see(ResourceKind.TRANSACTIONAL_ID, id);
+        return page.matches(id) && callerPermissions.canSee(ResourceKind.TRANSACTIONAL_ID, id);
     }
 
     private static Set<TransactionState> states(ApiRequest request) {
@@ -156,7 +156,7 @@ public final class AdminTransactionResource {
         if (name.equals("open")) {
             return OPEN;
         }
-        return Set.of(TransactionState.ofTitle(name)
+        return Set.of(TransactionState.ofLabel(name)
                 .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.BAD_PARAMETER,
                         "Invalid parameter state=" + name
@@ -169,7 +169,7 @@ public final class AdminTransactionResource {
                 .compose(outcome -> {
                     Page page = Page.of(request);
                     List<Listed> wanted = Problems.valueOf(outcome).transactions().stream()
-                            .filter(each -> isWanted(each.transactionalId(), page, request.rights()))
+                            .filter(each -> isWanted(each.transactionalId(), page, request.permissions()))
                             .toList();
                     List<Listed> listed = request.query().containsKey(PAGED)
                             ? TopN.of(wanted.stream(), page.end(), EARLIEST_FIRST)
@@ -177,7 +177,7 @@ public final class AdminTransactionResource {
                     return owners.of(
                                     listed.stream().map(Listed::transactionalId).toList())
                             .map(known -> {
-                                JsonArray rows = toJson(listed, known, request.rights());
+                                JsonArray rows = toJson(listed, known, request.permissions());
                                 int omitted = wanted.size() - listed.size();
                                 return ApiReply.json(
                                         omitted == 0 ? rows : rows.add(new JsonObject().put(OMITTED, omitted)));
@@ -205,7 +205,7 @@ public final class AdminTransactionResource {
         boolean open = OPEN.contains(transaction.state());
         return new JsonObject()
                 .put("transactional_id", id)
-                .put("state", transaction.state().title())
+                .put("state", transaction.state().label())
                 .put("open", open)
                 .put("producer_id", transaction.producer().producerId())
                 .put("producer_epoch", transaction.producer().epoch())
@@ -223,7 +223,7 @@ public final class AdminTransactionResource {
 
     private static List<TopicPartition> partitions(Transaction transaction, CallerPermissions callerPermissions) {
         return transaction.partitions().stream()
-                .filter(partition -> callerPermissions.seeTopic(partition.topic()))
+                .filter(partition -> callerPermissions.canSeeTopic(partition.topic()))
                 .toList();
     }
 
@@ -236,7 +236,7 @@ public final class AdminTransactionResource {
         return transactions.describe(id).compose(outcome -> {
             Transaction transaction = Problems.valueOf(outcome);
             JsonArray partitions = new JsonArray();
-            partitions(transaction, request.rights())
+            partitions(transaction, request.permissions())
                     .forEach(partition -> partitions.add(
                             new JsonObject().put("topic", partition.topic()).put("partition", partition.partition())));
             return owners.of(List.of(id))
@@ -244,7 +244,7 @@ public final class AdminTransactionResource {
                                     id,
                                     transaction,
                                     Optional.ofNullable(known.get(id)),
-                                    request.rights(),
+                                    request.permissions(),
                                     clock.nowMs())
                             .put("partitions", partitions));
         });
@@ -252,9 +252,9 @@ public final class AdminTransactionResource {
 
     /** Aborts a transaction by fencing its producer, as Kafka's admin clients do. */
     private Future<ApiReply> abort(ApiRequest request) {
-        boolean dryRun = request.querySwitch("dry_run");
+        boolean dryRun = request.queryFlag("dry_run");
         return describeHere(request).compose(standing -> {
-            if (!standing.getString("state").equals(TransactionState.ONGOING.title())) {
+            if (!standing.getString("state").equals(TransactionState.ONGOING.label())) {
                 throw new RequestRejectedException(
                         ProblemCode.ILLEGAL_STATE,
                         "Transactional ID '" + standing.getString("transactional_id")
@@ -271,7 +271,8 @@ public final class AdminTransactionResource {
 
     private Future<?> fence(JsonObject standing) {
         return transactions
-                .begin(standing.getString("transactional_id"), standing.getInteger("timeout_ms"), Optional.empty())
+                .initProducer(
+                        standing.getString("transactional_id"), standing.getInteger("timeout_ms"), Optional.empty())
                 .map(Problems::valueOf);
     }
 }

@@ -7,12 +7,12 @@ import io.millrace.http.ApiReply;
 import io.millrace.http.HealthCheck;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ScatterGather;
-import io.millrace.partition.disk.DiskHeadroom;
-import io.millrace.partition.disk.LowDiskSpaceState;
 import io.millrace.monitoring.DiskForecast;
 import io.millrace.monitoring.NodeHistory;
+import io.millrace.partition.disk.DiskHeadroom;
+import io.millrace.partition.disk.LowDiskSpaceState;
 import io.millrace.partition.logdir.LogDirService;
-import io.millrace.partition.logdir.LogDirService.LogDirFacts;
+import io.millrace.partition.logdir.LogDirService.LogDirDescription;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -52,16 +52,16 @@ public final class ClusterHealthResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        nodes.registerNow(HEALTH_HERE, request -> new JsonArray().add(healthHere()));
+        nodes.registerSync(HEALTH_HERE, request -> new JsonArray().add(healthHere()));
         nodes.register(DISKS_HERE, request -> disksHere().map(ApiReply::json));
         routes.get(
                         "/admin/health",
                         onCluster(DESCRIBE),
-                        request -> nodes.askAll(HEALTH_HERE, request).map(found -> found.reply("brokers")))
+                        request -> nodes.queryAll(HEALTH_HERE, request).map(found -> found.reply("brokers")))
                 .get(
                         "/admin/disks",
                         onCluster(DESCRIBE),
-                        request -> nodes.askAll(DISKS_HERE, request).map(found -> found.reply("disks")));
+                        request -> nodes.queryAll(DISKS_HERE, request).map(found -> found.reply("disks")));
     }
 
     private JsonObject healthHere() {
@@ -69,11 +69,11 @@ public final class ClusterHealthResource {
         JsonArray reasons = new JsonArray();
         checks.forEach(check -> reasons.add(new JsonObject()
                 .put("name", check.name())
-                .put("good", check.good())
+                .put("good", check.healthy())
                 .put("detail", check.detail())));
         return new JsonObject()
                 .put("broker", nodeId)
-                .put("ready", checks.stream().allMatch(HealthCheck::good))
+                .put("ready", checks.stream().allMatch(HealthCheck::healthy))
                 .put("reasons", reasons);
     }
 
@@ -89,7 +89,7 @@ public final class ClusterHealthResource {
         });
     }
 
-    private JsonObject disk(LogDirFacts directory, int index) {
+    private JsonObject disk(LogDirDescription directory, int index) {
         OptionalDouble hours = DiskForecast.hoursLeft(history, index, directory.usableBytes());
         Optional<DiskHeadroom> little = reserve.of(directory.path());
         return new JsonObject()
@@ -100,7 +100,7 @@ public final class ClusterHealthResource {
                 .put("offline_reason", directory.offlineReason().orElse(null))
                 .put(
                         "producers",
-                        little.map(room -> room.refuses() ? "refused" : "slowed")
+                        little.map(room -> room.rejectsWrites() ? "refused" : "slowed")
                                 .orElse("served"))
                 .put("advice", little.map(DiskHeadroom::describe).orElse(null))
                 .put("replicas", directory.replicas().size())

@@ -1,12 +1,12 @@
 package io.millrace.http.admin;
 
-import io.millrace.metadata.controller.AlterConfig;
-import io.millrace.metadata.controller.ConfigOperation;
 import io.millrace.common.config.ConfigValue;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.BodySchema;
 import io.millrace.http.JsonFields;
 import io.millrace.http.proxy.ConfigChanges;
+import io.millrace.metadata.controller.AlterConfig;
+import io.millrace.metadata.controller.ConfigOperation;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
@@ -15,15 +15,15 @@ import java.util.Map;
 
 /** Parses config change requests and renders their plans. Stateless. */
 final class ConfigRequests {
-    static final BodySchema BODY = BodySchema.object().needs("configs", BodySchema.settings());
+    static final BodySchema BODY = BodySchema.object().withRequired("configs", BodySchema.stringMap());
 
     private ConfigRequests() {}
 
     /** Parses a body such as {@code {"configs": {"key": "value", "other": null}}}. */
     static AlterConfig read(ApiRequest request, AlterConfig.Target target) {
         JsonFields body = request.json();
-        List<ConfigOperation> operations = ConfigChanges.of(body.settings("configs"));
-        body.end();
+        List<ConfigOperation> operations = ConfigChanges.of(body.stringMap("configs"));
+        body.rejectUnknownFields();
         return new AlterConfig(target, operations, false);
     }
 

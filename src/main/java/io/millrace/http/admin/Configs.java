@@ -30,7 +30,7 @@ final class Configs {
                 .put("default", value.key().defaultValue().orElse(null))
                 .put("source", value.source().name())
                 .put("type", value.key().type().name().toLowerCase(Locale.ROOT))
-                .put("allowed", value.key().allowed())
+                .put("allowed", value.key().validValues())
                 .put("dynamic", value.key().isDynamic())
                 .put("sensitive", sensitive)
                 .put("layers", layers)

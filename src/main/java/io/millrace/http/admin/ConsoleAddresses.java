@@ -14,7 +14,7 @@ import io.vertx.core.json.JsonObject;
  * it has no mutable state.
  */
 public final class ConsoleAddresses {
-    private static final String PLACE_HERE = "console-place";
+    private static final String LOCAL_ADDRESS = "console-place";
 
     private final HttpConfig http;
     private final ScatterGather nodes;
@@ -27,15 +27,15 @@ public final class ConsoleAddresses {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        nodes.registerNow(PLACE_HERE, request -> placeHere());
+        nodes.registerSync(LOCAL_ADDRESS, request -> localAddress());
         routes.get(
                 "/admin/consoles",
                 onCluster(DESCRIBE),
-                request -> nodes.ask(PLACE_HERE, request).map(found -> found.reply("consoles")));
+                request -> nodes.query(LOCAL_ADDRESS, request).map(found -> found.reply("consoles")));
     }
 
     /** Empty if the port is unknown. An empty host means all interfaces. */
-    private JsonArray placeHere() {
+    private JsonArray localAddress() {
         JsonArray places = new JsonArray();
         return http.port() <= 0
                 ? places

@@ -1,17 +1,17 @@
 package io.millrace.http.admin;
 
-import io.millrace.metadata.ClusterView;
 import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.ConsumerGroupDescribe;
 import io.millrace.coordinator.group.command.DescribeGroup;
 import io.millrace.coordinator.group.command.ShareGroupDescribe;
 import io.millrace.coordinator.group.command.StreamsGroupDescribe;
+import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
-import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.metadata.ClusterView;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -67,16 +67,16 @@ public final class GroupDescriptions {
     }
 
     /** Returns the group if it has no members. Guards changes that members would undo or prevent, in dry runs too. */
-    Future<JsonObject> withoutMembers(String groupId, CallerPermissions callerPermissions) {
+    Future<JsonObject> requireEmpty(String groupId, CallerPermissions callerPermissions) {
         return of(groupId, callerPermissions).map(group -> {
             if (!group.getJsonArray("members").isEmpty()) {
-                throw new RequestRejectedException(hasMembers(groupId));
+                throw new RequestRejectedException(notEmptyError(groupId));
             }
             return group;
         });
     }
 
-    static Problem hasMembers(String groupId) {
+    static Problem notEmptyError(String groupId) {
         return new Problem(
                 ProblemCode.ILLEGAL_STATE,
                 "Group '" + groupId

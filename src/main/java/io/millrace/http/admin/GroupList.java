@@ -1,20 +1,20 @@
 package io.millrace.http.admin;
 
-import io.millrace.metadata.InternalTopics;
 import io.millrace.common.TopN;
 import io.millrace.coordinator.group.command.ListGroups;
 import io.millrace.coordinator.group.command.ListGroups.ListedGroup;
 import io.millrace.coordinator.group.monitor.GroupSummary;
+import io.millrace.coordinator.group.service.GroupDiagnostics;
+import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.Page;
 import io.millrace.http.Problems;
 import io.millrace.http.cluster.ScatterGather;
-import io.millrace.security.access.ResourceKind;
+import io.millrace.metadata.InternalTopics;
 import io.millrace.monitoring.UnavailablePartitions;
-import io.millrace.coordinator.group.service.GroupDiagnostics;
-import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.security.access.ResourceKind;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -44,10 +44,10 @@ final class GroupList {
     private static final String AS_ROWS = "as_rows";
 
     /** The groups of a topic that one node reports. */
-    static final int MAX_OF_TOPIC = 10_000;
+    static final int MAX_GROUPS_PER_TOPIC = 10_000;
 
     private final GroupService groups;
-    private final GroupDiagnostics insight;
+    private final GroupDiagnostics diagnostics;
     private final Supplier<UnavailablePartitions> unavailable;
     private final ScatterGather nodes;
 
@@ -66,8 +66,8 @@ final class GroupList {
                 @Nullable GroupSummary summary,
                 UnavailablePartitions unavailable,
                 CallerPermissions callerPermissions) {
-            boolean unknown =
-                    summary != null && (!summary.hasLag() || unavailable.affect(summary, callerPermissions::seeTopic));
+            boolean unknown = summary != null
+                    && (!summary.hasLag() || unavailable.affectsLag(summary, callerPermissions::canSeeTopic));
             return summary == null
                     ? new Row(group.groupId(), group.state(), group.type(), group.protocolType(), null, null, null)
                     : new Row(
@@ -76,8 +76,8 @@ final class GroupList {
                             group.type(),
                             group.protocolType(),
                             (long) summary.members(),
-                            unknown ? null : summary.lag(callerPermissions::seeTopic),
-                            unknown ? null : summary.lagMs(callerPermissions::seeTopic));
+                            unknown ? null : summary.lag(callerPermissions::canSeeTopic),
+                            unknown ? null : summary.lagMs(callerPermissions::canSeeTopic));
         }
 
         static Row of(JsonArray row) {
@@ -137,11 +137,11 @@ final class GroupList {
 
     GroupList(
             GroupService groups,
-            GroupDiagnostics insight,
+            GroupDiagnostics diagnostics,
             Supplier<UnavailablePartitions> unavailable,
             ScatterGather nodes) {
         this.groups = groups;
-        this.insight = insight;
+        this.diagnostics = diagnostics;
         this.unavailable = unavailable;
         this.nodes = nodes;
     }
@@ -155,17 +155,17 @@ final class GroupList {
         Page page = Page.of(request);
         Comparator<Row> order = order(request);
         ApiRequest toNodes = request.withQuery(AS_ROWS, "true");
-        return nodes.askLeaders(LIST_HERE, toNodes, InternalTopics.CONSUMER_OFFSETS)
+        return nodes.queryLeaders(LIST_HERE, toNodes, InternalTopics.CONSUMER_OFFSETS)
                 .map(answers -> {
                     List<Row> rows = new ArrayList<>();
                     long total = 0;
-                    for (JsonObject found : answers.found()) {
+                    for (JsonObject found : answers.results()) {
                         if (found.containsKey("rows")) {
                             JsonArray ofNode = found.getJsonArray("rows");
                             IntStream.range(0, ofNode.size())
                                     .forEach(index -> rows.add(Row.of(ofNode.getJsonArray(index))));
                             total += found.getLong("total");
-                        } else if (isWanted(found.getString("group_id"), page, request.rights())) {
+                        } else if (isWanted(found.getString("group_id"), page, request.permissions())) {
                             rows.add(Row.of(found));
                             total++;
                         }
@@ -173,15 +173,15 @@ final class GroupList {
                     rows.sort(order);
                     return ApiReply.json(page.json("groups", rows, Row::toObject)
                             .put("total", total)
-                            .put("unanswered", answers.unanswered()));
+                            .put("unanswered", answers.unresponsive()));
                 });
     }
 
     private Future<ApiReply> listHere(ApiRequest request) {
         Page page = Page.of(request);
-        CallerPermissions callerPermissions = request.rights();
+        CallerPermissions callerPermissions = request.permissions();
         return groups.list(new ListGroups(Set.of(), Set.of())).map(outcome -> {
-            Map<String, GroupSummary> latest = insight.latest();
+            Map<String, GroupSummary> latest = diagnostics.summaries();
             List<ListedGroup> wanted = Problems.valueOf(outcome).groups().stream()
                     .filter(group -> isWanted(group.groupId(), page, callerPermissions))
                     .toList();
@@ -200,7 +200,7 @@ final class GroupList {
     }
 
     private static boolean isWanted(String groupId, Page page, CallerPermissions callerPermissions) {
-        return page.finds(groupId) && callerPermissions.see(ResourceKind.GROUP, groupId);
+        return page.matches(groupId) && callerPermissions.canSee(ResourceKind.GROUP, groupId);
     }
 
     private static Comparator<Row> order(ApiRequest request) {
@@ -212,13 +212,13 @@ final class GroupList {
                         .thenComparing(byName);
     }
 
-    /** This node's groups in a topic: at most {@link #MAX_OF_TOPIC}, those with the most members first. */
-    static Stream<JsonObject> ofTopic(GroupDiagnostics insight, String topic) {
-        Stream<GroupSummary> all = insight.latest().values().stream()
+    /** This node's groups in a topic: at most {@link #MAX_GROUPS_PER_TOPIC}, those with the most members first. */
+    static Stream<JsonObject> ofTopic(GroupDiagnostics diagnostics, String topic) {
+        Stream<GroupSummary> all = diagnostics.summaries().values().stream()
                 .filter(group -> group.topic(topic).isPresent());
         return TopN.of(
                         all,
-                        MAX_OF_TOPIC,
+                        MAX_GROUPS_PER_TOPIC,
                         Comparator.comparingInt(GroupSummary::members)
                                 .reversed()
                                 .thenComparing(GroupSummary::groupId))

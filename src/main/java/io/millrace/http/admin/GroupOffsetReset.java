@@ -6,16 +6,14 @@ import static io.millrace.http.BodySchema.object;
 import static io.millrace.http.BodySchema.oneOf;
 import static io.millrace.http.BodySchema.text;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.text.StreamsInternalTopics;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetFetch;
-import io.millrace.coordinator.group.command.OffsetFetch.FetchedPosition;
+import io.millrace.coordinator.group.command.OffsetFetch.FetchedOffset;
+import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.BodySchema;
@@ -27,11 +25,13 @@ import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.cluster.RoutedOffsets;
-import io.millrace.security.access.Operation;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.service.FetchIsolation;
 import io.millrace.partition.service.OffsetService.OffsetQuery;
 import io.millrace.partition.service.PartitionRef;
-import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -46,9 +46,9 @@ import java.util.Optional;
  * positions. Thread-safe because it has no mutable state.
  */
 public final class GroupOffsetReset {
-    static final BodySchema BODY = object().needs("topic", text())
+    static final BodySchema BODY = object().withRequired("topic", text())
             .with("partitions", listOf(number()))
-            .needs("to", oneOf("earliest", "latest", "offset", "timestamp", "shift"))
+            .withRequired("to", oneOf("earliest", "latest", "offset", "timestamp", "shift"))
             .with("offset", number())
             .with("by", number())
             .with("timestamp", number());
@@ -71,8 +71,8 @@ public final class GroupOffsetReset {
         this.cluster = cluster;
     }
 
-    private record Move(TopicRegistration topic, int partition, long offset) {
-        TopicPartition place() {
+    private record OffsetChange(TopicRegistration topic, int partition, long offset) {
+        TopicPartition topicPartition() {
             return new TopicPartition(topic.name(), partition);
         }
     }
@@ -83,27 +83,27 @@ public final class GroupOffsetReset {
      */
     Future<ApiReply> reset(ApiRequest request) {
         String groupId = request.pathParameter("group");
-        boolean dryRun = request.querySwitch("dry_run");
+        boolean dryRun = request.queryFlag("dry_run");
         JsonFields body = request.json();
-        TopicRegistration topic = topic(body.requiredText("topic"), request.rights());
+        TopicRegistration topic = topic(body.requiredText("topic"), request.permissions());
         List<Integer> partitions = partitions(topic, body.numbers("partitions"));
         String to = body.requiredText("to");
         Optional<Long> offset = body.number("offset", 0, Long.MAX_VALUE);
         Optional<Long> timestamp = body.number("timestamp", 0, Long.MAX_VALUE);
         Optional<Long> by = body.number("by", -Long.MAX_VALUE, Long.MAX_VALUE);
-        body.end();
-        List<Future<Move>> found = new ArrayList<>();
+        body.rejectUnknownFields();
+        List<Future<OffsetChange>> found = new ArrayList<>();
         for (int partition : partitions) {
             PartitionRef place = new PartitionRef(topic.id(), topic.name(), partition, -1);
             Future<Long> target = to.equals("shift")
                     ? shifted(groupId, place, required(by, "by"))
                     : target(place, to, offset, timestamp);
-            found.add(target.map(there -> new Move(topic, partition, there)));
+            found.add(target.map(there -> new OffsetChange(topic, partition, there)));
         }
-        boolean first = isPlanBeforeAllGroups(request);
-        Future<Void> idle = first ? Future.succeededFuture() : requireNoMembers(groupId, request.rights());
+        boolean first = isDryRunWithoutCoordinator(request);
+        Future<Void> idle = first ? Future.succeededFuture() : requireNoMembers(groupId, request.permissions());
         return idle.compose(none -> Future.all(found)).compose(all -> {
-            List<Move> moves = all.list();
+            List<OffsetChange> moves = all.list();
             Future<List<Long>> present = first
                     ? Future.succeededFuture(Collections.nCopies(moves.size(), OffsetFetch.NO_OFFSET))
                     : committed(groupId, moves);
@@ -111,23 +111,23 @@ public final class GroupOffsetReset {
                     .map(done -> ApiReply.json(new JsonObject()
                             .put("dry_run", dryRun)
                             .put("group_id", groupId)
-                            .put("positions", positions(before, moves))
-                            .put("states", new JsonArray(states(groupId, request.rights()))))));
+                            .put("positions", offsetsJson(before, moves))
+                            .put("states", new JsonArray(stateTopics(groupId, request.permissions()))))));
         });
     }
 
     /**
      * Returns whether this is a dry run in a cluster that has never had a group and therefore has no group coordinator.
      */
-    boolean isPlanBeforeAllGroups(ApiRequest request) {
-        return request.querySwitch("dry_run")
+    boolean isDryRunWithoutCoordinator(ApiRequest request) {
+        return request.queryFlag("dry_run")
                 && cluster.image().topic(InternalTopics.CONSUMER_OFFSETS).isEmpty();
     }
 
     /** A group that does not exist has no members, and is created with these offsets. */
     private Future<Void> requireNoMembers(String groupId, CallerPermissions callerPermissions) {
         return descriptions
-                .withoutMembers(groupId, callerPermissions)
+                .requireEmpty(groupId, callerPermissions)
                 .<Void>mapEmpty()
                 .recover(failure -> {
                     boolean absent = failure instanceof RequestRejectedException refused
@@ -137,14 +137,15 @@ public final class GroupOffsetReset {
     }
 
     /** Returns the group's current committed offsets. */
-    private Future<List<Long>> committed(String groupId, List<Move> moves) {
-        return committedAt(groupId, moves.stream().map(Move::place).toList());
+    private Future<List<Long>> committed(String groupId, List<OffsetChange> moves) {
+        return committedAt(
+                groupId, moves.stream().map(OffsetChange::topicPartition).toList());
     }
 
     private Future<List<Long>> committedAt(String groupId, List<TopicPartition> places) {
         return groups.submit(groupId, new OffsetFetch(groupId, Optional.empty(), -1, false, Optional.of(places)))
-                .map(outcome -> Problems.valueOf(outcome).positions().stream()
-                        .map(FetchedPosition::offset)
+                .map(outcome -> Problems.valueOf(outcome).offsets().stream()
+                        .map(FetchedOffset::offset)
                         .toList());
     }
 
@@ -176,7 +177,7 @@ public final class GroupOffsetReset {
         return switch (to) {
             case "earliest" -> offsets.find(place, new OffsetQuery.Earliest()).map(Problems::valueOf);
             case "latest" -> offsets.find(place, latest).map(Problems::valueOf);
-            case "offset" -> within(place, latest, required(offset, "offset"));
+            case "offset" -> clamp(place, latest, required(offset, "offset"));
             case "timestamp" ->
                 offsets.find(
                                 place,
@@ -204,7 +205,7 @@ public final class GroupOffsetReset {
                         "Group " + groupId + " has no committed offset to shift for " + partition + ".");
             }
             long wanted = by > 0 && now > Long.MAX_VALUE - by ? Long.MAX_VALUE : Math.max(0, now + by);
-            return within(place, new OffsetQuery.Latest(FetchIsolation.HIGH_WATERMARK), wanted);
+            return clamp(place, new OffsetQuery.Latest(FetchIsolation.HIGH_WATERMARK), wanted);
         });
     }
 
@@ -214,25 +215,26 @@ public final class GroupOffsetReset {
     }
 
     /** Clamps an offset to the readable range of the log. */
-    private Future<Long> within(PartitionRef place, OffsetQuery latest, long wanted) {
+    private Future<Long> clamp(PartitionRef place, OffsetQuery latest, long wanted) {
         return offsets.find(place, new OffsetQuery.Earliest())
                 .compose(first -> offsets.find(place, latest)
                         .map(end -> Math.max(Problems.valueOf(first), Math.min(Problems.valueOf(end), wanted))));
     }
 
-    private Future<Void> commit(String groupId, List<Move> moves) {
-        List<OffsetCommit.Position> positions = moves.stream()
-                .map(move -> new OffsetCommit.Position(move.topic().id(), move.place(), move.offset(), -1, ""))
+    private Future<Void> commit(String groupId, List<OffsetChange> moves) {
+        List<OffsetCommit.PartitionOffset> positions = moves.stream()
+                .map(move -> new OffsetCommit.PartitionOffset(
+                        move.topic().id(), move.topicPartition(), move.offset(), -1, ""))
                 .toList();
         OffsetCommit command = new OffsetCommit(groupId, "", Optional.empty(), -1, Optional.empty(), true, positions);
         return groups.submit(groupId, command).map(outcome -> {
             if (outcome instanceof Outcome.Refused<OffsetCommit.Reply> refused
-                    && refused.refusal().reason() == OperationError.Reason.UNKNOWN_MEMBER_ID) {
+                    && refused.error().reason() == OperationError.Reason.UNKNOWN_MEMBER_ID) {
                 throw new RequestRejectedException(
-                        GroupDescriptions.hasMembers(groupId)); // A member has joined in the meantime.
+                        GroupDescriptions.notEmptyError(groupId)); // A member has joined in the meantime.
             }
-            Problems.valueOf(outcome).positions().stream()
-                    .flatMap(stored -> stored.refusal().stream())
+            Problems.valueOf(outcome).partitions().stream()
+                    .flatMap(stored -> stored.error().stream())
                     .findFirst()
                     .ifPresent(operationError -> {
                         Problem problem = Problems.of(operationError);
@@ -243,10 +245,10 @@ public final class GroupOffsetReset {
     }
 
     /** Renders each new offset with the previous one, which is null if there was none. */
-    private static JsonArray positions(List<Long> before, List<Move> moves) {
+    private static JsonArray offsetsJson(List<Long> before, List<OffsetChange> moves) {
         JsonArray positions = new JsonArray();
         for (int index = 0; index < moves.size(); index++) {
-            Move move = moves.get(index);
+            OffsetChange move = moves.get(index);
             long now = before.get(index);
             positions.add(new JsonObject()
                     .put("topic", move.topic().name())
@@ -258,11 +260,11 @@ public final class GroupOffsetReset {
     }
 
     /** Returns the topics that hold a Kafka Streams application's state, which a reset does not change. */
-    private List<String> states(String groupId, CallerPermissions callerPermissions) {
+    private List<String> stateTopics(String groupId, CallerPermissions callerPermissions) {
         return StreamsInternalTopics.of(
                 groupId,
                 cluster.image().topicsByName().keySet().stream()
-                        .filter(callerPermissions::seeTopic)
+                        .filter(callerPermissions::canSeeTopic)
                         .toList());
     }
 }

@@ -1,6 +1,5 @@
 package io.millrace.http.admin;
 
-import io.millrace.metadata.ClusterImage;
 import io.millrace.coordinator.group.command.ConsumerGroupDescribe;
 import io.millrace.coordinator.group.command.DescribeGroup;
 import io.millrace.coordinator.group.command.RebalanceHistory;
@@ -8,6 +7,7 @@ import io.millrace.coordinator.group.command.StreamsGroupDescribe;
 import io.millrace.coordinator.group.event.TopicPartitions;
 import io.millrace.coordinator.group.monitor.GroupSummary;
 import io.millrace.http.CallerPermissions;
+import io.millrace.metadata.ClusterImage;
 import io.millrace.security.access.ResourceKind;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -19,18 +19,18 @@ final class GroupViews {
     private GroupViews() {}
 
     /** Filters out whatever the caller may not see. */
-    static JsonArray seen(JsonArray groups, CallerPermissions callerPermissions) {
+    static JsonArray filterVisible(JsonArray groups, CallerPermissions callerPermissions) {
         return new JsonArray(groups.stream()
-                .filter(group -> isSeen((JsonObject) group, callerPermissions))
+                .filter(group -> isVisible((JsonObject) group, callerPermissions))
                 .toList());
     }
 
-    static boolean isSeen(JsonObject group, CallerPermissions callerPermissions) {
-        return callerPermissions.see(ResourceKind.GROUP, group.getString("group_id"));
+    static boolean isVisible(JsonObject group, CallerPermissions callerPermissions) {
+        return callerPermissions.canSee(ResourceKind.GROUP, group.getString("group_id"));
     }
 
     static JsonObject toJson(ConsumerGroupDescribe.Reply group, ClusterImage all, CallerPermissions callerPermissions) {
-        ClusterImage image = all.seenBy(callerPermissions.access());
+        ClusterImage image = all.visibleTo(callerPermissions.access());
         JsonArray members = new JsonArray();
         group.members()
                 .forEach(member -> members.add(new JsonObject()
@@ -42,7 +42,7 @@ final class GroupViews {
                         .put(
                                 "topics",
                                 new JsonArray(member.subscribedTopicNames().stream()
-                                        .filter(callerPermissions::seeTopic)
+                                        .filter(callerPermissions::canSeeTopic)
                                         .toList()))
                         .put("assignment", assignment(member.assignment(), image))
                         .put("target", assignment(member.targetAssignment(), image))));
@@ -118,11 +118,11 @@ final class GroupViews {
         history.rebalances()
                 .forEach(rebalance -> rebalances.add(new JsonObject()
                         .put("generation", rebalance.generationId())
-                        .put("began_ms", rebalance.beganMs())
-                        .put("took_ms", rebalance.tookMs())
+                        .put("began_ms", rebalance.startMs())
+                        .put("took_ms", rebalance.durationMs())
                         .put("members", rebalance.memberCount())
                         .put("reasons", new JsonArray(rebalance.reasons()))
-                        .put("trouble", rebalance.trouble().orElse(null))));
+                        .put("trouble", rebalance.failureReason().orElse(null))));
         return new JsonObject().put("count", history.count()).put("rebalances", rebalances);
     }
 }

@@ -1,8 +1,8 @@
 package io.millrace.http.admin;
 
-import io.millrace.http.HealthCheck;
 import io.millrace.common.metrics.Exposition;
 import io.millrace.common.metrics.MetricsSource;
+import io.millrace.http.HealthCheck;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,7 +22,7 @@ public final class HealthMetrics implements MetricsSource {
     @Override
     public void addTo(Exposition out) {
         Map<String, Boolean> good = new TreeMap<>();
-        health.get().forEach(check -> good.merge(check.name(), check.good(), Boolean::logicalAnd));
+        health.get().forEach(check -> good.merge(check.name(), check.healthy(), Boolean::logicalAnd));
         out.gauge("millrace_health", "1 if the health check passes; /health/ready gives the reason for a failure");
         good.forEach((name, fine) -> out.sample(fine ? 1 : 0, "check", name));
     }

@@ -3,8 +3,6 @@ package io.millrace.http.admin;
 import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
-import io.millrace.metadata.BrokerRegistration;
-import io.millrace.metadata.ClusterView;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
@@ -14,6 +12,8 @@ import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.ClusterView;
 import io.millrace.monitoring.BrokerDiagnostics;
 import io.millrace.monitoring.NodeSample;
 import io.millrace.monitoring.PartitionRates.Rate;
@@ -38,25 +38,25 @@ public final class HistoryResource {
     private static final int TIMEOUT_MS = 5_000;
     private static final int MAX_TOPICS = 500;
 
-    private final TopicStats figures;
-    private final BrokerDiagnostics insight;
+    private final TopicStats topicStats;
+    private final BrokerDiagnostics diagnostics;
     private final ForwardedRequests forwarded;
     private final ScatterGather nodes;
     private final ClusterView cluster;
-    private final PeerHistoryCache kept;
+    private final PeerHistoryCache peerHistory;
     private final int nodeId;
 
     public HistoryResource(
-            TopicStats figures,
-            BrokerDiagnostics insight,
+            TopicStats topicStats,
+            BrokerDiagnostics diagnostics,
             ClusterView cluster,
             ForwardedRequests forwarded,
             ScatterGather nodes,
             int nodeId) {
         this.cluster = cluster;
-        this.kept = new PeerHistoryCache(cluster, forwarded, nodes, HISTORY);
-        this.figures = figures;
-        this.insight = insight;
+        this.peerHistory = new PeerHistoryCache(cluster, forwarded, nodes, HISTORY);
+        this.topicStats = topicStats;
+        this.diagnostics = diagnostics;
         this.forwarded = forwarded;
         this.nodes = nodes;
         this.nodeId = nodeId;
@@ -64,8 +64,8 @@ public final class HistoryResource {
 
     /** Adds the routes and starts caching the history of other brokers. */
     public void addTo(RouteTable.Builder routes, Vertx vertx) {
-        nodes.registerNow(HOT_HERE, request -> hotHere());
-        kept.start(vertx);
+        nodes.registerSync(HOT_HERE, request -> hotHere());
+        peerHistory.start(vertx);
         ApiHandler told = forwarded.byOwner(
                 HISTORY,
                 request -> Future.succeededFuture(broker(request)),
@@ -74,8 +74,8 @@ public final class HistoryResource {
         routes.get(
                         "/admin/brokers/{broker}/history",
                         onCluster(DESCRIBE),
-                        request -> isAway(broker(request))
-                                ? kept.of(
+                        request -> isUnreachable(broker(request))
+                                ? peerHistory.of(
                                         request,
                                         history(
                                                 broker(request),
@@ -93,7 +93,7 @@ public final class HistoryResource {
         return request.pathNumber("broker", ProblemCode.BROKER_NOT_FOUND);
     }
 
-    private boolean isAway(int node) {
+    private boolean isUnreachable(int node) {
         BrokerRegistration broker = cluster.image().brokers().get(node);
         return broker != null && !broker.reachable();
     }
@@ -101,8 +101,8 @@ public final class HistoryResource {
     private SampleRing ring(ApiRequest request) {
         String range = request.queryParameter("range").orElse("hour");
         return switch (range) {
-            case "hour" -> insight.history().hour();
-            case "day" -> insight.history().day();
+            case "hour" -> diagnostics.history().hour();
+            case "day" -> diagnostics.history().day();
             default ->
                 throw new RequestRejectedException(
                         ProblemCode.BAD_PARAMETER, "Invalid parameter range=" + range + ". Valid values: hour, day.");
@@ -154,7 +154,7 @@ public final class HistoryResource {
 
     private JsonArray hotHere() {
         JsonArray here = new JsonArray();
-        insight.history().rates().hottest().forEach(rate -> here.add(toJson(rate)));
+        diagnostics.history().rates().hottest().forEach(rate -> here.add(toJson(rate)));
         return here;
     }
 
@@ -170,19 +170,19 @@ public final class HistoryResource {
 
     private Future<ApiReply> hot(ApiRequest request) {
         long limit = request.queryNumber("limit", 20, 1, 100);
-        return nodes.ask(HOT_HERE, request).map(answers -> {
-            List<JsonObject> found = new ArrayList<>(answers.found());
-            found.removeIf(rate -> !request.rights().seeTopic(rate.getString("topic")));
+        return nodes.query(HOT_HERE, request).map(answers -> {
+            List<JsonObject> found = new ArrayList<>(answers.results());
+            found.removeIf(rate -> !request.permissions().canSeeTopic(rate.getString("topic")));
             found.sort(Comparator.comparing(
                     (JsonObject rate) -> rate.getDouble("bytes_in_per_s") + rate.getDouble("bytes_out_per_s"),
                     Comparator.reverseOrder()));
-            return new ScatterGather.Answers(found.stream().limit(limit).toList(), answers.unanswered())
+            return new ScatterGather.Responses(found.stream().limit(limit).toList(), answers.unresponsive())
                     .reply("partitions");
         });
     }
 
     private static List<RoutePermission> ofTopics(Map<String, String> path, Map<String, String> query) {
-        return TopicStats.named(query)
+        return TopicStats.requestedTopics(query)
                 .map(names -> names.stream()
                         .map(name -> RoutePermission.onTopic(DESCRIBE, name))
                         .toList())
@@ -190,13 +190,14 @@ public final class HistoryResource {
     }
 
     private Future<ApiReply> topics(ApiRequest request) {
-        List<String> names = TopicStats.named(request.query()).orElse(List.of());
+        List<String> names = TopicStats.requestedTopics(request.query()).orElse(List.of());
         if (names.isEmpty() || names.contains("") || names.size() > MAX_TOPICS) {
             throw new RequestRejectedException(
                     ProblemCode.BAD_PARAMETER,
                     "topics must be a comma-separated list of 1 to " + MAX_TOPICS + " topics.");
         }
-        return figures.of(names)
+        return topicStats
+                .of(names)
                 .map(topics -> ApiReply.json(
                         new JsonObject().put("topics", new JsonArray(List.copyOf(new TreeMap<>(topics).values())))));
     }

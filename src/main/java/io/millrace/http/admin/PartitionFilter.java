@@ -1,10 +1,10 @@
 package io.millrace.http.admin;
 
-import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.PartitionRegistration;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.PartitionRegistration;
 
 /** A filter for partition lists. */
 enum PartitionFilter {
@@ -27,7 +27,7 @@ enum PartitionFilter {
                         + ". Valid values: all, under_replicated, leaderless, reassigning, not_preferred.");
     }
 
-    boolean takes(ClusterImage image, PartitionRegistration partition) {
+    boolean matches(ClusterImage image, PartitionRegistration partition) {
         return switch (this) {
             case ALL -> true;
             case UNDER_REPLICATED -> Partitions.isUnderReplicated(partition);

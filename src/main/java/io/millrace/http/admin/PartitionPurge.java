@@ -20,7 +20,7 @@ final class PartitionPurge {
     private static final long TO_THE_END = -1;
 
     /** How long to wait for the ISR to apply the deletion. Shorter than the timeout of requests to other brokers. */
-    private static final int DELETION_MS = 4_000;
+    private static final int DELETE_TIMEOUT_MS = 4_000;
 
     private final OffsetService offsets;
 
@@ -28,7 +28,7 @@ final class PartitionPurge {
         this.offsets = offsets;
     }
 
-    Future<JsonObject> empty(PartitionRef place, boolean dryRun) {
+    Future<JsonObject> purge(PartitionRef place, boolean dryRun) {
         JsonObject plan = new JsonObject().put("partition", place.partition()).put("records", 0);
         return start(place)
                 .compose(start -> offsets.find(place, new OffsetQuery.Latest(FetchIsolation.HIGH_WATERMARK))
@@ -49,11 +49,11 @@ final class PartitionPurge {
 
     /** Counts the deleted records. All may be deleted even if a replica did not acknowledge in time. */
     private Future<JsonObject> delete(PartitionRef place, JsonObject plan, long start) {
-        return offsets.deleteRecords(place, TO_THE_END, DELETION_MS)
+        return offsets.deleteRecords(place, TO_THE_END, DELETE_TIMEOUT_MS)
                 .compose(deleted -> start(place).map(now -> {
                     plan.put("records", now - start).put("log_start_offset", now);
                     return deleted instanceof Outcome.Refused<Long> refused
-                            ? problem(plan, Problems.of(refused.refusal()))
+                            ? problem(plan, Problems.of(refused.error()))
                             : plan;
                 }));
     }

@@ -25,7 +25,7 @@ final class Partitions {
                 .put("offline_replicas", new JsonArray(List.copyOf(image.offlineReplicas(partition))))
                 .put("under_replicated", isUnderReplicated(partition));
         image.topic(topic)
-                .flatMap(registered -> image.tier(registered.id(), partition.partition()))
+                .flatMap(registered -> image.remoteLogRange(registered.id(), partition.partition()))
                 .ifPresent(mark -> shown.put("remote", toJson(mark)));
         return shown;
     }

@@ -1,12 +1,12 @@
 package io.millrace.http.admin;
 
-import io.millrace.metadata.BrokerRegistration;
-import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.ClusterView;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterView;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -39,7 +39,7 @@ final class PeerHistoryCache {
     private final ForwardedRequests forwarded;
     private final ScatterGather nodes;
     private final String handler;
-    private final Map<String, Buffer> kept = new ConcurrentHashMap<>();
+    private final Map<String, Buffer> cache = new ConcurrentHashMap<>();
 
     /** @param handler the name of the handler that returns a broker's own history */
     PeerHistoryCache(ClusterView cluster, ForwardedRequests forwarded, ScatterGather nodes, String handler) {
@@ -50,8 +50,8 @@ final class PeerHistoryCache {
     }
 
     void start(Vertx vertx) {
-        nodes.registerNow(KEPT_HERE, this::here);
-        vertx.setPeriodic(FIRST_MS, INTERVAL_MS, tick -> look());
+        nodes.registerSync(KEPT_HERE, this::here);
+        vertx.setPeriodic(FIRST_MS, INTERVAL_MS, tick -> refresh());
     }
 
     /** Returns the brokers whose history this broker caches: its predecessors, wrapping around. */
@@ -63,20 +63,20 @@ final class PeerHistoryCache {
                 .toList();
     }
 
-    private void look() {
+    private void refresh() {
         ClusterImage image = cluster.image();
         List<Integer> reachable = image.reachableBrokers().stream()
                 .map(BrokerRegistration::nodeId)
                 .toList();
-        kept.keySet()
+        cache.keySet()
                 .removeIf(key -> !image.brokers().containsKey(Integer.valueOf(key.substring(0, key.indexOf(' ')))));
         for (int node : neighbours(reachable, forwarded.nodeId())) {
             for (String range : List.of("hour", "day")) {
                 forwarded
-                        .onNode(node, handler, question(node, range), TIMEOUT_MS)
+                        .onNode(node, handler, historyRequest(node, range), TIMEOUT_MS)
                         .onSuccess(answer -> {
                             if (answer.status() == OK) {
-                                kept.put(node + " " + range, answer.body());
+                                cache.put(node + " " + range, answer.body());
                             }
                         })
                         .onFailure(away -> log.debug("Failed to fetch the metrics history of broker {}", node, away));
@@ -84,7 +84,7 @@ final class PeerHistoryCache {
         }
     }
 
-    private static ApiRequest question(int node, String range) {
+    private static ApiRequest historyRequest(int node, String range) {
         return new ApiRequest(
                 HttpMethod.GET,
                 "/admin/brokers/" + node + "/history",
@@ -95,15 +95,15 @@ final class PeerHistoryCache {
     }
 
     private JsonArray here(ApiRequest request) {
-        Buffer answer = kept.get(request.pathParameter("broker") + " "
+        Buffer answer = cache.get(request.pathParameter("broker") + " "
                 + request.queryParameter("range").orElse("hour"));
         return answer == null ? new JsonArray() : new JsonArray().add(answer.toJsonObject());
     }
 
     /** Returns the latest cached history of a broker that is down, or empty columns if there is none. */
     Future<ApiReply> of(ApiRequest request, JsonObject nothing) {
-        return nodes.ask(KEPT_HERE, request)
-                .map(answers -> ApiReply.json(answers.found().stream()
+        return nodes.query(KEPT_HERE, request)
+                .map(answers -> ApiReply.json(answers.results().stream()
                         .max(Comparator.comparing(PeerHistoryCache::endMs))
                         .orElse(nothing)));
     }

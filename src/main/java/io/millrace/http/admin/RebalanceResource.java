@@ -7,13 +7,6 @@ import static io.millrace.http.BodySchema.text;
 import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 
-import io.millrace.metadata.BrokerRegistration;
-import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.PartitionRegistration;
-import io.millrace.metadata.controller.placement.RebalanceProposal;
-import io.millrace.metadata.controller.placement.RebalanceProposal.Move;
-import io.millrace.metadata.controller.placement.RebalanceProposal.Place;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.JsonFields;
@@ -21,6 +14,13 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.controller.placement.RebalanceProposal;
+import io.millrace.metadata.controller.placement.RebalanceProposal.Move;
+import io.millrace.metadata.controller.placement.RebalanceProposal.PartitionName;
 import io.millrace.monitoring.LocalReplicas;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -53,38 +53,39 @@ public final class RebalanceResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        nodes.registerNow(SIZES_HERE, this::sizesHere);
+        nodes.registerSync(SIZES_HERE, this::sizesHere);
         routes.post("/admin/reassignments/proposal", onCluster(ALTER), this::propose)
-                .takes(object().needs(
+                .body(object().withRequired(
                                 "partitions",
-                                listOf(object().needs("topic", text()).needs("partition", number())))
+                                listOf(object().withRequired("topic", text()).withRequired("partition", number())))
                         .with("brokers", listOf(number()))
                         .with("replicas", number()))
-                .asking();
+                .readOnly();
     }
 
-    private record Wish(List<Place> places, List<Integer> brokers, Optional<Integer> replicas) {}
+    private record RebalanceRequest(
+            List<PartitionName> partitions, List<Integer> brokers, Optional<Integer> replicas) {}
 
     /**
      * Parses a body such as {@code {"partitions": [{"topic": "t", "partition": 0}], "brokers": [1, 2], "replicas": 2}}.
      * The last two fields are optional.
      */
-    private static Wish wish(ApiRequest request) {
+    private static RebalanceRequest parseRequest(ApiRequest request) {
         JsonFields body = request.json();
-        List<Place> places = new ArrayList<>();
+        List<PartitionName> places = new ArrayList<>();
         for (JsonFields partition : body.objects("partitions")) {
-            places.add(new Place(
+            places.add(new PartitionName(
                     partition.requiredText("topic"), (int) partition.requiredNumber("partition", 0, MAX_PARTITION)));
-            partition.end();
+            partition.rejectUnknownFields();
         }
         List<Integer> brokers = body.numbers("brokers");
         Optional<Integer> count = body.number("replicas", 1, Short.MAX_VALUE).map(Long::intValue);
-        body.end();
-        return new Wish(places, brokers, count);
+        body.rejectUnknownFields();
+        return new RebalanceRequest(places, brokers, count);
     }
 
     private Future<ApiReply> propose(ApiRequest request) {
-        Wish wish = wish(request);
+        RebalanceRequest wish = parseRequest(request);
         ClusterImage image = cluster.image();
         List<Integer> ready = RebalanceProposal.candidates(image);
         List<Integer> brokers = wish.brokers().isEmpty() ? ready : wish.brokers();
@@ -99,24 +100,25 @@ public final class RebalanceResource {
                     "Replication factor " + wish.replicas().get() + " is larger than the number of available brokers: "
                             + brokers + ".");
         }
-        RebalanceProposal proposal = RebalanceProposal.of(image, wish.places(), brokers, wish.replicas());
-        return nodes.ask(SIZES_HERE, request).map(answers -> {
-            Map<Place, Long> sizes = new HashMap<>();
-            answers.found().forEach(size -> sizes.put(place(size), size.getLong("size_bytes")));
+        RebalanceProposal proposal = RebalanceProposal.of(image, wish.partitions(), brokers, wish.replicas());
+        return nodes.query(SIZES_HERE, request).map(answers -> {
+            Map<PartitionName, Long> sizes = new HashMap<>();
+            answers.results().forEach(size -> sizes.put(parsePartition(size), size.getLong("size_bytes")));
             return ApiReply.json(toJson(image, proposal, sizes, brokers.size()));
         });
     }
 
-    private static Place place(JsonObject partition) {
-        return new Place(partition.getString("topic"), partition.getInteger("partition"));
+    private static PartitionName parsePartition(JsonObject partition) {
+        return new PartitionName(partition.getString("topic"), partition.getInteger("partition"));
     }
 
     private JsonArray sizesHere(ApiRequest request) {
-        Set<Place> wanted = new HashSet<>(wish(request).places());
+        Set<PartitionName> wanted = new HashSet<>(parseRequest(request).partitions());
         JsonArray sizes = new JsonArray();
-        for (String name : wanted.stream().map(Place::topic).collect(Collectors.toSet())) {
+        for (String name : wanted.stream().map(PartitionName::topic).collect(Collectors.toSet())) {
             cluster.image().topic(name).map(replicas::of).orElse(List.of()).stream()
-                    .filter(replica -> replica.serves() && wanted.contains(new Place(name, replica.partition())))
+                    .filter(replica ->
+                            replica.serves() && wanted.contains(new PartitionName(name, replica.partition())))
                     .forEach(replica -> sizes.add(new JsonObject()
                             .put("topic", name)
                             .put("partition", replica.partition())
@@ -126,25 +128,25 @@ public final class RebalanceResource {
     }
 
     private static JsonObject toJson(
-            ClusterImage image, RebalanceProposal proposal, Map<Place, Long> sizes, int brokers) {
+            ClusterImage image, RebalanceProposal proposal, Map<PartitionName, Long> sizes, int brokers) {
         JsonArray partitions = new JsonArray();
         long copiedBytes = 0;
         int moving = 0;
         for (Move move : proposal.moves()) {
-            long size = sizes.getOrDefault(move.place(), 0L);
+            long size = sizes.getOrDefault(move.partition(), 0L);
             copiedBytes += size
                     * move.to().stream()
                             .filter(node -> !move.from().contains(node))
                             .count();
             moving += move.from().equals(move.to()) ? 0 : 1;
             partitions.add(new JsonObject()
-                    .put("topic", move.place().topic())
-                    .put("partition", move.place().partition())
+                    .put("topic", move.partition().topic())
+                    .put("partition", move.partition().partition())
                     .put("leader", move.leader())
                     .put("from", new JsonArray(move.from()))
                     .put("to", new JsonArray(move.to()))
-                    .put("size_bytes", sizes.get(move.place()))
-                    .put("stays_because", obstacle(image, move, brokers).orElse(null)));
+                    .put("size_bytes", sizes.get(move.partition()))
+                    .put("stays_because", skipReason(image, move, brokers).orElse(null)));
         }
         return new JsonObject()
                 .put("partitions", partitions)
@@ -154,7 +156,7 @@ public final class RebalanceResource {
     }
 
     /** Returns why a partition is not moved, unless it is already in the right place. */
-    private static Optional<String> obstacle(ClusterImage image, Move move, int brokers) {
+    private static Optional<String> skipReason(ClusterImage image, Move move, int brokers) {
         int copies = move.from().size();
         if (!move.to().equals(move.from())) {
             return Optional.empty();
@@ -181,14 +183,14 @@ public final class RebalanceResource {
 
     /** Returns each broker's cluster-wide leader and replica counts, before and after. */
     private static JsonArray brokers(ClusterImage image, RebalanceProposal proposal) {
-        Map<Place, List<Integer>> moved = proposal.moves().stream()
+        Map<PartitionName, List<Integer>> moved = proposal.moves().stream()
                 .filter(move -> !move.to().equals(move.from()))
-                .collect(Collectors.toMap(Move::place, Move::to));
+                .collect(Collectors.toMap(Move::partition, Move::to));
         Map<Integer, int[]> counts = new HashMap<>();
         image.topicsByName()
                 .values()
                 .forEach(topic -> topic.partitions().forEach(partition -> {
-                    List<Integer> then = moved.get(new Place(topic.name(), partition.partition()));
+                    List<Integer> then = moved.get(new PartitionName(topic.name(), partition.partition()));
                     List<Integer> now = partition.targetReplicas();
                     count(counts, partition.leader(), 0);
                     count(counts, then == null ? partition.leader() : then.get(0), 1);

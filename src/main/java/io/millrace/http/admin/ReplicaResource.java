@@ -4,8 +4,6 @@ import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.Operation.READ;
 
-import io.millrace.metadata.PartitionRegistration;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError;
 import io.millrace.common.SegmentDescription;
 import io.millrace.http.ApiReply;
@@ -15,9 +13,11 @@ import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
-import io.millrace.http.proxy.TopicViews;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.proxy.TopicViews;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.monitoring.BrokerDiagnostics;
 import io.millrace.monitoring.KeyRanking.Ranking;
 import io.millrace.monitoring.LocalReplicas.Replica;
@@ -46,30 +46,30 @@ public final class ReplicaResource {
     private static final int MAX_KEY_BYTES = 64 << 20;
 
     private final TopicViews views;
-    private final BrokerDiagnostics insight;
+    private final BrokerDiagnostics diagnostics;
     private final ForwardedRequests forwarded;
     private final ScatterGather nodes;
-    private final Supplier<Optional<OperationError>> doubt;
+    private final Supplier<Optional<OperationError>> staleAclError;
     private final int nodeId;
 
-    /** @param doubt the reason why this broker's credentials and ACLs may be stale; normally empty */
+    /** @param staleAclError the reason why this broker's credentials and ACLs may be stale; normally empty */
     public ReplicaResource(
             TopicViews views,
-            BrokerDiagnostics insight,
+            BrokerDiagnostics diagnostics,
             ForwardedRequests forwarded,
             ScatterGather nodes,
-            Supplier<Optional<OperationError>> doubt,
+            Supplier<Optional<OperationError>> staleAclError,
             int nodeId) {
         this.views = views;
-        this.insight = insight;
+        this.diagnostics = diagnostics;
         this.forwarded = forwarded;
         this.nodes = nodes;
-        this.doubt = doubt;
+        this.staleAclError = staleAclError;
         this.nodeId = nodeId;
     }
 
     public void addTo(RouteTable.Builder routes) {
-        nodes.registerNow(REPLICAS_HERE, this::replicasHere);
+        nodes.registerSync(REPLICAS_HERE, this::replicasHere);
         routes.get("/admin/topics/{topic}/replicas", onTopic(DESCRIBE), this::replicas)
                 .get(
                         "/admin/topics/{topic}/partitions/{partition}/segments",
@@ -88,7 +88,7 @@ public final class ReplicaResource {
 
     private JsonArray replicasHere(ApiRequest request) {
         JsonArray here = new JsonArray();
-        for (Replica replica : insight.replicas().of(views.topic(request))) {
+        for (Replica replica : diagnostics.replicas().of(views.topic(request))) {
             here.add(new JsonObject()
                     .put("partition", replica.partition())
                     .put("broker", nodeId)
@@ -113,13 +113,13 @@ public final class ReplicaResource {
                 .distinct()
                 .sorted()
                 .toList();
-        return nodes.ask(REPLICAS_HERE, request, homes).map(answers -> {
-            if (!request.rights()
-                    .have(RoutePermission.onCluster(DESCRIBE))) { // Paths describe the host, not the topic.
-                answers.found().forEach(replica -> replica.remove("directory"));
+        return nodes.query(REPLICAS_HERE, request, homes).map(answers -> {
+            if (!request.permissions()
+                    .has(RoutePermission.onCluster(DESCRIBE))) { // Paths describe the host, not the topic.
+                answers.results().forEach(replica -> replica.remove("directory"));
             }
             Map<Integer, List<JsonObject>> byPartition = new HashMap<>();
-            answers.found()
+            answers.results()
                     .forEach(replica -> byPartition
                             .computeIfAbsent(replica.getInteger("partition"), first -> new ArrayList<>())
                             .add(replica));
@@ -130,7 +130,7 @@ public final class ReplicaResource {
             return ApiReply.json(new JsonObject()
                     .put("topic", topic.name())
                     .put("partitions", partitions)
-                    .put("unanswered", answers.unanswered()));
+                    .put("unanswered", answers.unresponsive()));
         });
     }
 
@@ -184,7 +184,7 @@ public final class ReplicaResource {
 
     private Future<ApiReply> segments(ApiRequest request) {
         int partition = views.partition(request).partition();
-        return insight.replicas().segments(views.topic(request), partition).map(outcome -> {
+        return diagnostics.replicas().segments(views.topic(request), partition).map(outcome -> {
             JsonArray segments = new JsonArray();
             for (SegmentDescription segment : Problems.valueOf(outcome)) {
                 segments.add(new JsonObject()
@@ -205,11 +205,12 @@ public final class ReplicaResource {
     }
 
     private Future<ApiReply> keys(ApiRequest request) {
-        Problems.requireNone(doubt.get());
+        Problems.throwIfPresent(staleAclError.get());
         int partition = views.partition(request).partition();
         int maxBytes = (int) request.queryNumber("max_bytes", 8 << 20, 1, MAX_KEY_BYTES);
         int limit = (int) request.queryNumber("limit", 20, 1, 100);
-        return insight.keys()
+        return diagnostics
+                .keys()
                 .of(views.topic(request), partition, maxBytes, limit)
                 .map(outcome -> ApiReply.json(toJson(Problems.valueOf(outcome))
                         .put("topic", request.pathParameter("topic"))
@@ -220,7 +221,7 @@ public final class ReplicaResource {
         JsonArray keys = new JsonArray();
         ranking.keys()
                 .forEach(counted -> keys.add(
-                        toJson(counted.thing()).put("records", counted.count()).put("error", counted.error())));
+                        toJson(counted.item()).put("records", counted.count()).put("error", counted.error())));
         return new JsonObject()
                 .put("from_offset", ranking.fromOffset())
                 .put("to_offset", ranking.toOffset())
@@ -247,6 +248,6 @@ public final class ReplicaResource {
         return new JsonObject()
                 .put("key", text)
                 .put("key_base64", Base64.getEncoder().encodeToString(bytes))
-                .put("key_cut", key.cut());
+                .put("key_cut", key.truncated());
     }
 }

@@ -1,19 +1,19 @@
 package io.millrace.http.admin;
 
+import io.millrace.common.RecordAmount;
+import io.millrace.common.TopicId;
+import io.millrace.common.config.TopicConfig;
+import io.millrace.feature.tiering.runtime.RemoteRetentionEstimator;
+import io.millrace.http.ApiReply;
+import io.millrace.http.ApiRequest;
+import io.millrace.http.cluster.ScatterGather;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
 import io.millrace.metadata.MetadataChange.TopicConfigChanged;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.RecordAmount;
-import io.millrace.common.TopicId;
-import io.millrace.common.config.TopicConfig;
-import io.millrace.http.ApiReply;
-import io.millrace.http.ApiRequest;
-import io.millrace.http.cluster.ScatterGather;
-import io.millrace.monitoring.LocalReplicas;
 import io.millrace.metadata.service.ConfigService;
-import io.millrace.feature.tiering.runtime.RemoteRetentionEstimator;
+import io.millrace.monitoring.LocalReplicas;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
@@ -37,16 +37,16 @@ public final class RetentionEffects {
     private final ClusterView cluster;
     private final ConfigService configs;
     private final LocalReplicas replicas;
-    private final Optional<RemoteRetentionEstimator> store;
+    private final Optional<RemoteRetentionEstimator> remoteEstimator;
     private final ScatterGather nodes;
 
     public RetentionEffects(
             ClusterView cluster,
             ConfigService configs,
             LocalReplicas replicas,
-            Optional<RemoteRetentionEstimator> store,
+            Optional<RemoteRetentionEstimator> remoteEstimator,
             ScatterGather nodes) {
-        this.store = store;
+        this.remoteEstimator = remoteEstimator;
         this.cluster = cluster;
         this.configs = configs;
         this.replicas = replicas;
@@ -66,14 +66,14 @@ public final class RetentionEffects {
                 Map.of(),
                 Map.of(),
                 toJson(change).toBuffer());
-        return nodes.ask(HERE, question).map(answers -> {
+        return nodes.query(HERE, question).map(answers -> {
             Map<String, JsonObject> topics = new TreeMap<>();
-            answers.found()
+            answers.results()
                     .forEach(found -> topics.merge(
                             found.getString("topic") + " " + found.getString("how"), found, RetentionEffects::sum));
             return new JsonObject()
                     .put("losses", new JsonArray(List.copyOf(topics.values())))
-                    .put("unanswered", answers.unanswered());
+                    .put("unanswered", answers.unresponsive());
         });
     }
 
@@ -113,14 +113,14 @@ public final class RetentionEffects {
             TopicConfig now = configs.effective(topic);
             TopicConfig then = after.apply(topic);
             if (then.cleanupCompact() && !now.cleanupCompact()) {
-                looked.add(Future.succeededFuture(loss(topic, "compact", replicas.held(topic))));
+                looked.add(Future.succeededFuture(loss(topic, "compact", replicas.leaderData(topic))));
             }
-            if (now.tier().enabled() && then.tier().isTurnedOff()) {
-                looked.add(Future.succeededFuture(loss(topic, "store", replicas.onlyInStore(topic))));
+            if (now.tier().enabled() && then.tier().deletesRemoteData()) {
+                looked.add(Future.succeededFuture(loss(topic, "store", replicas.remoteOnlyData(topic))));
             }
             if (deletesMore(now, then)) {
-                Future<RecordAmount> expiring = store.filter(
-                                stored -> now.tier().enabled())
+                Future<RecordAmount> expiring = remoteEstimator
+                        .filter(stored -> now.tier().enabled())
                         .map(stored -> stored.expiring(topic, now, then))
                         .orElseGet(() -> replicas.expiring(topic, now, then));
                 looked.add(expiring.map(amount -> loss(topic, "delete", amount)));

@@ -3,12 +3,12 @@ package io.millrace.http.admin;
 import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.RouteTable;
-import io.millrace.http.proxy.TopicViews;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.proxy.TopicViews;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.monitoring.LogTimes;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -39,7 +39,7 @@ public final class TimelineResource {
     public void addTo(RouteTable.Builder routes) {
         nodes.register(
                 SPAN_HERE,
-                request -> times.span(views.topic(request)).map(span -> {
+                request -> times.timeRange(views.topic(request)).map(span -> {
                     JsonArray found = new JsonArray();
                     span.ifPresent(there -> found.add(
                             new JsonObject().put("from_ms", there.fromMs()).put("to_ms", there.toMs())));
@@ -52,16 +52,16 @@ public final class TimelineResource {
     private Future<ApiReply> timeline(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
         int buckets = (int) request.queryNumber("buckets", BUCKETS, 1, MAX_BUCKETS);
-        return nodes.askLeadersOf(SPAN_HERE, request, topic).compose(spans -> {
-            if (spans.found().isEmpty()) {
+        return nodes.queryLeadersOf(SPAN_HERE, request, topic).compose(spans -> {
+            if (spans.results().isEmpty()) {
                 return Future.succeededFuture(ApiReply.json(
-                        new JsonObject().put("records", new JsonArray()).put("unanswered", spans.unanswered())));
+                        new JsonObject().put("records", new JsonArray()).put("unanswered", spans.unresponsive())));
             }
-            long first = spans.found().stream()
+            long first = spans.results().stream()
                     .mapToLong(span -> span.getLong("from_ms"))
                     .min()
                     .orElseThrow();
-            long last = spans.found().stream()
+            long last = spans.results().stream()
                     .mapToLong(span -> span.getLong("to_ms"))
                     .max()
                     .orElseThrow();
@@ -81,9 +81,9 @@ public final class TimelineResource {
         query.put("buckets", Integer.toString(buckets));
         ApiRequest question = new ApiRequest(
                 request.method(), request.target(), request.path(), query, request.headers(), request.body());
-        return nodes.askLeadersOf(COUNT_HERE, question, topic).map(answers -> {
+        return nodes.queryLeadersOf(COUNT_HERE, question, topic).map(answers -> {
             long[] sum = new long[buckets];
-            for (JsonObject node : answers.found()) {
+            for (JsonObject node : answers.results()) {
                 JsonArray records = node.getJsonArray("records");
                 for (int bucket = 0; bucket < buckets; bucket++) {
                     sum[bucket] += records.getLong(bucket);
@@ -97,7 +97,7 @@ public final class TimelineResource {
                     .put("from_ms", from)
                     .put("bucket_ms", bucketMs)
                     .put("records", records)
-                    .put("unanswered", answers.unanswered());
+                    .put("unanswered", answers.unresponsive());
         });
     }
 
@@ -105,7 +105,7 @@ public final class TimelineResource {
         long from = request.queryNumber("from", 0, 0, Long.MAX_VALUE);
         long bucketMs = request.queryNumber("bucket_ms", 1, 1, Long.MAX_VALUE);
         int buckets = (int) request.queryNumber("buckets", BUCKETS, 1, MAX_BUCKETS + 1);
-        return times.volume(views.topic(request), from, bucketMs, buckets).map(counts -> {
+        return times.recordCounts(views.topic(request), from, bucketMs, buckets).map(counts -> {
             JsonArray records = new JsonArray();
             for (long count : counts) {
                 records.add(count);

@@ -1,7 +1,7 @@
 package io.millrace.http.admin;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.http.ApiRequest;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
@@ -17,7 +17,7 @@ record TopicOrder(Sorting sorting) {
     }
 
     /** Returns whether sorting requires metrics in addition to metadata. */
-    boolean needsFigures() {
+    boolean needsMetrics() {
         return !List.of("name", "partitions").contains(sorting.by());
     }
 

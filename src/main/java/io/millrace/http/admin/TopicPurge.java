@@ -3,17 +3,17 @@ package io.millrace.http.admin;
 import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.DELETE;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
-import io.millrace.metadata.PartitionRegistration;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
-import io.millrace.http.proxy.TopicViews;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.proxy.TopicViews;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.service.OffsetService;
 import io.millrace.partition.service.PartitionRef;
 import io.vertx.core.Future;
@@ -34,7 +34,7 @@ public final class TopicPurge {
     private final TopicViews views;
     private final PartitionPurge partitions;
     private final ScatterGather nodes;
-    private final TopicUsage use;
+    private final TopicUsage topicUsage;
     private final int nodeId;
 
     /**
@@ -42,37 +42,39 @@ public final class TopicPurge {
      *
      * @param offsets rejects deletions if the broker's HTTP API is read-only
      */
-    public TopicPurge(ClusterView cluster, OffsetService offsets, ScatterGather nodes, TopicUsage use, int nodeId) {
+    public TopicPurge(
+            ClusterView cluster, OffsetService offsets, ScatterGather nodes, TopicUsage topicUsage, int nodeId) {
         this.cluster = cluster;
         this.views = new TopicViews(cluster);
         this.partitions = new PartitionPurge(offsets);
         this.nodes = nodes;
-        this.use = use;
+        this.topicUsage = topicUsage;
         this.nodeId = nodeId;
     }
 
     public void addTo(RouteTable.Builder routes) {
-        nodes.register(EMPTY_HERE, this::emptyHere);
-        routes.post("/admin/topics/{topic}/empty", onTopic(DELETE), this::empty, "dry_run");
+        nodes.register(EMPTY_HERE, this::purgeLocal);
+        routes.post("/admin/topics/{topic}/empty", onTopic(DELETE), this::purge, "dry_run");
     }
 
-    private Future<ApiReply> empty(ApiRequest request) {
+    private Future<ApiReply> purge(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
         if (InternalTopics.contains(topic.name())) {
             throw new RequestRejectedException(
                     ProblemCode.NOT_ALLOWED,
                     topic.name() + " is an internal topic. Only brokers can write or delete its records.");
         }
-        boolean dryRun = request.querySwitch("dry_run");
+        boolean dryRun = request.queryFlag("dry_run");
         List<Integer> leaders = topic.partitions().stream()
                 .filter(PartitionRegistration::hasLeader)
                 .map(PartitionRegistration::leader)
                 .distinct()
                 .sorted()
                 .toList();
-        Future<JsonObject> used = dryRun ? use.of(topic, request.rights()) : Future.succeededFuture(new JsonObject());
-        return nodes.ask(EMPTY_HERE, request, leaders).compose(answers -> {
-            List<JsonObject> partitions = new ArrayList<>(answers.found());
+        Future<JsonObject> used =
+                dryRun ? topicUsage.of(topic, request.permissions()) : Future.succeededFuture(new JsonObject());
+        return nodes.query(EMPTY_HERE, request, leaders).compose(answers -> {
+            List<JsonObject> partitions = new ArrayList<>(answers.results());
             partitions.sort(Comparator.comparing(partition -> partition.getInteger("partition")));
             long records = partitions.stream()
                     .mapToLong(partition -> partition.getLong("records", 0L))
@@ -87,13 +89,13 @@ public final class TopicPurge {
         });
     }
 
-    private Future<ApiReply> emptyHere(ApiRequest request) {
+    private Future<ApiReply> purgeLocal(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
-        boolean dryRun = request.querySwitch("dry_run");
+        boolean dryRun = request.queryFlag("dry_run");
         List<Future<JsonObject>> emptied = cluster.image().topic(topic.id()).orElse(topic).partitions().stream()
                 .filter(partition -> partition.leader() == nodeId)
                 .map(partition ->
-                        partitions.empty(new PartitionRef(topic.id(), topic.name(), partition.partition(), -1), dryRun))
+                        partitions.purge(new PartitionRef(topic.id(), topic.name(), partition.partition(), -1), dryRun))
                 .toList();
         return Future.all(emptied).map(all -> ApiReply.json(new JsonArray(all.<JsonObject>list())));
     }

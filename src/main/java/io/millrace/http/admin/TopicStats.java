@@ -1,9 +1,9 @@
 package io.millrace.http.admin;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.monitoring.BrokerDiagnostics;
 import io.millrace.monitoring.LocalReplicas;
 import io.millrace.monitoring.LocalReplicas.Replica;
@@ -39,35 +39,38 @@ public final class TopicStats {
         this.replicas = insight.replicas();
         this.rates = insight.history().rates();
         this.nodes = nodes;
-        nodes.registerNow(HERE, this::here);
+        nodes.registerSync(HERE, this::here);
     }
 
     /**
      * Returns the topics named in a query, or empty if the parameter is absent. This is the only place that parses
      * them.
      */
-    static Optional<List<String>> named(Map<String, String> query) {
+    static Optional<List<String>> requestedTopics(Map<String, String> query) {
         return Optional.ofNullable(query.get("topics")).map(names -> List.of(names.split(",", -1)));
     }
 
     /** Returns the metrics of all topics, by name. */
     Future<Map<String, JsonObject>> ofAll() {
-        return ask(Map.of());
+        return gather(Map.of());
     }
 
     /** Returns the metrics of the given topics, by name. Unknown topics are omitted. */
     Future<Map<String, JsonObject>> of(List<String> names) {
-        return names.isEmpty() ? Future.succeededFuture(Map.of()) : ask(Map.of("topics", String.join(",", names)));
+        return names.isEmpty() ? Future.succeededFuture(Map.of()) : gather(Map.of("topics", String.join(",", names)));
     }
 
-    private Future<Map<String, JsonObject>> ask(Map<String, String> query) {
+    private Future<Map<String, JsonObject>> gather(Map<String, String> query) {
         ApiRequest question =
                 new ApiRequest(HttpMethod.GET, "/admin/topic-figures", Map.of(), query, Map.of(), Buffer.buffer());
-        return nodes.ask(HERE, question).map(answers -> {
+        return nodes.query(HERE, question).map(answers -> {
             Map<String, JsonObject> topics = new HashMap<>();
-            answers.found().forEach(figures -> topics.merge(figures.getString("topic"), figures, TopicStats::sum));
+            answers.results().forEach(figures -> topics.merge(figures.getString("topic"), figures, TopicStats::sum));
             topics.forEach((name, sums) -> {
-                if (cluster.image().topic(name).filter(answers::cover).isEmpty()) {
+                if (cluster.image()
+                        .topic(name)
+                        .filter(answers::coversAllLeaders)
+                        .isEmpty()) {
                     RATES.forEach(sums::putNull);
                     SIZES.forEach(sums::putNull);
                 }
@@ -90,7 +93,7 @@ public final class TopicStats {
 
     /** Skips topics that have been deleted in the meantime. */
     private Collection<TopicRegistration> chosen(ApiRequest request) {
-        Optional<List<String>> names = named(request.query());
+        Optional<List<String>> names = requestedTopics(request.query());
         return names.isEmpty()
                 ? cluster.image().topicsByName().values()
                 : names.get().stream()

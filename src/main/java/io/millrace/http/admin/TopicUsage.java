@@ -1,20 +1,20 @@
 package io.millrace.http.admin;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.ActiveProducer;
 import io.millrace.common.Outcome;
 import io.millrace.common.RecordAmount;
+import io.millrace.coordinator.group.service.GroupDiagnostics;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.cluster.ScatterGather;
-import io.millrace.partition.service.PartitionRef;
-import io.millrace.partition.service.ProducerStateService;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.monitoring.BrokerDiagnostics;
 import io.millrace.monitoring.PartitionRates.Rate;
-import io.millrace.coordinator.group.service.GroupDiagnostics;
+import io.millrace.partition.service.PartitionRef;
+import io.millrace.partition.service.ProducerStateService;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -68,16 +68,16 @@ public final class TopicUsage {
     Future<JsonObject> of(TopicRegistration topic, CallerPermissions callerPermissions) {
         ApiRequest question = new ApiRequest(
                 HttpMethod.GET, "/admin/topic-use", Map.of("topic", topic.name()), Map.of(), Map.of(), Buffer.buffer());
-        return nodes.askLeaders(HERE, question, topic.name(), InternalTopics.CONSUMER_OFFSETS)
+        return nodes.queryLeaders(HERE, question, topic.name(), InternalTopics.CONSUMER_OFFSETS)
                 .map(answers -> {
-                    JsonObject use = sum(answers.found()).put("unanswered", answers.unanswered());
-                    if (!answers.cover(topic)) {
+                    JsonObject use = sum(answers.results()).put("unanswered", answers.unresponsive());
+                    if (!answers.coversAllLeaders(topic)) {
                         use.putNull("records")
                                 .putNull("bytes")
                                 .putNull("records_in_per_s")
                                 .putNull("producers");
                     }
-                    return use.put("groups", GroupViews.seen(use.getJsonArray("groups"), callerPermissions));
+                    return use.put("groups", GroupViews.filterVisible(use.getJsonArray("groups"), callerPermissions));
                 });
     }
 
@@ -106,7 +106,7 @@ public final class TopicUsage {
                 cluster.image().topic(request.pathParameter("topic")).orElseThrow();
         JsonArray reading = new JsonArray();
         GroupList.ofTopic(groups, topic.name()).forEach(reading::add);
-        RecordAmount held = insight.replicas().held(topic);
+        RecordAmount held = insight.replicas().leaderData(topic);
         Rate none = new Rate(topic.name(), Rate.ALL, 0, 0, 0);
         Rate rate = insight.history().rates().topics().getOrDefault(topic.name(), none);
         return producersOf(topic)

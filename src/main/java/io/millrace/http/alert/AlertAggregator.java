@@ -1,13 +1,13 @@
 package io.millrace.http.alert;
 
-import io.millrace.metadata.BrokerRegistration;
-import io.millrace.metadata.ClusterView;
 import io.millrace.common.Clock;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.cluster.ScatterGather;
-import io.millrace.monitoring.QuorumStatus;
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.service.ConfigService;
+import io.millrace.monitoring.QuorumStatus;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -32,7 +32,7 @@ public final class AlertAggregator {
 
     private final ClusterView cluster;
     private final Supplier<QuorumStatus> quorum;
-    private final LocalAlertDetector here;
+    private final LocalAlertDetector localDetector;
     private final ConfigService configs;
     private final ScatterGather nodes;
     private final Clock clock;
@@ -50,14 +50,14 @@ public final class AlertAggregator {
     public AlertAggregator(
             ClusterView cluster,
             Supplier<QuorumStatus> quorum,
-            LocalAlertDetector here,
+            LocalAlertDetector localDetector,
             ConfigService configs,
             ScatterGather nodes,
             Clock clock,
             LongSupplier nowMs) {
         this.cluster = cluster;
         this.quorum = quorum;
-        this.here = here;
+        this.localDetector = localDetector;
         this.configs = configs;
         this.nodes = nodes;
         this.clock = clock;
@@ -68,10 +68,10 @@ public final class AlertAggregator {
 
     /** Starts the periodic checks of brokers, partitions and local state, and starts serving other brokers. */
     public void start(Vertx vertx, long intervalMs) {
-        nodes.register(HERE, request -> here.look(afterMs).map(ApiReply::json));
+        nodes.register(HERE, request -> localDetector.detect(afterMs).map(ApiReply::json));
         vertx.setPeriodic(intervalMs, look -> {
-            conditions.look(cluster.image(), clock.nowNanos(), nowMs.getAsLong());
-            here.look(afterMs);
+            conditions.check(cluster.image(), clock.nowNanos(), nowMs.getAsLong());
+            localDetector.detect(afterMs);
             noQuorum();
         });
     }
@@ -79,46 +79,46 @@ public final class AlertAggregator {
     /**
      * All current findings, grouped by status. Immutable.
      *
-     * @param heard the brokers that responded
+     * @param responded the brokers that responded
      */
     record Findings(
             long timeMs,
             List<JsonObject> alerts,
-            List<JsonObject> young,
+            List<JsonObject> pending,
             List<JsonObject> notices,
-            List<Integer> silent,
-            List<Integer> heard) {
+            List<Integer> unresponsive,
+            List<Integer> responded) {
         Findings {
             alerts = List.copyOf(alerts);
-            young = List.copyOf(young);
+            pending = List.copyOf(pending);
             notices = List.copyOf(notices);
-            silent = List.copyOf(silent);
-            heard = List.copyOf(heard);
+            unresponsive = List.copyOf(unresponsive);
+            responded = List.copyOf(responded);
         }
 
         ApiReply reply() {
             return ApiReply.json(new JsonObject()
                     .put("time_ms", timeMs)
                     .put("alerts", new JsonArray(alerts))
-                    .put("young", new JsonArray(young))
+                    .put("young", new JsonArray(pending))
                     .put("notices", new JsonArray(notices))
-                    .put("unanswered", new JsonArray(silent)));
+                    .put("unanswered", new JsonArray(unresponsive)));
         }
     }
 
     /** Returns the current findings. Muted alerts have {@code muted} and {@code muted_until_ms} set. */
-    Future<Findings> standing() {
+    Future<Findings> findings() {
         ApiRequest question =
                 new ApiRequest(HttpMethod.GET, "/admin/alerts", Map.of(), Map.of(), Map.of(), Buffer.buffer());
-        conditions.look(cluster.image(), clock.nowNanos(), nowMs.getAsLong());
+        conditions.check(cluster.image(), clock.nowNanos(), nowMs.getAsLong());
         List<Integer> asked = cluster.image().reachableBrokers().stream()
                 .map(BrokerRegistration::nodeId)
                 .toList();
-        return nodes.ask(HERE, question, asked).map(answers -> {
+        return nodes.query(HERE, question, asked).map(answers -> {
             List<JsonObject> all = new ArrayList<>(noQuorum());
             all.addAll(conditions.found());
-            all.addAll(answers.found());
-            all.addAll(silent(answers.unanswered()));
+            all.addAll(answers.results());
+            all.addAll(unresponsiveAlerts(answers.unresponsive()));
             MutedAlerts muted = MutedAlerts.of(configs.effective().alerts().muted());
             List<JsonObject> marked = all.stream()
                     .map(alert -> alert.copy().put("name", Alerts.name(alert)))
@@ -128,16 +128,16 @@ public final class AlertAggregator {
                                     .put("muted_until_ms", mute.untilMs().orElse(null)))
                             .orElse(alert))
                     .toList();
-            Predicate<JsonObject> young = Alerts::isYoung;
+            Predicate<JsonObject> young = Alerts::isPending;
             Predicate<JsonObject> notice = Alerts::isNotice;
             return new Findings(
                     nowMs.getAsLong(),
                     marked.stream().filter(young.or(notice).negate()).toList(),
                     marked.stream().filter(young.and(notice.negate())).toList(),
                     marked.stream().filter(notice).toList(),
-                    answers.unanswered(),
+                    answers.unresponsive(),
                     asked.stream()
-                            .filter(node -> !answers.unanswered().contains(node))
+                            .filter(node -> !answers.unresponsive().contains(node))
                             .toList());
         });
     }
@@ -152,14 +152,14 @@ public final class AlertAggregator {
         }
         JsonObject alert = Alerts.of(NO_QUORUM, Alerts.CRITICAL, status.message())
                 .put("waits_for", new JsonArray(status.unreachable()));
-        return List.of(Alerts.lasting(alert, quorumLoss.ageMs(NO_QUORUM, now), 0, nowMs.getAsLong()));
+        return List.of(Alerts.withTimestamps(alert, quorumLoss.ageMs(NO_QUORUM, now), 0, nowMs.getAsLong()));
     }
 
-    private List<JsonObject> silent(List<Integer> unanswered) {
+    private List<JsonObject> unresponsiveAlerts(List<Integer> unanswered) {
         long now = clock.nowNanos();
         silence.observe(unanswered.stream().map(String::valueOf).toList(), now);
         return unanswered.stream()
-                .map(node -> Alerts.lasting(
+                .map(node -> Alerts.withTimestamps(
                         Alerts.of(
                                         "node_silent",
                                         Alerts.CRITICAL,

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Map;
 
 /** The alerts raised and resolved since the last notification. Immutable. */
-record AlertNotification(List<JsonObject> raised, List<JsonObject> over) {
+record AlertNotification(List<JsonObject> raised, List<JsonObject> resolved) {
     AlertNotification {
         raised = List.copyOf(raised);
-        over = List.copyOf(over);
+        resolved = List.copyOf(resolved);
     }
 
     /** Returns the difference between {@code now} and the delivered alerts, both keyed by {@link Alerts#key}. */
-    static AlertNotification since(Map<String, JsonObject> told, Map<String, JsonObject> now) {
+    static AlertNotification diff(Map<String, JsonObject> told, Map<String, JsonObject> now) {
         Map<String, JsonObject> raised = new HashMap<>(now);
         raised.keySet().removeAll(told.keySet());
         Map<String, JsonObject> over = new HashMap<>(told);
@@ -26,7 +26,7 @@ record AlertNotification(List<JsonObject> raised, List<JsonObject> over) {
     }
 
     boolean isEmpty() {
-        return raised.isEmpty() && over.isEmpty();
+        return raised.isEmpty() && resolved.isEmpty();
     }
 
     /** For example {@code 2 alerts raised, 1 over}. */
@@ -35,11 +35,11 @@ record AlertNotification(List<JsonObject> raised, List<JsonObject> over) {
         if (!raised.isEmpty()) {
             parts.add(Amounts.count(raised.size(), "alert") + " raised");
         }
-        if (!over.isEmpty()) {
+        if (!resolved.isEmpty()) {
             parts.add(
                     parts.isEmpty()
-                            ? Amounts.count(over.size(), "alert") + " resolved"
-                            : Amounts.count(over.size()) + " resolved");
+                            ? Amounts.count(resolved.size(), "alert") + " resolved"
+                            : Amounts.count(resolved.size()) + " resolved");
         }
         return String.join(", ", parts);
     }
@@ -51,7 +51,7 @@ record AlertNotification(List<JsonObject> raised, List<JsonObject> over) {
                 .append(": ")
                 .append(alert.getString("message"))
                 .append('\n'));
-        over.forEach(alert ->
+        resolved.forEach(alert ->
                 text.append("resolved: ").append(alert.getString("message")).append('\n'));
         return text.toString();
     }
@@ -60,7 +60,7 @@ record AlertNotification(List<JsonObject> raised, List<JsonObject> over) {
     JsonObject toJson(String clusterId) {
         JsonArray alerts = new JsonArray();
         raised.forEach(alert -> alerts.add(toJson(alert, "firing", clusterId)));
-        over.forEach(alert -> alerts.add(toJson(alert, "resolved", clusterId)));
+        resolved.forEach(alert -> alerts.add(toJson(alert, "resolved", clusterId)));
         return new JsonObject()
                 .put("version", "4")
                 .put("receiver", "millrace")

@@ -1,9 +1,9 @@
 package io.millrace.http.alert;
 
-import io.millrace.metadata.ClusterView;
 import io.millrace.common.Clock;
 import io.millrace.common.SocketErrorMessages;
 import io.millrace.common.config.AlertConfig;
+import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.service.ConfigService;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -33,13 +33,13 @@ import org.slf4j.LoggerFactory;
 public final class AlertNotifier {
     private static final Logger log = LoggerFactory.getLogger(AlertNotifier.class);
 
-    private static final long MAX_PAUSE_MS = 300_000;
+    private static final long MAX_BACKOFF_MS = 300_000;
     /** Shorter than the timeout of the client that requests the test. */
     private static final long TEST_TIMEOUT_MS = 15_000;
 
     private final Vertx vertx;
     private final Context context;
-    private final AlertAggregator board;
+    private final AlertAggregator aggregator;
     private final ConfigService configs;
     private final ClusterView cluster;
     private final Clock clock;
@@ -49,10 +49,10 @@ public final class AlertNotifier {
 
     private final LastKnownAlerts lastKnownAlerts = new LastKnownAlerts();
 
-    private List<Told> receivers = List.of();
+    private List<ReceiverState> receivers = List.of();
     private List<Object> settings = List.of();
     private long controllerSinceMs = -1;
-    private boolean looking;
+    private boolean checking;
 
     /**
      * Creates the notifier.
@@ -64,7 +64,7 @@ public final class AlertNotifier {
      */
     public AlertNotifier(
             Vertx vertx,
-            AlertAggregator board,
+            AlertAggregator aggregator,
             ConfigService configs,
             ClusterView cluster,
             Clock clock,
@@ -73,7 +73,7 @@ public final class AlertNotifier {
             long intervalMs) {
         this.vertx = vertx;
         this.context = vertx.getOrCreateContext();
-        this.board = board;
+        this.aggregator = aggregator;
         this.configs = configs;
         this.cluster = cluster;
         this.clock = clock;
@@ -83,24 +83,24 @@ public final class AlertNotifier {
     }
 
     /** A receiver and the alerts delivered to it. Confined to the same event loop. */
-    private static final class Told {
+    private static final class ReceiverState {
         private final AlertReceiver receiver;
-        private Map<String, JsonObject> known = new HashMap<>();
-        private boolean telling;
-        private long pauseMs;
+        private Map<String, JsonObject> delivered = new HashMap<>();
+        private boolean sending;
+        private long backoffMs;
         private long nextMs;
 
-        Told(AlertReceiver receiver) {
+        ReceiverState(AlertReceiver receiver) {
             this.receiver = receiver;
         }
     }
 
     public void start() {
-        context.runOnContext(begin -> vertx.setPeriodic(intervalMs, tick -> look()));
+        context.runOnContext(begin -> vertx.setPeriodic(intervalMs, tick -> check()));
     }
 
-    private void look() {
-        if (!isOurs.getAsBoolean() && !owesEndOfQuorumLoss()) {
+    private void check() {
+        if (!isOurs.getAsBoolean() && !mustResolveQuorumLoss()) {
             controllerSinceMs = -1;
             replace(List.of());
             settings = List.of();
@@ -115,40 +115,41 @@ public final class AlertNotifier {
             settings = wanted;
             replace(receivers(config));
         }
-        if (receivers.isEmpty() || looking) {
+        if (receivers.isEmpty() || checking) {
             return;
         }
-        looking = true;
-        Future.succeededFuture().compose(begin -> board.standing()).onComplete(found -> {
-            looking = false;
+        checking = true;
+        Future.succeededFuture().compose(begin -> aggregator.findings()).onComplete(found -> {
+            checking = false;
             if (found.succeeded()) {
                 Map<String, JsonObject> standing = new HashMap<>();
                 found.result().alerts().stream()
                         .filter(alert -> !alert.getBoolean("muted", false))
                         .forEach(alert -> standing.put(Alerts.key(alert), alert));
                 Set<Integer> silent = new HashSet<>(cluster.image().brokers().keySet());
-                silent.removeAll(found.result().heard());
+                silent.removeAll(found.result().responded());
                 long now = clock.nowNanos();
-                receivers.forEach(told -> tell(told, lastKnownAlerts.added(told.known, standing, silent, now)));
+                receivers.forEach(told ->
+                        notifyReceiver(told, lastKnownAlerts.withLastKnown(told.delivered, standing, silent, now)));
             }
         });
     }
 
     /** The survivor that reported a lost quorum also reports its return, because the next controller never saw that alert. */
-    private boolean owesEndOfQuorumLoss() {
+    private boolean mustResolveQuorumLoss() {
         return receivers.stream()
-                .flatMap(told -> told.known.values().stream())
+                .flatMap(told -> told.delivered.values().stream())
                 .anyMatch(alert -> Alerts.kind(alert).equals(AlertAggregator.NO_QUORUM));
     }
 
-    private void replace(List<Told> next) {
+    private void replace(List<ReceiverState> next) {
         receivers.forEach(told -> told.receiver.close());
         receivers = next;
     }
 
     /** Returns the receivers without their passwords. Empty if no valid address is configured. */
-    List<String> named() {
-        List<Told> now = receivers(configs.effective().alerts());
+    List<String> receiverNames() {
+        List<ReceiverState> now = receivers(configs.effective().alerts());
         now.forEach(told -> told.receiver.close());
         return now.stream().map(told -> told.receiver.toString()).toList();
     }
@@ -158,30 +159,30 @@ public final class AlertNotifier {
      *
      * @return the error for each receiver, or an empty string on success
      */
-    Future<Map<String, String>> tryOut() {
-        List<Told> now = receivers(configs.effective().alerts());
+    Future<Map<String, String>> sendTest() {
+        List<ReceiverState> now = receivers(configs.effective().alerts());
         JsonObject alert = Alerts.of(
                 "test", Alerts.WARNING, "This is a test alert, sent to verify that notifications are delivered.");
         AlertNotification news =
-                new AlertNotification(List.of(Alerts.lasting(alert, 0, 0, nowMs.getAsLong())), List.of());
+                new AlertNotification(List.of(Alerts.withTimestamps(alert, 0, 0, nowMs.getAsLong())), List.of());
         Map<String, String> outcomes = new ConcurrentSkipListMap<>();
         List<Future<Void>> told = now.stream()
                 .map(each -> each.receiver
-                        .tell(news, cluster.image().clusterId())
+                        .send(news, cluster.image().clusterId())
                         .timeout(TEST_TIMEOUT_MS, TimeUnit.MILLISECONDS)
                         .onComplete(done -> each.receiver.close())
                         .transform(done -> {
                             outcomes.put(
                                     each.receiver.toString(),
-                                    done.succeeded() ? "" : SocketErrorMessages.of(done.cause()));
+                                    done.succeeded() ? "" : SocketErrorMessages.describe(done.cause()));
                             return Future.<Void>succeededFuture();
                         }))
                 .toList();
         return Future.join(told).map(all -> outcomes);
     }
 
-    private List<Told> receivers(AlertConfig config) {
-        List<Told> found = new ArrayList<>();
+    private List<ReceiverState> receivers(AlertConfig config) {
+        List<ReceiverState> found = new ArrayList<>();
         if (!config.webhook().isEmpty()) {
             add(
                     found,
@@ -197,50 +198,50 @@ public final class AlertNotifier {
         return List.copyOf(found);
     }
 
-    private interface Making {
+    private interface ReceiverFactory {
         AlertReceiver make();
     }
 
-    private static void add(List<Told> receivers, String key, Making making) {
+    private static void add(List<ReceiverState> receivers, String key, ReceiverFactory making) {
         try {
-            receivers.add(new Told(making.make()));
+            receivers.add(new ReceiverState(making.make()));
         } catch (IllegalArgumentException notAnAddress) {
             log.warn("{} is not a valid alert receiver: {}", key, notAnAddress.getMessage());
         }
     }
 
-    private void tell(Told told, Map<String, JsonObject> standing) {
-        if (told.telling || nowMs.getAsLong() < told.nextMs) {
+    private void notifyReceiver(ReceiverState told, Map<String, JsonObject> standing) {
+        if (told.sending || nowMs.getAsLong() < told.nextMs) {
             return;
         }
-        if (told.known.isEmpty()) { // Assume delivery of the alerts that the previous controller had time to send.
+        if (told.delivered.isEmpty()) { // Assume delivery of the alerts that the previous controller had time to send.
             standing.forEach((key, alert) -> {
                 if (alert.getLong("raised_ms") != null
                         && alert.getLong("raised_ms") < controllerSinceMs - 2 * intervalMs) {
-                    told.known.put(key, alert);
+                    told.delivered.put(key, alert);
                 }
             });
         }
-        AlertNotification news = AlertNotification.since(told.known, standing);
+        AlertNotification news = AlertNotification.diff(told.delivered, standing);
         if (news.isEmpty()) {
             return;
         }
-        told.telling = true;
+        told.sending = true;
         told.receiver
-                .tell(news, cluster.image().clusterId())
+                .send(news, cluster.image().clusterId())
                 .onComplete(done -> context.runOnContext(back -> {
-                    told.telling = false;
+                    told.sending = false;
                     if (done.succeeded()) {
-                        told.known = standing;
-                        told.pauseMs = 0;
+                        told.delivered = standing;
+                        told.backoffMs = 0;
                     } else {
-                        told.pauseMs = Math.min(MAX_PAUSE_MS, Math.max(intervalMs, told.pauseMs * 2));
-                        told.nextMs = nowMs.getAsLong() + told.pauseMs;
+                        told.backoffMs = Math.min(MAX_BACKOFF_MS, Math.max(intervalMs, told.backoffMs * 2));
+                        told.nextMs = nowMs.getAsLong() + told.backoffMs;
                         log.warn(
                                 "Failed to send alerts to {}. Retrying in {} s: {}",
                                 told.receiver,
-                                told.pauseMs / 1_000,
-                                SocketErrorMessages.of(done.cause()));
+                                told.backoffMs / 1_000,
+                                SocketErrorMessages.describe(done.cause()));
                     }
                 }));
     }

@@ -7,9 +7,6 @@ import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
-import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.controller.AlterConfig;
-import io.millrace.metadata.controller.ConfigOperation;
 import io.millrace.common.AlertNames;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
@@ -18,6 +15,9 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.controller.AlterConfig;
+import io.millrace.metadata.controller.ConfigOperation;
 import io.millrace.metadata.service.ConfigService;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -32,8 +32,8 @@ public final class AlertResource {
     private static final long MAX_HOURS = 24 * 366;
     private static final long HOUR_MS = 3_600_000;
 
-    private final AlertAggregator board;
-    private final AlertNotifier delivery;
+    private final AlertAggregator aggregator;
+    private final AlertNotifier notifier;
     private final ConfigService configs;
     private final LongSupplier nowMs;
 
@@ -43,9 +43,10 @@ public final class AlertResource {
      * @param configs rejects changes if the broker's HTTP API is read-only
      * @param nowMs the wall clock
      */
-    public AlertResource(AlertAggregator board, AlertNotifier delivery, ConfigService configs, LongSupplier nowMs) {
-        this.board = board;
-        this.delivery = delivery;
+    public AlertResource(
+            AlertAggregator aggregator, AlertNotifier notifier, ConfigService configs, LongSupplier nowMs) {
+        this.aggregator = aggregator;
+        this.notifier = notifier;
         this.configs = configs;
         this.nowMs = nowMs;
     }
@@ -54,22 +55,24 @@ public final class AlertResource {
         routes.get(
                         "/admin/alerts",
                         onCluster(DESCRIBE),
-                        request -> board.standing().map(AlertAggregator.Findings::reply))
+                        request -> aggregator.findings().map(AlertAggregator.Findings::reply))
                 .get("/admin/alerts/receivers", onCluster(DESCRIBE), request -> receivers())
                 .post("/admin/alerts/test", onCluster(ALTER), request -> test())
                 .post("/admin/alerts/mutes", onCluster(ALTER), this::mute)
-                .takes(object().needs("alert", text()).with("subject", text()).with("hours", number()))
+                .body(object().withRequired("alert", text())
+                        .with("subject", text())
+                        .with("hours", number()))
                 .delete("/admin/alerts/mutes", onCluster(ALTER), this::unmute, "alert", "subject");
     }
 
     private Future<ApiReply> receivers() {
         return Future.succeededFuture(
-                ApiReply.json(new JsonObject().put("receivers", new JsonArray(delivery.named()))));
+                ApiReply.json(new JsonObject().put("receivers", new JsonArray(notifier.receiverNames()))));
     }
 
     /** Sends a test notification to the receivers and returns the results. */
     private Future<ApiReply> test() {
-        return delivery.tryOut().map(outcomes -> {
+        return notifier.sendTest().map(outcomes -> {
             if (outcomes.isEmpty()) {
                 throw new RequestRejectedException(
                         ProblemCode.UNPROCESSABLE,
@@ -88,26 +91,26 @@ public final class AlertResource {
      */
     private Future<ApiReply> mute(ApiRequest request) {
         JsonFields body = request.json();
-        String kind = AlertNames.earlier(body.requiredText("alert"));
+        String kind = AlertNames.legacyName(body.requiredText("alert"));
         String subject = body.text("subject").orElse("");
         Optional<Long> untilMs = body.number("hours", 1, MAX_HOURS).map(hours -> nowMs.getAsLong() + hours * HOUR_MS);
-        body.end();
+        body.rejectUnknownFields();
         MutedAlerts.Mute mute = new MutedAlerts.Mute(kind, subject, untilMs);
         return change(kind, subject, Optional.of(mute))
                 .map(done -> ApiReply.json(new JsonObject()
                         .put("alert", kind)
-                        .put("name", AlertNames.standard(kind))
+                        .put("name", AlertNames.standardName(kind))
                         .put("subject", subject)
                         .put("muted_until_ms", untilMs.orElse(null))));
     }
 
     private Future<ApiReply> unmute(ApiRequest request) {
-        String kind = AlertNames.earlier(request.queryParameter("alert").orElse(""));
+        String kind = AlertNames.legacyName(request.queryParameter("alert").orElse(""));
         String subject = request.queryParameter("subject").orElse("");
         return change(kind, subject, Optional.empty())
                 .map(done -> ApiReply.json(new JsonObject()
                         .put("alert", kind)
-                        .put("name", AlertNames.standard(kind))
+                        .put("name", AlertNames.standardName(kind))
                         .put("subject", subject)));
     }
 
@@ -117,15 +120,15 @@ public final class AlertResource {
         String gone = String.join(
                 ",",
                 MutedAlerts.of(configs.effective().alerts().muted()).mutes().stream()
-                        .filter(mute -> mute.isOver(nowMs.getAsLong())
+                        .filter(mute -> mute.isExpired(nowMs.getAsLong())
                                 || (mute.isFor(kind) && mute.subject().equals(subject)))
-                        .map(MutedAlerts.Mute::write)
+                        .map(MutedAlerts.Mute::format)
                         .toList());
         if (!gone.isEmpty()) {
             operations.add(new ConfigOperation(ConfigOperation.Kind.SUBTRACT, MutedAlerts.KEY, Optional.of(gone)));
         }
         next.ifPresent(mute -> operations.add(
-                new ConfigOperation(ConfigOperation.Kind.APPEND, MutedAlerts.KEY, Optional.of(mute.write()))));
+                new ConfigOperation(ConfigOperation.Kind.APPEND, MutedAlerts.KEY, Optional.of(mute.format()))));
         if (operations.isEmpty()) {
             return Future.succeededFuture();
         }

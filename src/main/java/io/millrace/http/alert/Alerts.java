@@ -20,9 +20,9 @@ final class Alerts {
     /** The severity of a configured state that nevertheless deserves attention. */
     static final String NOTICE = "notice";
 
-    private static final String YOUNG = "young";
+    private static final String PENDING = "young";
 
-    private static final int NAMED = 3;
+    private static final int MAX_LISTED_NAMES = 3;
 
     private Alerts() {}
 
@@ -31,24 +31,24 @@ final class Alerts {
     }
 
     /** Adds the timestamps. The alert is pending ("young") until it has lasted for {@code afterMs}. */
-    static JsonObject lasting(JsonObject alert, long ageMs, long afterMs, long nowMs) {
+    static JsonObject withTimestamps(JsonObject alert, long ageMs, long afterMs, long nowMs) {
         long sinceMs = nowMs - ageMs;
         alert.put("since_ms", sinceMs).put("raised_ms", sinceMs + afterMs);
-        return ageMs < afterMs ? alert.put(YOUNG, true) : alert;
+        return ageMs < afterMs ? alert.put(PENDING, true) : alert;
     }
 
     /** Lists a few of the names, with internal topics last, and counts the rest. */
-    static String some(List<String> names) {
-        int more = names.size() - NAMED;
+    static String summarizeNames(List<String> names) {
+        int more = names.size() - MAX_LISTED_NAMES;
         return names.stream()
                         .sorted(Comparator.comparing(name -> name.startsWith("_")))
-                        .limit(NAMED)
+                        .limit(MAX_LISTED_NAMES)
                         .collect(Collectors.joining(", "))
                 + (more > 0 ? " and " + Amounts.count(more) + " more" : "");
     }
 
-    static boolean isYoung(JsonObject alert) {
-        return alert.getBoolean(YOUNG, false);
+    static boolean isPending(JsonObject alert) {
+        return alert.getBoolean(PENDING, false);
     }
 
     static boolean isNotice(JsonObject alert) {
@@ -61,7 +61,7 @@ final class Alerts {
 
     /** Returns the standard name. It is derived from {@code alert}, because older brokers report no other name. */
     static String name(JsonObject alert) {
-        return AlertNames.standard(kind(alert));
+        return AlertNames.standardName(kind(alert));
     }
 
     /** Returns the alert's group or broker, or an empty string for a cluster-wide alert. */

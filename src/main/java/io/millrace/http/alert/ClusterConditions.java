@@ -1,10 +1,10 @@
 package io.millrace.http.alert;
 
+import io.millrace.common.text.Amounts;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.text.Amounts;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -23,11 +23,11 @@ import java.util.stream.Collectors;
  */
 final class ClusterConditions {
     private static final String LEADERLESS = "leaderless";
-    private static final String TOO_FEW_IN_SYNC = "too_few_in_sync";
+    private static final String UNDER_MIN_ISR = "too_few_in_sync";
 
     private final long afterMs;
     private final ToIntFunction<TopicRegistration> minInsyncReplicas;
-    private final ConditionAges lasting = new ConditionAges();
+    private final ConditionAges conditionAges = new ConditionAges();
     private volatile List<JsonObject> found = List.of();
 
     /**
@@ -61,21 +61,22 @@ final class ClusterConditions {
         }
     }
 
-    void look(ClusterImage image, long nowNanos, long nowMs) {
+    void check(ClusterImage image, long nowNanos, long nowMs) {
         Fault leaderless = new Fault(LEADERLESS, Alerts.CRITICAL);
-        Fault tooFew = new Fault(TOO_FEW_IN_SYNC, Alerts.CRITICAL);
+        Fault tooFew = new Fault(UNDER_MIN_ISR, Alerts.CRITICAL);
         Fault behind = new Fault("under_replicated", Alerts.WARNING);
         image.topicsByName()
                 .values()
                 .forEach(topic -> topic.partitions().forEach(partition -> {
                     if (!partition.hasLeader()) {
-                        leaderless.add(topic.name() + "-" + partition.partition(), away(image, partition.isr()));
+                        leaderless.add(
+                                topic.name() + "-" + partition.partition(), unavailableBrokers(image, partition.isr()));
                     } else if (partition.isr().size()
                             < partition.targetReplicas().size()) {
                         String name = topic.name() + "-" + partition.partition();
-                        List<Integer> waitsFor = away(image, missing(partition));
+                        List<Integer> waitsFor = unavailableBrokers(image, missing(partition));
                         behind.add(name, waitsFor);
-                        if (partition.isr().size() < partition.requiredInSync(minInsyncReplicas.applyAsInt(topic))) {
+                        if (partition.isr().size() < partition.effectiveMinIsr(minInsyncReplicas.applyAsInt(topic))) {
                             tooFew.add(name, waitsFor);
                         }
                     }
@@ -88,24 +89,24 @@ final class ClusterConditions {
         all.addAll(tooFew.partitions().keySet());
         all.addAll(behind.partitions().keySet());
         all.addAll(away.keySet());
-        lasting.observe(all, nowNanos);
+        conditionAges.observe(all, nowNanos);
 
         List<JsonObject> now = new ArrayList<>();
         for (Fault fault : List.of(leaderless, tooFew, behind)) {
             Map<Boolean, List<String>> byAge = fault.partitions().keySet().stream()
-                    .collect(Collectors.partitioningBy(state -> lasting.ageMs(state, nowNanos) >= afterMs));
+                    .collect(Collectors.partitioningBy(state -> conditionAges.ageMs(state, nowNanos) >= afterMs));
             List.of(true, false).forEach(old -> {
                 List<String> states = byAge.getOrDefault(old, List.of());
                 if (!states.isEmpty()) {
-                    now.add(Alerts.lasting(describe(fault, states), oldestMs(states, nowNanos), afterMs, nowMs));
+                    now.add(Alerts.withTimestamps(describe(fault, states), oldestMs(states, nowNanos), afterMs, nowMs));
                 }
             });
         }
-        away.forEach((state, broker) -> now.add(Alerts.lasting(
+        away.forEach((state, broker) -> now.add(Alerts.withTimestamps(
                 Alerts.of("broker_not_active", Alerts.WARNING, describe(broker))
                         .put("broker", broker.nodeId())
                         .put("waits_for", new JsonArray().add(broker.nodeId())),
-                lasting.ageMs(state, nowNanos),
+                conditionAges.ageMs(state, nowNanos),
                 afterMs,
                 nowMs)));
         found = List.copyOf(now);
@@ -117,7 +118,7 @@ final class ClusterConditions {
                 .toList();
     }
 
-    private static List<Integer> away(ClusterImage image, Collection<Integer> nodes) {
+    private static List<Integer> unavailableBrokers(ClusterImage image, Collection<Integer> nodes) {
         return nodes.stream()
                 .filter(node -> {
                     BrokerRegistration broker = image.brokers().get(node);
@@ -128,7 +129,7 @@ final class ClusterConditions {
 
     private long oldestMs(List<String> states, long nowNanos) {
         return states.stream()
-                .mapToLong(state -> lasting.ageMs(state, nowNanos))
+                .mapToLong(state -> conditionAges.ageMs(state, nowNanos))
                 .max()
                 .orElse(0);
     }
@@ -145,14 +146,15 @@ final class ClusterConditions {
     private static JsonObject describe(Fault fault, List<String> states) {
         TreeSet<Integer> waitsFor = new TreeSet<>();
         states.forEach(state -> waitsFor.addAll(fault.partitions().getOrDefault(state, List.of())));
-        String names = Alerts.some(states.stream()
+        String names = Alerts.summarizeNames(states.stream()
                 .map(state -> state.substring(state.indexOf(' ') + 1))
                 .toList());
         String partitions = Amounts.count(states.size(), "partition");
         String are = partitions + (states.size() == 1 ? " is " : " are ");
         String message = switch (fault.kind()) {
-            case LEADERLESS -> are + "offline and cannot be read or written: " + names + "." + lastCopies(waitsFor);
-            case TOO_FEW_IN_SYNC ->
+            case LEADERLESS ->
+                are + "offline and cannot be read or written: " + names + "." + describeLastReplicas(waitsFor);
+            case UNDER_MIN_ISR ->
                 partitions + " cannot accept acks=all writes, because the ISR is smaller than min.insync.replicas: "
                         + names + ".";
             default -> are + "under-replicated: " + names + ".";
@@ -162,7 +164,7 @@ final class ClusterConditions {
     }
 
     /** Names the brokers that hold the missing data. Without them, the only options are to wait or to lose records. */
-    private static String lastCopies(Set<Integer> nodes) {
+    private static String describeLastReplicas(Set<Integer> nodes) {
         return nodes.isEmpty()
                 ? ""
                 : " The last acknowledged records are on " + (nodes.size() == 1 ? "broker " : "brokers ")

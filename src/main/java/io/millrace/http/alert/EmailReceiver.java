@@ -67,7 +67,7 @@ final class EmailReceiver implements AlertReceiver {
     }
 
     @Override
-    public Future<Void> tell(AlertNotification news, String clusterId) {
+    public Future<Void> send(AlertNotification news, String clusterId) {
         MailMessage mail = new MailMessage()
                 .setFrom(from)
                 .setTo(to)

@@ -22,7 +22,7 @@ final class LastKnownAlerts {
      * @param now the current alerts, with the same keys
      * @param silent the brokers that did not respond
      */
-    Map<String, JsonObject> added(
+    Map<String, JsonObject> withLastKnown(
             Map<String, JsonObject> told, Map<String, JsonObject> now, Collection<Integer> silent, long nowNanos) {
         silence.observe(silent.stream().map(String::valueOf).toList(), nowNanos);
         Map<String, JsonObject> all = new HashMap<>(now);

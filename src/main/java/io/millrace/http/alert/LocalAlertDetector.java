@@ -3,18 +3,18 @@ package io.millrace.http.alert;
 import io.millrace.common.Clock;
 import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.text.Amounts;
-import io.millrace.http.HealthCheck;
+import io.millrace.coordinator.group.service.GroupDiagnostics;
+import io.millrace.feature.iceberg.runtime.TableAlert;
 import io.millrace.feature.mirror.runtime.MirrorHealthChecks;
-import io.millrace.partition.disk.DiskHeadroom;
-import io.millrace.partition.disk.LowDiskSpaceState;
+import io.millrace.http.HealthCheck;
 import io.millrace.monitoring.BrokerDiagnostics;
 import io.millrace.monitoring.DiskForecast;
 import io.millrace.monitoring.LocalReplicas;
 import io.millrace.monitoring.NodeHistory;
-import io.millrace.coordinator.group.service.GroupDiagnostics;
+import io.millrace.partition.disk.DiskHeadroom;
+import io.millrace.partition.disk.LowDiskSpaceState;
 import io.millrace.partition.logdir.LogDirService;
-import io.millrace.partition.logdir.LogDirService.LogDirFacts;
-import io.millrace.feature.iceberg.runtime.TableAlert;
+import io.millrace.partition.logdir.LogDirService.LogDirDescription;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -38,7 +38,7 @@ public final class LocalAlertDetector {
     private static final long MB = 1 << 20;
     private static final double LITTLE_LEFT = 0.05;
     /** Health checks that are already covered by a dedicated local or cluster-wide alert. */
-    private static final List<String> TOLD_OTHERWISE = List.of("log dir", "registration");
+    private static final List<String> COVERED_BY_OTHER_ALERTS = List.of("log dir", "registration");
     /** Health checks that pass but raise a notice, and the name of the alert. */
     private static final Map<String, String> NOTICES =
             Map.of("login", "open_to_clients", "cluster", "open_to_nodes", "issuer", "issuer_trouble");
@@ -53,17 +53,17 @@ public final class LocalAlertDetector {
     private final NodeHistory history;
     private final LocalReplicas replicas;
     private final LowDiskSpaceState reserve;
-    private final LongFunction<Map<String, String>> storeTrouble;
+    private final LongFunction<Map<String, String>> remoteStorageErrors;
     private final Supplier<List<HealthCheck>> health;
     private final Clock clock;
     private final LongSupplier nowMs;
     private final int nodeId;
-    private final ConditionAges lasting = new ConditionAges();
+    private final ConditionAges conditionAges = new ConditionAges();
 
     /**
      * Creates the detector.
      *
-     * @param storeTrouble returns the remote storage errors that have lasted at least the given milliseconds, by alert
+     * @param remoteStorageErrors returns the remote storage errors that have lasted at least the given milliseconds, by alert
      *     name
      * @param nowMs the wall clock
      */
@@ -74,7 +74,7 @@ public final class LocalAlertDetector {
             LogDirService logDirs,
             BrokerDiagnostics insight,
             LowDiskSpaceState reserve,
-            LongFunction<Map<String, String>> storeTrouble,
+            LongFunction<Map<String, String>> remoteStorageErrors,
             Supplier<List<HealthCheck>> health,
             Clock clock,
             LongSupplier nowMs,
@@ -86,7 +86,7 @@ public final class LocalAlertDetector {
         this.history = insight.history();
         this.replicas = insight.replicas();
         this.reserve = reserve;
-        this.storeTrouble = storeTrouble;
+        this.remoteStorageErrors = remoteStorageErrors;
         this.health = health;
         this.clock = clock;
         this.nowMs = nowMs;
@@ -99,34 +99,38 @@ public final class LocalAlertDetector {
      *
      * @param afterMs how long the broker may be unhealthy before an alert is raised
      */
-    Future<JsonArray> look(long afterMs) {
+    Future<JsonArray> detect(long afterMs) {
         return logDirs.describe().map(directories -> {
             List<JsonObject> found = new ArrayList<>();
-            mirrors.standing()
-                    .forEach(finding -> found.add(Alerts.of(finding.kind(), Alerts.WARNING, finding.sentence())
+            mirrors.activeFindings()
+                    .forEach(finding -> found.add(Alerts.of(finding.kind(), Alerts.WARNING, finding.message())
                             .put("link", finding.link())));
             tables.get()
-                    .forEach(finding -> found.add(Alerts.of(finding.kind(), Alerts.WARNING, finding.sentence())
+                    .forEach(finding -> found.add(Alerts.of(finding.kind(), Alerts.WARNING, finding.message())
                             .put("table", finding.table())));
             for (int index = 0; index < directories.size(); index++) {
-                ofDisk(directories.get(index), index).ifPresent(found::add);
+                diskAlert(directories.get(index), index).ifPresent(found::add);
             }
             for (HealthCheck check : health.get()) {
                 String kind = WARNINGS.get(check.name());
                 if (kind != null) {
                     found.add(Alerts.of(
-                            kind, Alerts.WARNING, "Broker " + nodeId + " is " + EmbeddedMessage.ended(check.detail())));
+                            kind,
+                            Alerts.WARNING,
+                            "Broker " + nodeId + " is " + EmbeddedMessage.asSentence(check.detail())));
                 }
             }
-            List<JsonObject> unwell = ofHealth();
-            storeTrouble.apply(0).forEach((name, sentence) -> unwell.add(Alerts.of(name, Alerts.CRITICAL, sentence)));
-            ofDamage().ifPresent(unwell::add);
+            List<JsonObject> unwell = healthAlerts();
+            remoteStorageErrors
+                    .apply(0)
+                    .forEach((name, sentence) -> unwell.add(Alerts.of(name, Alerts.CRITICAL, sentence)));
+            corruptionAlert().ifPresent(unwell::add);
             found.addAll(unwell);
             long now = clock.nowNanos();
-            lasting.observe(found.stream().map(LocalAlertDetector::name).toList(), now);
-            found.forEach(alert -> Alerts.lasting(
+            conditionAges.observe(found.stream().map(LocalAlertDetector::name).toList(), now);
+            found.forEach(alert -> Alerts.withTimestamps(
                     alert,
-                    lasting.ageMs(name(alert), now),
+                    conditionAges.ageMs(name(alert), now),
                     unwell.contains(alert) && !Alerts.isNotice(alert) ? afterMs : 0,
                     nowMs.getAsLong()));
             groups.alerts()
@@ -146,27 +150,27 @@ public final class LocalAlertDetector {
                 + alert.getString("table", "");
     }
 
-    private List<JsonObject> ofHealth() {
+    private List<JsonObject> healthAlerts() {
         List<JsonObject> found = new ArrayList<>();
         for (HealthCheck check : health.get()) {
             String notice = NOTICES.get(check.name());
-            if (!check.good() && !TOLD_OTHERWISE.contains(check.name())) {
+            if (!check.healthy() && !COVERED_BY_OTHER_ALERTS.contains(check.name())) {
                 found.add(Alerts.of(
                         "node_unwell",
                         Alerts.CRITICAL,
                         "Broker " + nodeId + " is not ready: " + check.name() + " " + check.detail() + "."));
-            } else if (check.good() && notice != null) {
+            } else if (check.healthy() && notice != null) {
                 String verb = check.name().equals("issuer") ? " reports an identity provider error: " : " is ";
                 found.add(Alerts.of(
-                        notice, Alerts.NOTICE, "Broker " + nodeId + verb + EmbeddedMessage.ended(check.detail())));
+                        notice, Alerts.NOTICE, "Broker " + nodeId + verb + EmbeddedMessage.asSentence(check.detail())));
             }
         }
         return found;
     }
 
     /** If other replicas are in sync, corruption is repaired before the alert is raised. */
-    private Optional<JsonObject> ofDamage() {
-        SortedMap<String, String> damaged = replicas.damaged();
+    private Optional<JsonObject> corruptionAlert() {
+        SortedMap<String, String> damaged = replicas.corruptPartitions();
         if (damaged.isEmpty()) {
             return Optional.empty();
         }
@@ -176,10 +180,13 @@ public final class LocalAlertDetector {
                 Alerts.CRITICAL,
                 "Broker %d has corrupt records in %s. In %s %s"
                         .formatted(
-                                nodeId, Alerts.some(List.copyOf(damaged.keySet())), first.getKey(), first.getValue())));
+                                nodeId,
+                                Alerts.summarizeNames(List.copyOf(damaged.keySet())),
+                                first.getKey(),
+                                first.getValue())));
     }
 
-    private Optional<JsonObject> ofDisk(LogDirFacts directory, int index) {
+    private Optional<JsonObject> diskAlert(LogDirDescription directory, int index) {
         String place = "Log directory " + directory.path() + " on broker " + nodeId;
         Optional<DiskHeadroom> little = reserve.of(directory.path());
         boolean full = directory.usableBytes() >= 0 && directory.usableBytes() < MB;
@@ -191,7 +198,7 @@ public final class LocalAlertDetector {
                     Alerts.CRITICAL,
                     place + " is offline: " + directory.offlineReason().get()));
         } else if (little.isPresent()) {
-            found = Optional.of(ofRoom(little.get()));
+            found = Optional.of(diskSpaceAlert(little.get()));
         } else if (directory.usableBytes() < directory.totalBytes() * LITTLE_LEFT) {
             found = Optional.of(Alerts.of(
                     "disk_nearly_full",
@@ -221,11 +228,12 @@ public final class LocalAlertDetector {
     }
 
     private static String cannotBeWritten(List<String> partitions) {
-        return Amounts.count(partitions.size(), "partition") + " cannot be written: " + Alerts.some(partitions) + ".";
+        return Amounts.count(partitions.size(), "partition") + " cannot be written: "
+                + Alerts.summarizeNames(partitions) + ".";
     }
 
-    private static JsonObject ofRoom(DiskHeadroom room) {
-        return room.refuses()
+    private static JsonObject diskSpaceAlert(DiskHeadroom room) {
+        return room.rejectsWrites()
                 ? Alerts.of("disk_refuses_producers", Alerts.CRITICAL, room.describe())
                 : Alerts.of("disk_slows_producers", Alerts.WARNING, room.describe());
     }

@@ -25,21 +25,21 @@ record MutedAlerts(List<Mute> mutes) {
 
     /** One muted alert, identified as in {@link Alerts#key}, and the expiry. Immutable. */
     record Mute(String kind, String subject, Optional<Long> untilMs) {
-        boolean isOver(long nowMs) {
+        boolean isExpired(long nowMs) {
             return untilMs.filter(until -> until <= nowMs).isPresent();
         }
 
         /** Returns whether this entry is for the alert. Each of them can use either name. */
         boolean isFor(String name) {
-            return AlertNames.standard(kind).equals(AlertNames.standard(name));
+            return AlertNames.standardName(kind).equals(AlertNames.standardName(name));
         }
 
-        String write() {
+        String format() {
             return kind + ":" + URLEncoder.encode(subject, StandardCharsets.UTF_8)
                     + untilMs.map(until -> "@" + until).orElse("");
         }
 
-        private static Optional<Mute> read(String text) {
+        private static Optional<Mute> parse(String text) {
             int colon = text.indexOf(':');
             int at = text.indexOf('@');
             if (colon < 0) {
@@ -59,7 +59,7 @@ record MutedAlerts(List<Mute> mutes) {
 
     static MutedAlerts of(List<String> setting) {
         List<Mute> mutes = new ArrayList<>();
-        setting.forEach(text -> Mute.read(text).ifPresent(mutes::add));
+        setting.forEach(text -> Mute.parse(text).ifPresent(mutes::add));
         return new MutedAlerts(mutes);
     }
 
@@ -68,7 +68,7 @@ record MutedAlerts(List<Mute> mutes) {
         return mutes.stream()
                 .filter(mute -> mute.isFor(Alerts.kind(alert)))
                 .filter(mute -> mute.subject().equals(Alerts.subject(alert)))
-                .filter(mute -> !mute.isOver(nowMs))
+                .filter(mute -> !mute.isExpired(nowMs))
                 .findFirst();
     }
 }

@@ -29,7 +29,7 @@ final class Webhook implements AlertReceiver {
     }
 
     @Override
-    public Future<Void> tell(AlertNotification news, String clusterId) {
+    public Future<Void> send(AlertNotification news, String clusterId) {
         RequestOptions options = new RequestOptions()
                 .setMethod(HttpMethod.POST)
                 .setAbsoluteURI(address.toString())

@@ -1,13 +1,13 @@
 package io.millrace.http.audit;
 
+import io.millrace.security.access.Operation;
+import io.millrace.security.access.ResourceKind;
 import io.millrace.security.audit.Activity;
 import io.millrace.security.audit.AuditAction;
 import io.millrace.security.audit.AuditKind;
 import io.millrace.security.audit.AuditOutcome;
 import io.millrace.security.audit.AuditedApi;
 import io.millrace.security.audit.Privilege;
-import io.millrace.security.access.Operation;
-import io.millrace.security.access.ResourceKind;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import java.util.Objects;
 final class AccessAuditEvents {
     private final AuditedHttpRequest auditedHttpRequest;
     private final AuditOutcome auditOutcome;
-    private final List<AuditAction> deeds = new ArrayList<>();
+    private final List<AuditAction> actions = new ArrayList<>();
 
     private AccessAuditEvents(AuditedHttpRequest auditedHttpRequest, AuditOutcome auditOutcome) {
         this.auditedHttpRequest = auditedHttpRequest;
@@ -34,7 +34,7 @@ final class AccessAuditEvents {
     static List<AuditAction> of(
             AuditedHttpRequest auditedHttpRequest, JsonObject body, JsonObject reply, AuditOutcome auditOutcome) {
         AccessAuditEvents people = new AccessAuditEvents(auditedHttpRequest, auditOutcome);
-        boolean done = auditOutcome.equals(AuditOutcome.DONE);
+        boolean done = auditOutcome.equals(AuditOutcome.SUCCESS);
         String user = auditedHttpRequest.path().getOrDefault("user", "");
         String role = auditedHttpRequest.path().getOrDefault("role", text(body, "name"));
         switch (auditedHttpRequest.name()) {
@@ -43,12 +43,12 @@ final class AccessAuditEvents {
             case "DELETE /admin/users/{user}" -> {
                 people.add(Activity.USER_DELETED, user, "");
                 if (auditedHttpRequest.query().containsKey("acls")) {
-                    people.rules(Activity.RIGHT_REVOKED, reply, "acls");
+                    people.addAcls(Activity.RIGHT_REVOKED, reply, "acls");
                 }
             }
             case "POST /admin/acls" ->
-                people.rules(Activity.RIGHT_GRANTED, done ? reply : body, done ? "added" : "acls");
-            case "DELETE /admin/acls" -> people.rules(Activity.RIGHT_REVOKED, reply, "removed");
+                people.addAcls(Activity.RIGHT_GRANTED, done ? reply : body, done ? "added" : "acls");
+            case "DELETE /admin/acls" -> people.addAcls(Activity.RIGHT_REVOKED, reply, "removed");
             case "POST /admin/roles" -> people.members(Activity.RIGHT_GRANTED, body, "members", role);
             case "PATCH /admin/roles/{role}" -> {
                 people.members(Activity.RIGHT_GRANTED, body, "add", role);
@@ -56,24 +56,24 @@ final class AccessAuditEvents {
             }
             case "DELETE /admin/roles/{role}" -> {
                 people.members(Activity.RIGHT_REVOKED, reply, "members", role);
-                people.rules(Activity.RIGHT_REVOKED, reply, "acls");
+                people.addAcls(Activity.RIGHT_REVOKED, reply, "acls");
             }
             default -> {}
         }
-        return people.deeds;
+        return people.actions;
     }
 
     private void add(Activity activity, String user, String detail) {
         AuditedApi api = new AuditedApi(
                 AuditKind.ADMIN, activity, auditedHttpRequest.name(), Operation.ALTER, ResourceKind.CLUSTER, "user");
-        deeds.add(new AuditAction(api, user, detail, auditOutcome));
+        actions.add(new AuditAction(api, user, detail, auditOutcome));
     }
 
     private void members(Activity activity, JsonObject from, String field, String role) {
         array(from, field).forEach(member -> add(activity, String.valueOf(member), "role " + role));
     }
 
-    private void rules(Activity activity, JsonObject from, String field) {
+    private void addAcls(Activity activity, JsonObject from, String field) {
         for (Object each : array(from, field)) {
             if (each instanceof JsonObject rule) {
                 Privilege privilege = new Privilege(

@@ -1,9 +1,9 @@
 package io.millrace.http.audit;
 
-import io.millrace.security.audit.AuditKind;
 import io.millrace.http.Endpoint;
 import io.millrace.http.RoutePermission;
 import io.millrace.security.access.Operation;
+import io.millrace.security.audit.AuditKind;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -12,16 +12,16 @@ import java.util.stream.Stream;
  * The action that an HTTP request attempts, as determined from its method, path and query. Immutable.
  *
  * @param route the path in OpenAPI syntax
- * @param changes whether the request modifies state
- * @param rights the permissions it requires
+ * @param mutating whether the request modifies state
+ * @param permissions the permissions it requires
  */
 record AuditedHttpRequest(
         String method,
         String route,
         Map<String, String> path,
         Map<String, String> query,
-        boolean changes,
-        List<RoutePermission> rights) {
+        boolean mutating,
+        List<RoutePermission> permissions) {
     private static final List<String> OF_THE_CLUSTER = List.of(
             "/admin/users",
             "/admin/acls",
@@ -34,9 +34,9 @@ record AuditedHttpRequest(
 
     /** Used before the body is read. Any request that is not read-only counts as a change. */
     static AuditedHttpRequest of(
-            Endpoint endpoint, Map<String, String> path, Map<String, String> query, List<RoutePermission> rights) {
+            Endpoint endpoint, Map<String, String> path, Map<String, String> query, List<RoutePermission> permissions) {
         String method = endpoint.method().name();
-        return new AuditedHttpRequest(method, endpoint.path(), path, query, !method.equals("GET"), rights);
+        return new AuditedHttpRequest(method, endpoint.path(), path, query, !method.equals("GET"), permissions);
     }
 
     /** Returns the method and route. */
@@ -48,8 +48,8 @@ record AuditedHttpRequest(
         if (route.startsWith("/consumers/")) {
             return AuditKind.CONSUME;
         }
-        if (!changes) {
-            return rights.stream().anyMatch(routePermission -> routePermission.operation() == Operation.READ)
+        if (!mutating) {
+            return permissions.stream().anyMatch(routePermission -> routePermission.operation() == Operation.READ)
                     ? AuditKind.CONSUME
                     : AuditKind.DESCRIBE;
         }

@@ -1,9 +1,5 @@
 package io.millrace.http.audit;
 
-import io.millrace.security.audit.AuditAction;
-import io.millrace.security.audit.AuditLog;
-import io.millrace.security.audit.AuditOutcome;
-import io.millrace.security.audit.AuditedCaller;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.Endpoint;
@@ -14,6 +10,10 @@ import io.millrace.http.Route;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.StreamRoute;
 import io.millrace.security.access.Caller;
+import io.millrace.security.audit.AuditAction;
+import io.millrace.security.audit.AuditLog;
+import io.millrace.security.audit.AuditOutcome;
+import io.millrace.security.audit.AuditedCaller;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
@@ -35,14 +35,14 @@ public final class HttpAudit {
     private static final int UNAUTHORIZED = 401;
     private static final int NOT_FOUND = 404;
 
-    private final AuditLog trail;
+    private final AuditLog auditLog;
 
-    public HttpAudit(AuditLog trail) {
-        this.trail = trail;
+    public HttpAudit(AuditLog auditLog) {
+        this.auditLog = auditLog;
     }
 
     /** Returns the caller and its connection details. */
-    public static AuditedCaller who(HttpServerRequest request, Caller caller) {
+    public static AuditedCaller auditedCaller(HttpServerRequest request, Caller caller) {
         String program = request.getHeader("User-Agent");
         return new AuditedCaller(
                 caller, request.isSSL() ? "HTTPS" : "HTTP", request.isSSL(), program == null ? "" : program);
@@ -54,8 +54,8 @@ public final class HttpAudit {
      * @param user empty if unknown
      * @param how the mechanism, such as {@code PASSWORD}
      */
-    public void login(HttpServerRequest request, String user, String how, boolean accepted) {
-        login(request, user, how, accepted ? "" : "invalid username or password");
+    public void recordAuthentication(HttpServerRequest request, String user, String how, boolean accepted) {
+        recordAuthentication(request, user, how, accepted ? "" : "invalid username or password");
     }
 
     /**
@@ -63,13 +63,13 @@ public final class HttpAudit {
      *
      * @param refusal empty on success
      */
-    public void login(HttpServerRequest request, String user, String how, String refusal) {
-        trail.noteLogin(who(request, caller(request, user)), how, refusal);
+    public void recordAuthentication(HttpServerRequest request, String user, String how, String refusal) {
+        auditLog.recordAuthentication(auditedCaller(request, caller(request, user)), how, refusal);
     }
 
     /** Records a logout. */
-    public void logout(HttpServerRequest request, String user) {
-        trail.noteLogout(who(request, caller(request, user)));
+    public void recordLogout(HttpServerRequest request, String user) {
+        auditLog.recordLogout(auditedCaller(request, caller(request, user)));
     }
 
     private static Caller caller(HttpServerRequest request, String user) {
@@ -77,32 +77,34 @@ public final class HttpAudit {
     }
 
     /** Returns why a modifying request cannot proceed now, or empty if it can. */
-    public Optional<Problem> obstacle(Route route, Map<String, String> path, Map<String, String> query) {
-        return trail.obstacle()
-                .filter(reason -> asked(route, path, query).kind().isChange())
+    public Optional<Problem> checkAuditable(Route route, Map<String, String> path, Map<String, String> query) {
+        return auditLog.blockingError()
+                .filter(reason -> auditedRequest(route, path, query).kind().isChange())
                 .map(reason -> new Problem(ProblemCode.READ_ONLY, reason));
     }
 
     /** Records the outcome of a request and passes the response through. */
-    public Future<ApiReply> watch(AuditedCaller who, Route route, ApiRequest request, Future<ApiReply> answer) {
-        if (!trail.isOn()) {
+    public Future<ApiReply> recordOutcome(
+            AuditedCaller auditedCaller, Route route, ApiRequest request, Future<ApiReply> answer) {
+        if (!auditLog.isEnabled()) {
             return answer;
         }
         return answer.onComplete(
-                reply -> note(who, route, request, reply.body(), ending(reply.status())),
-                failure -> note(
-                        who,
+                reply -> recordEvents(auditedCaller, route, request, reply.body(), outcomeOf(reply.status())),
+                failure -> recordEvents(
+                        auditedCaller,
                         route,
                         request,
                         Buffer.buffer(),
                         failure instanceof RequestRejectedException refused
-                                ? ending(refused.problem())
+                                ? outcomeOf(refused.problem())
                                 : AuditOutcome.failed(ProblemCode.INTERNAL.name())));
     }
 
-    private void note(AuditedCaller who, Route route, ApiRequest request, Buffer reply, AuditOutcome auditOutcome) {
-        AuditedHttpRequest auditedHttpRequest = asked(route, request.path(), request.query());
-        if (!trail.keeps(auditedHttpRequest.kind()) && !auditOutcome.isRefusal()) {
+    private void recordEvents(
+            AuditedCaller auditedCaller, Route route, ApiRequest request, Buffer reply, AuditOutcome auditOutcome) {
+        AuditedHttpRequest auditedHttpRequest = auditedRequest(route, request.path(), request.query());
+        if (!auditLog.isAudited(auditedHttpRequest.kind()) && !auditOutcome.isDenied()) {
             return;
         }
         try {
@@ -112,34 +114,34 @@ public final class HttpAudit {
             List<AuditAction> people = AccessAuditEvents.of(auditedHttpRequest, body, answer, auditOutcome);
             String requestId = request.header("x-request-id");
             (people.isEmpty() ? RouteAuditEvents.of(auditedHttpRequest, body, answer, auditOutcome) : people)
-                    .forEach(auditAction -> trail.note(who, auditAction, requestId));
+                    .forEach(auditAction -> auditLog.record(auditedCaller, auditAction, requestId));
         } catch (RuntimeException bug) { // The client still gets its response.
             log.error("Failed to record an audit event for {}", auditedHttpRequest.name(), bug);
         }
     }
 
-    private void note(AuditedCaller who, List<AuditAction> deeds) {
-        deeds.forEach(auditAction -> trail.note(who, auditAction, ""));
+    private void recordEvents(AuditedCaller auditedCaller, List<AuditAction> deeds) {
+        deeds.forEach(auditAction -> auditLog.record(auditedCaller, auditAction, ""));
     }
 
     /** Records a request that is rejected before its body is read. Hidden resources are rejected as not found. */
-    public void refused(
-            AuditedCaller who,
+    public void recordRejection(
+            AuditedCaller auditedCaller,
             Endpoint endpoint,
             Map<String, String> path,
             Map<String, String> query,
             Problem problem) {
-        if (trail.isOn()) {
+        if (auditLog.isEnabled()) {
             AuditedHttpRequest auditedHttpRequest = AuditedHttpRequest.of(
                     endpoint, path, query, endpoint.needs().of(path, query));
             boolean hidden = problem.code().status() == NOT_FOUND;
-            note(
-                    who,
+            recordEvents(
+                    auditedCaller,
                     RouteAuditEvents.of(
                             auditedHttpRequest,
                             new JsonObject(),
                             new JsonObject(),
-                            hidden ? AuditOutcome.refused(problem.code().name()) : ending(problem)));
+                            hidden ? AuditOutcome.denied(problem.code().name()) : outcomeOf(problem)));
         }
     }
 
@@ -148,8 +150,8 @@ public final class HttpAudit {
      *
      * @param granted the permissions it needed in addition to those of its path and query
      */
-    public void began(
-            AuditedCaller who,
+    public void recordStreamStart(
+            AuditedCaller auditedCaller,
             StreamRoute stream,
             Map<String, String> path,
             Map<String, String> query,
@@ -157,30 +159,32 @@ public final class HttpAudit {
         Set<RoutePermission> rights = new LinkedHashSet<>(stream.needs().of(path, query));
         rights.addAll(granted);
         AuditedHttpRequest auditedHttpRequest = AuditedHttpRequest.of(stream, path, query, List.copyOf(rights));
-        if (trail.keeps(auditedHttpRequest.kind())) {
-            note(who, RouteAuditEvents.of(auditedHttpRequest, new JsonObject(), new JsonObject(), AuditOutcome.DONE));
+        if (auditLog.isAudited(auditedHttpRequest.kind())) {
+            recordEvents(
+                    auditedCaller,
+                    RouteAuditEvents.of(auditedHttpRequest, new JsonObject(), new JsonObject(), AuditOutcome.SUCCESS));
         }
     }
 
-    private static AuditedHttpRequest asked(Route route, Map<String, String> path, Map<String, String> query) {
+    private static AuditedHttpRequest auditedRequest(Route route, Map<String, String> path, Map<String, String> query) {
         boolean tries = query.containsKey("dry_run") && !"false".equals(query.get("dry_run"));
         return new AuditedHttpRequest(
                 route.method().name(),
                 route.path(),
                 path,
                 query,
-                route.changes() && !route.asks() && !tries,
+                route.isMutating() && !route.readOnly() && !tries,
                 route.needs().of(path, query));
     }
 
-    private static AuditOutcome ending(int status) {
-        return status < FIRST_ERROR ? AuditOutcome.DONE : AuditOutcome.failed(Integer.toString(status));
+    private static AuditOutcome outcomeOf(int status) {
+        return status < FIRST_ERROR ? AuditOutcome.SUCCESS : AuditOutcome.failed(Integer.toString(status));
     }
 
-    private static AuditOutcome ending(Problem problem) {
+    private static AuditOutcome outcomeOf(Problem problem) {
         int status = problem.code().status();
         return status == FORBIDDEN || status == UNAUTHORIZED
-                ? AuditOutcome.refused(problem.code().name())
+                ? AuditOutcome.denied(problem.code().name())
                 : AuditOutcome.failed(problem.code().name());
     }
 

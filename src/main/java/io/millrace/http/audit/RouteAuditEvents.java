@@ -1,15 +1,15 @@
 package io.millrace.http.audit;
 
+import io.millrace.common.config.key.ConfigTable;
+import io.millrace.http.RoutePermission;
+import io.millrace.security.access.Operation;
+import io.millrace.security.access.ResourceKind;
 import io.millrace.security.audit.Activity;
 import io.millrace.security.audit.AuditAction;
 import io.millrace.security.audit.AuditKind;
 import io.millrace.security.audit.AuditOutcome;
 import io.millrace.security.audit.AuditedApi;
 import io.millrace.security.audit.ConfigChangeFormatter;
-import io.millrace.common.config.key.ConfigTable;
-import io.millrace.http.RoutePermission;
-import io.millrace.security.access.Operation;
-import io.millrace.security.access.ResourceKind;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -44,7 +44,7 @@ final class RouteAuditEvents {
             return List.of(new AuditAction(api, Objects.toString(body.getValue("topic_name"), ""), auditOutcome));
         }
         String detail = detail(auditedHttpRequest, body);
-        return auditedHttpRequest.rights().stream()
+        return auditedHttpRequest.permissions().stream()
                 .map(routePermission -> new AuditAction(
                         api(auditedHttpRequest, routePermission),
                         name(auditedHttpRequest, routePermission),
@@ -123,7 +123,7 @@ final class RouteAuditEvents {
     }
 
     private static Activity activity(AuditedHttpRequest auditedHttpRequest, AuditKind kind) {
-        if (!auditedHttpRequest.changes() || kind == AuditKind.CONSUME) {
+        if (!auditedHttpRequest.mutating() || kind == AuditKind.CONSUME) {
             return Activity.READ;
         }
         if (auditedHttpRequest.method().equals("DELETE")
@@ -167,8 +167,8 @@ final class RouteAuditEvents {
     }
 
     private static String setting(boolean ofTopic, String key, @Nullable Object value) {
-        return ConfigChangeFormatter.of(
-                ofTopic ? ConfigTable.TOPIC.find(key) : ConfigTable.ofNode(key),
+        return ConfigChangeFormatter.format(
+                ofTopic ? ConfigTable.TOPIC.find(key) : ConfigTable.findBrokerKey(key),
                 key,
                 value == null ? null : value.toString());
     }

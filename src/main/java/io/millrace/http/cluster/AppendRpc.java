@@ -1,8 +1,8 @@
 package io.millrace.http.cluster;
 
-import io.millrace.common.Outcome;
 import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.common.Outcome;
 import io.millrace.partition.service.AppendCommand;
 import io.millrace.partition.service.AppendReply;
 import java.io.DataInput;
@@ -17,17 +17,17 @@ record AppendRpc(short acks, int timeoutMs, List<AppendCommand> commands) {
     static final PeerRequest<AppendRpc, List<Outcome<AppendReply>>> KIND = kind("http-append");
 
     /** For internal writes, which are allowed even if the HTTP API is read-only. */
-    static final PeerRequest<AppendRpc, List<Outcome<AppendReply>>> OF_NODES = kind("node-append");
+    static final PeerRequest<AppendRpc, List<Outcome<AppendReply>>> INTERNAL_KIND = kind("node-append");
 
     /** For the audit log, whose topic rejects all other writers. */
-    static final PeerRequest<AppendRpc, List<Outcome<AppendReply>>> OF_AUDIT = kind("audit-append");
+    static final PeerRequest<AppendRpc, List<Outcome<AppendReply>>> AUDIT_KIND = kind("audit-append");
 
     private static PeerRequest<AppendRpc, List<Outcome<AppendReply>>> kind(String name) {
         return new PeerRequest<>(
-                name, 1, new QuestionCodec(), PeerFields.listOf(PeerFields.outcomeOf(new ReplyCodec())));
+                name, 1, new RequestCodec(), PeerFields.listOf(PeerFields.outcomeOf(new ReplyCodec())));
     }
 
-    private static final class QuestionCodec implements PeerCodec<AppendRpc> {
+    private static final class RequestCodec implements PeerCodec<AppendRpc> {
         private static final PeerCodec<AppendCommand> COMMAND = new CommandCodec();
 
         @Override

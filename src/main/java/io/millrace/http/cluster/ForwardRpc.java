@@ -1,9 +1,9 @@
 package io.millrace.http.cluster;
 
-import io.millrace.http.ApiReply;
-import io.millrace.http.ApiRequest;
 import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.http.ApiReply;
+import io.millrace.http.ApiRequest;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import java.io.DataInput;
@@ -20,7 +20,7 @@ import java.util.Map;
  */
 record ForwardRpc(String handler, ApiRequest request) {
     static final PeerRequest<ForwardRpc, ApiReply> KIND =
-            new PeerRequest<>("http-request", 1, new QuestionCodec(), new AnswerCodec());
+            new PeerRequest<>("http-request", 1, new RequestCodec(), new ResponseCodec());
 
     private static void writeMap(DataOutput out, Map<String, String> map) throws IOException {
         out.writeInt(map.size());
@@ -39,7 +39,7 @@ record ForwardRpc(String handler, ApiRequest request) {
         return map;
     }
 
-    private static final class QuestionCodec implements PeerCodec<ForwardRpc> {
+    private static final class RequestCodec implements PeerCodec<ForwardRpc> {
         @Override
         public void write(DataOutput out, ForwardRpc call) throws IOException {
             ApiRequest request = call.request();
@@ -66,7 +66,7 @@ record ForwardRpc(String handler, ApiRequest request) {
         }
     }
 
-    private static final class AnswerCodec implements PeerCodec<ApiReply> {
+    private static final class ResponseCodec implements PeerCodec<ApiReply> {
         @Override
         public void write(DataOutput out, ApiReply reply) throws IOException {
             out.writeInt(reply.status());

@@ -1,5 +1,6 @@
 package io.millrace.http.cluster;
 
+import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.Outcome;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
@@ -10,7 +11,6 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.access.CallerHeaders;
-import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.access.Caller;
 import io.vertx.core.Future;
@@ -53,26 +53,26 @@ public final class ForwardedRequests {
                                     ProblemCode.NOT_READY,
                                     "Broker " + nodeId + " is not ready to handle " + call.handler() + " requests.")
                             .toReply()))
-                    : answered(handler, ofSender(call.request())).map(Outcome::done);
+                    : invoke(handler, ofSender(call.request())).map(Outcome::done);
         });
     }
 
     /** Internal requests have no caller. */
     private ApiRequest ofSender(ApiRequest request) {
         Caller caller = CallerHeaders.read(request);
-        return caller.principal().isEmpty() ? request : request.by(CallerPermissions.of(caller, access));
+        return caller.principal().isEmpty() ? request : request.withCaller(CallerPermissions.of(caller, access));
     }
 
-    private static Future<ApiReply> answered(ApiHandler handler, ApiRequest request) {
+    private static Future<ApiReply> invoke(ApiHandler handler, ApiRequest request) {
         return Future.succeededFuture(request).compose(handler::handle).otherwise(failure -> {
             if (failure instanceof RequestRejectedException refused) {
-                return refused.problem().toReply(request.dialect());
+                return refused.problem().toReply(request.errorFormat());
             }
             log.error("{} {} failed", request.method(), request.target(), failure);
             return new Problem(
                             ProblemCode.INTERNAL,
                             "The request failed with an internal error. See the broker log for details.")
-                    .toReply(request.dialect());
+                    .toReply(request.errorFormat());
         });
     }
 
@@ -93,7 +93,7 @@ public final class ForwardedRequests {
     public Future<ApiReply> onNode(int node, String name, ApiRequest request, long timeoutMs) {
         ApiHandler own = handlers.get(name);
         if (node == nodeId && own != null) {
-            return answered(own, request);
+            return invoke(own, request);
         }
         return peers.call(node, ForwardRpc.KIND, new ForwardRpc(name, request), timeoutMs)
                 .map(Problems::valueOf);

@@ -1,8 +1,8 @@
 package io.millrace.http.cluster;
 
-import io.millrace.common.TimestampOffset;
 import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.common.TimestampOffset;
 import io.millrace.partition.service.FetchIsolation;
 import io.millrace.partition.service.OffsetService.OffsetQuery;
 import io.millrace.partition.service.PartitionRef;
@@ -13,7 +13,7 @@ import java.io.IOException;
 /** An offset lookup for a partition led by another broker. Immutable. */
 record OffsetLookupRpc(PartitionRef partition, OffsetQuery query) {
     static final PeerRequest<OffsetLookupRpc, TimestampOffset> KIND =
-            new PeerRequest<>("http-offset", 1, new QuestionCodec(), new AnswerCodec());
+            new PeerRequest<>("http-offset", 1, new RequestCodec(), new ResponseCodec());
 
     private static final byte EARLIEST = 0;
     private static final byte LATEST = 1;
@@ -21,7 +21,7 @@ record OffsetLookupRpc(PartitionRef partition, OffsetQuery query) {
     private static final byte AT_TIMESTAMP = 3;
     private static final byte READABLE = 4;
 
-    private static final class QuestionCodec implements PeerCodec<OffsetLookupRpc> {
+    private static final class RequestCodec implements PeerCodec<OffsetLookupRpc> {
         @Override
         public void write(DataOutput out, OffsetLookupRpc call) throws IOException {
             PeerFields.writeTopicId(out, call.partition().topicId());
@@ -70,7 +70,7 @@ record OffsetLookupRpc(PartitionRef partition, OffsetQuery query) {
         }
     }
 
-    private static final class AnswerCodec implements PeerCodec<TimestampOffset> {
+    private static final class ResponseCodec implements PeerCodec<TimestampOffset> {
         @Override
         public void write(DataOutput out, TimestampOffset found) throws IOException {
             out.writeLong(found.timestampMs());

@@ -21,7 +21,7 @@ public sealed interface OffsetSelector {
 
     record AtTime(long timestampMs) implements OffsetSelector {}
 
-    static OffsetSelector read(String name, String text) {
+    static OffsetSelector parse(String name, String text) {
         if (text.equals("earliest")) {
             return new Earliest();
         }
@@ -47,7 +47,7 @@ public sealed interface OffsetSelector {
     }
 
     /** Returns the first offset at or after this position, or the end offset if there is none. */
-    default Future<Outcome<Long>> find(RoutedOffsets offsets, PartitionRef partition, FetchIsolation isolation) {
+    default Future<Outcome<Long>> resolve(RoutedOffsets offsets, PartitionRef partition, FetchIsolation isolation) {
         OffsetQuery latest = new OffsetQuery.Latest(isolation);
         if (this instanceof AtOffset at) {
             return Future.succeededFuture(Outcome.done(at.offset()));

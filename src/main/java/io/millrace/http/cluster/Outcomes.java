@@ -10,7 +10,7 @@ final class Outcomes {
     private Outcomes() {}
 
     /** Returns the per-item outcomes, or the request's error repeated for every item. */
-    static <T> List<Outcome<T>> spread(Outcome<List<Outcome<T>>> outcome, int count) {
+    static <T> List<Outcome<T>> perItem(Outcome<List<Outcome<T>>> outcome, int count) {
         if (outcome instanceof Outcome.Done<List<Outcome<T>>> done) {
             List<Outcome<T>> outcomes = done.value();
             return outcomes.size() == count
@@ -21,7 +21,6 @@ final class Outcomes {
                                     OperationError.Reason.UNKNOWN_SERVER_ERROR,
                                     "A broker returned " + outcomes.size() + " results for " + count + " requests."));
         }
-        return Collections.nCopies(
-                count, new Outcome.Refused<>(((Outcome.Refused<List<Outcome<T>>>) outcome).refusal()));
+        return Collections.nCopies(count, new Outcome.Refused<>(((Outcome.Refused<List<Outcome<T>>>) outcome).error()));
     }
 }

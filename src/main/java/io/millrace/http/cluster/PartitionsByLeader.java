@@ -1,8 +1,8 @@
 package io.millrace.http.cluster;
 
+import io.millrace.common.TopicId;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.PartitionRegistration;
-import io.millrace.common.TopicId;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -18,7 +18,7 @@ import java.util.function.BiFunction;
  * broker, which produces the error. Immutable once built.
  */
 record PartitionsByLeader(Map<Integer, List<Integer>> indexesByNode) {
-    static PartitionsByLeader of(ClusterImage image, int ownNodeId, List<Place> places) {
+    static PartitionsByLeader of(ClusterImage image, int ownNodeId, List<RequestedPartition> places) {
         Map<Integer, List<Integer>> groups = new LinkedHashMap<>();
         for (int index = 0; index < places.size(); index++) {
             groups.computeIfAbsent(leaderOf(image, ownNodeId, places.get(index)), node -> new ArrayList<>())
@@ -33,7 +33,7 @@ record PartitionsByLeader(Map<Integer, List<Integer>> indexesByNode) {
      * @param question returns the results for the given indexes, in order, from the given leader
      * @return all results in request order
      */
-    <T> Future<List<T>> ask(BiFunction<Integer, List<Integer>, Future<List<T>>> question) {
+    <T> Future<List<T>> sendToLeaders(BiFunction<Integer, List<Integer>, Future<List<T>>> question) {
         Map<List<Integer>, Future<List<T>>> parts = new LinkedHashMap<>();
         indexesByNode.forEach((node, indexes) -> parts.put(indexes, question.apply(node, indexes)));
         return Future.all(List.copyOf(parts.values())).map(all -> inOrder(parts));
@@ -49,9 +49,9 @@ record PartitionsByLeader(Map<Integer, List<Integer>> indexesByNode) {
     }
 
     /** A partition named in a request. */
-    record Place(TopicId topicId, String topic, int partition) {}
+    record RequestedPartition(TopicId topicId, String topic, int partition) {}
 
-    static int leaderOf(ClusterImage image, int ownNodeId, Place place) {
+    static int leaderOf(ClusterImage image, int ownNodeId, RequestedPartition place) {
         return (place.topicId().equals(TopicId.ZERO) ? image.topic(place.topic()) : image.topic(place.topicId()))
                 .flatMap(topic -> topic.partition(place.partition()))
                 .filter(PartitionRegistration::hasLeader)

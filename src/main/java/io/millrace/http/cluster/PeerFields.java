@@ -1,9 +1,9 @@
 package io.millrace.http.cluster;
 
+import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
-import io.millrace.cluster.rpc.PeerCodec;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -102,7 +102,7 @@ final class PeerFields {
                 if (outcome instanceof Outcome.Done<T> done) {
                     codec.write(out, done.value());
                 } else {
-                    OperationError operationError = ((Outcome.Refused<T>) outcome).refusal();
+                    OperationError operationError = ((Outcome.Refused<T>) outcome).error();
                     writeText(out, operationError.reason().name());
                     writeText(out, operationError.message());
                 }

@@ -1,9 +1,9 @@
 package io.millrace.http.cluster;
 
-import io.millrace.common.AbortedTransaction;
-import io.millrace.common.Outcome;
 import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.common.AbortedTransaction;
+import io.millrace.common.Outcome;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.FetchIsolation;
@@ -18,14 +18,14 @@ import java.util.List;
  */
 final class ReadRpc {
     static final PeerRequest<FetchCommand, List<Outcome<InMemoryFetchResult>>> KIND = new PeerRequest<>(
-            "http-read", 1, new QuestionCodec(), PeerFields.listOf(PeerFields.outcomeOf(new AnswerCodec())));
+            "http-read", 1, new RequestCodec(), PeerFields.listOf(PeerFields.outcomeOf(new ResponseCodec())));
     /** Returns the number of readable bytes once there are any, or on timeout. */
     static final PeerRequest<FetchCommand, Integer> AWAIT =
-            new PeerRequest<>("http-await", 1, new QuestionCodec(), new CountCodec());
+            new PeerRequest<>("http-await", 1, new RequestCodec(), new CountCodec());
 
     private ReadRpc() {}
 
-    private static final class QuestionCodec implements PeerCodec<FetchCommand> {
+    private static final class RequestCodec implements PeerCodec<FetchCommand> {
         private static final PeerCodec<PartitionRead> READ = new ReadCodec();
 
         @Override
@@ -83,7 +83,7 @@ final class ReadRpc {
         }
     }
 
-    private static final class AnswerCodec implements PeerCodec<InMemoryFetchResult> {
+    private static final class ResponseCodec implements PeerCodec<InMemoryFetchResult> {
         private static final PeerCodec<AbortedTransaction> ABORTED = new AbortedCodec();
 
         @Override

@@ -1,10 +1,10 @@
 package io.millrace.http.cluster;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.common.Outcome;
-import io.millrace.http.cluster.PartitionsByLeader.Place;
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.common.Outcome;
+import io.millrace.http.cluster.PartitionsByLeader.RequestedPartition;
+import io.millrace.metadata.ClusterView;
 import io.millrace.partition.service.AppendCommand;
 import io.millrace.partition.service.AppendReply;
 import io.millrace.partition.service.ProduceService;
@@ -15,37 +15,38 @@ import java.util.Optional;
 
 /** Routes appends to the partition leaders. Thread-safe because it has no state of its own. */
 public final class RoutedAppends {
-    private static final int ANSWER_GRACE_MS = 1_000;
+    private static final int RESPONSE_GRACE_MS = 1_000;
 
-    private final ProduceService own;
+    private final ProduceService local;
     private final ClusterView cluster;
     private final PeerCalls peers;
     private final int nodeId;
     private final PeerRequest<AppendRpc, List<Outcome<AppendReply>>> kind;
 
     /** Creates an instance for HTTP clients. */
-    public RoutedAppends(ProduceService own, ClusterView cluster, PeerCalls peers, int nodeId) {
-        this(own, cluster, peers, nodeId, AppendRpc.KIND);
+    public RoutedAppends(ProduceService local, ClusterView cluster, PeerCalls peers, int nodeId) {
+        this(local, cluster, peers, nodeId, AppendRpc.KIND);
     }
 
     /** Creates an instance for internal writes. */
-    public static RoutedAppends ofNodes(ProduceService own, ClusterView cluster, PeerCalls peers, int nodeId) {
-        return new RoutedAppends(own, cluster, peers, nodeId, AppendRpc.OF_NODES);
+    public static RoutedAppends forInternalWrites(
+            ProduceService local, ClusterView cluster, PeerCalls peers, int nodeId) {
+        return new RoutedAppends(local, cluster, peers, nodeId, AppendRpc.INTERNAL_KIND);
     }
 
     /** Creates an instance for the audit log. */
-    public static RoutedAppends ofAudit(ProduceService own, ClusterView cluster, PeerCalls peers, int nodeId) {
-        return new RoutedAppends(own, cluster, peers, nodeId, AppendRpc.OF_AUDIT);
+    public static RoutedAppends forAuditLog(ProduceService local, ClusterView cluster, PeerCalls peers, int nodeId) {
+        return new RoutedAppends(local, cluster, peers, nodeId, AppendRpc.AUDIT_KIND);
     }
 
     private RoutedAppends(
-            ProduceService own,
+            ProduceService local,
             ClusterView cluster,
             PeerCalls peers,
             int nodeId,
             PeerRequest<AppendRpc, List<Outcome<AppendReply>>> kind) {
         this.kind = kind;
-        this.own = own;
+        this.local = local;
         this.cluster = cluster;
         this.peers = peers;
         this.nodeId = nodeId;
@@ -65,12 +66,12 @@ public final class RoutedAppends {
                 cluster.image(),
                 nodeId,
                 commands.stream()
-                        .map(command -> new Place(command.topicId(), command.topic(), command.partition()))
+                        .map(command -> new RequestedPartition(command.topicId(), command.topic(), command.partition()))
                         .toList());
         if (groups.indexesByNode().keySet().equals(Collections.singleton(nodeId))) {
             return appendHere(commands, acks, timeoutMs);
         }
-        return groups.ask((node, indexes) ->
+        return groups.sendToLeaders((node, indexes) ->
                 appendOn(node, indexes.stream().map(commands::get).toList(), acks, timeoutMs));
     }
 
@@ -79,11 +80,11 @@ public final class RoutedAppends {
         if (node == nodeId) {
             return appendHere(commands, acks, timeoutMs);
         }
-        return peers.call(node, kind, new AppendRpc(acks, timeoutMs, commands), timeoutMs + ANSWER_GRACE_MS)
-                .map(outcome -> Outcomes.spread(outcome, commands.size()));
+        return peers.call(node, kind, new AppendRpc(acks, timeoutMs, commands), timeoutMs + RESPONSE_GRACE_MS)
+                .map(outcome -> Outcomes.perItem(outcome, commands.size()));
     }
 
     private Future<List<Outcome<AppendReply>>> appendHere(List<AppendCommand> commands, short acks, int timeoutMs) {
-        return own.append(commands, Optional.empty(), acks, timeoutMs);
+        return local.append(commands, Optional.empty(), acks, timeoutMs);
     }
 }

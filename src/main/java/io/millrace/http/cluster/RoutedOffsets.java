@@ -1,9 +1,9 @@
 package io.millrace.http.cluster;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.common.Outcome;
-import io.millrace.http.cluster.PartitionsByLeader.Place;
 import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.common.Outcome;
+import io.millrace.http.cluster.PartitionsByLeader.RequestedPartition;
+import io.millrace.metadata.ClusterView;
 import io.millrace.partition.service.OffsetService;
 import io.millrace.partition.service.OffsetService.OffsetQuery;
 import io.millrace.partition.service.PartitionRef;
@@ -13,13 +13,13 @@ import io.vertx.core.Future;
 public final class RoutedOffsets {
     private static final int TIMEOUT_MS = 10_000;
 
-    private final OffsetService own;
+    private final OffsetService local;
     private final ClusterView cluster;
     private final PeerCalls peers;
     private final int nodeId;
 
-    public RoutedOffsets(OffsetService own, ClusterView cluster, PeerCalls peers, int nodeId) {
-        this.own = own;
+    public RoutedOffsets(OffsetService local, ClusterView cluster, PeerCalls peers, int nodeId) {
+        this.local = local;
         this.cluster = cluster;
         this.peers = peers;
         this.nodeId = nodeId;
@@ -29,15 +29,16 @@ public final class RoutedOffsets {
     public Future<Void> serve() {
         return peers.serve(
                 OffsetLookupRpc.KIND,
-                call -> own.find(call.partition(), call.query()).map(outcome -> outcome.map(found -> found)));
+                call -> local.find(call.partition(), call.query()).map(outcome -> outcome.map(found -> found)));
     }
 
     /** Returns the offset, or -1 if there is none. */
     public Future<Outcome<Long>> find(PartitionRef partition, OffsetQuery query) {
-        Place place = new Place(partition.topicId(), partition.topic(), partition.partition());
+        RequestedPartition place =
+                new RequestedPartition(partition.topicId(), partition.topic(), partition.partition());
         int leader = PartitionsByLeader.leaderOf(cluster.image(), nodeId, place);
         return (leader == nodeId
-                        ? own.find(partition, query)
+                        ? local.find(partition, query)
                         : peers.call(leader, OffsetLookupRpc.KIND, new OffsetLookupRpc(partition, query), TIMEOUT_MS))
                 .map(outcome -> outcome.map(found -> found.offset()));
     }

@@ -1,13 +1,13 @@
 package io.millrace.http.cluster;
 
-import io.millrace.metadata.ClusterView;
+import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.Clock;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.http.HttpMemory;
-import io.millrace.http.cluster.PartitionsByLeader.Place;
-import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.http.cluster.PartitionsByLeader.RequestedPartition;
 import io.millrace.log.record.RecordSlice;
+import io.millrace.metadata.ClusterView;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.FetchService;
@@ -26,20 +26,20 @@ import java.util.function.Function;
  * memory. A wait across several brokers is split into short rounds, because outstanding requests cannot be canceled.
  */
 public final class RoutedReads {
-    private static final int TURN_MS = 200;
+    private static final int WAIT_SLICE_MS = 200;
     /** The byte count for an error, so that the following read reports it. */
-    private static final int REFUSED = 1;
+    private static final int ERROR_BYTES = 1;
 
-    private static final int ANSWER_GRACE_MS = 2_000;
+    private static final int RESPONSE_GRACE_MS = 2_000;
 
-    private final FetchService own;
+    private final FetchService local;
     private final ClusterView cluster;
     private final PeerCalls peers;
     private final int nodeId;
     private final Clock clock;
 
-    public RoutedReads(FetchService own, ClusterView cluster, PeerCalls peers, int nodeId, Clock clock) {
-        this.own = own;
+    public RoutedReads(FetchService local, ClusterView cluster, PeerCalls peers, int nodeId, Clock clock) {
+        this.local = local;
         this.cluster = cluster;
         this.peers = peers;
         this.nodeId = nodeId;
@@ -60,20 +60,20 @@ public final class RoutedReads {
      * @return the number of readable bytes, with an error counting as one byte; 0 if there is nothing to read
      */
     public Future<Integer> await(FetchCommand command) {
-        return awaitInTurns(groups(command), command, clock.nowNanos() + command.maxWaitMs() * 1_000_000L);
+        return awaitInSlices(groups(command), command, clock.nowNanos() + command.maxWaitMs() * 1_000_000L);
     }
 
-    private Future<Integer> awaitInTurns(PartitionsByLeader groups, FetchCommand command, long deadlineNanos) {
+    private Future<Integer> awaitInSlices(PartitionsByLeader groups, FetchCommand command, long deadlineNanos) {
         long leftMs = Math.max(0, (deadlineNanos - clock.nowNanos()) / 1_000_000);
         boolean alone = groups.indexesByNode().size() == 1;
-        return news(groups, command, (int) (alone ? leftMs : Math.min(leftMs, TURN_MS)))
+        return awaitFirstData(groups, command, (int) (alone ? leftMs : Math.min(leftMs, WAIT_SLICE_MS)))
                 .compose(bytes -> bytes > 0 || leftMs == 0
                         ? Future.succeededFuture(bytes)
-                        : awaitInTurns(groups, command, deadlineNanos));
+                        : awaitInSlices(groups, command, deadlineNanos));
     }
 
     /** Returns the result of the first broker that has data within the wait time, without waiting for the others. */
-    private Future<Integer> news(PartitionsByLeader groups, FetchCommand command, int waitMs) {
+    private Future<Integer> awaitFirstData(PartitionsByLeader groups, FetchCommand command, int waitMs) {
         Promise<Integer> heard = Promise.promise();
         List<Future<?>> calls = new ArrayList<>();
         groups.indexesByNode()
@@ -90,12 +90,12 @@ public final class RoutedReads {
     private Future<Integer> awaitOn(int node, FetchCommand command) {
         return node == nodeId
                 ? awaitHere(command)
-                : peers.call(node, ReadRpc.AWAIT, command, command.maxWaitMs() + ANSWER_GRACE_MS)
-                        .map(outcome -> outcome instanceof Outcome.Done<Integer> done ? done.value() : REFUSED);
+                : peers.call(node, ReadRpc.AWAIT, command, command.maxWaitMs() + RESPONSE_GRACE_MS)
+                        .map(outcome -> outcome instanceof Outcome.Done<Integer> done ? done.value() : ERROR_BYTES);
     }
 
     private Future<Integer> awaitHere(FetchCommand command) {
-        return own.fetch(command)
+        return local.fetch(command)
                 .map(outcomes ->
                         outcomes.stream().mapToInt(RoutedReads::sizeBytes).sum());
     }
@@ -103,7 +103,7 @@ public final class RoutedReads {
     /** Also closes the fetched data. */
     private static int sizeBytes(Outcome<FetchedPartition> outcome) {
         if (!(outcome instanceof Outcome.Done<FetchedPartition> done)) {
-            return REFUSED;
+            return ERROR_BYTES;
         }
         try (RecordSlice slice = done.value().records()) {
             return slice.sizeBytes();
@@ -113,14 +113,15 @@ public final class RoutedReads {
     /** Reads the available data of each partition. Returns one outcome per read, in order. */
     public Future<List<Outcome<InMemoryFetchResult>>> read(FetchCommand command) {
         PartitionsByLeader groups = groups(command);
-        return groups.ask((node, indexes) -> readOn(node, part(groups, command, indexes, 0)));
+        return groups.sendToLeaders((node, indexes) -> readOn(node, part(groups, command, indexes, 0)));
     }
 
     /** Waits, reads and builds a response. Memory is reserved only once data is available. */
     public <T> Future<T> read(
             FetchCommand command, HttpMemory memory, Function<List<Outcome<InMemoryFetchResult>>, T> answer) {
         return await(command) // The records are briefly held twice: as batches and in the response.
-                .compose(bytes -> memory.during(2L * bytes, () -> read(command).map(answer)));
+                .compose(bytes ->
+                        memory.withReservation(2L * bytes, () -> read(command).map(answer)));
     }
 
     private PartitionsByLeader groups(FetchCommand command) {
@@ -128,7 +129,7 @@ public final class RoutedReads {
                 cluster.image(),
                 nodeId,
                 command.reads().stream()
-                        .map(read -> new Place(read.topicId(), read.topic(), read.partition()))
+                        .map(read -> new RequestedPartition(read.topicId(), read.topic(), read.partition()))
                         .toList());
     }
 
@@ -143,19 +144,19 @@ public final class RoutedReads {
         if (node == nodeId) {
             return readHere(command);
         }
-        return peers.call(node, ReadRpc.KIND, command, command.maxWaitMs() + ANSWER_GRACE_MS)
-                .map(outcome -> Outcomes.spread(outcome, command.reads().size()));
+        return peers.call(node, ReadRpc.KIND, command, command.maxWaitMs() + RESPONSE_GRACE_MS)
+                .map(outcome -> Outcomes.perItem(outcome, command.reads().size()));
     }
 
     private Future<List<Outcome<InMemoryFetchResult>>> readHere(FetchCommand command) {
-        return own.fetch(command)
+        return local.fetch(command)
                 .map(outcomes -> outcomes.stream().map(RoutedReads::inMemory).toList());
     }
 
     /** Copies the fetched data from its file into memory and closes the slice. */
     private static Outcome<InMemoryFetchResult> inMemory(Outcome<FetchedPartition> outcome) {
         if (!(outcome instanceof Outcome.Done<FetchedPartition> done)) {
-            return new Outcome.Refused<>(((Outcome.Refused<FetchedPartition>) outcome).refusal());
+            return new Outcome.Refused<>(((Outcome.Refused<FetchedPartition>) outcome).error());
         }
         FetchedPartition found = done.value();
         try (RecordSlice slice = found.records()) {
@@ -163,7 +164,7 @@ public final class RoutedReads {
                     found.highWatermark(),
                     found.lastStableOffset(),
                     found.logStartOffset(),
-                    found.aborted(),
+                    found.abortedTransactions(),
                     RecordSlice.copyOf(slice)));
         } catch (IOException failure) {
             return Outcome.refused(

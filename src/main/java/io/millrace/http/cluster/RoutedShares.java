@@ -1,21 +1,20 @@
 package io.millrace.http.cluster;
 
-import io.millrace.common.PartitionId;
-
-import io.millrace.metadata.ClusterView;
+import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.common.PartitionId;
 import io.millrace.feature.queues.coordinator.Acknowledgement;
 import io.millrace.feature.queues.coordinator.AcquiredRun;
-import io.millrace.http.cluster.PartitionsByLeader.Place;
-import io.millrace.cluster.rpc.PeerCalls;
-import io.millrace.log.record.RecordSlice;
 import io.millrace.feature.queues.partition.SessionlessShareRequest;
 import io.millrace.feature.queues.partition.SessionlessShareService;
 import io.millrace.feature.queues.partition.ShareFetchParams;
 import io.millrace.feature.queues.partition.ShareFetchResult;
 import io.millrace.feature.queues.partition.ShareReply;
+import io.millrace.http.cluster.PartitionsByLeader.RequestedPartition;
+import io.millrace.log.record.RecordSlice;
+import io.millrace.metadata.ClusterView;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -33,16 +32,16 @@ import java.util.Set;
  * Routes the requests of HTTP share consumers to the partition leaders. Thread-safe because it has no state of its own.
  */
 public final class RoutedShares {
-    private static final int ANSWER_GRACE_MS = 7_000;
+    private static final int RESPONSE_GRACE_MS = 7_000;
     private static final int BATCH_SIZE = 500;
 
-    private final SessionlessShareService own;
+    private final SessionlessShareService local;
     private final ClusterView cluster;
     private final PeerCalls peers;
     private final int nodeId;
 
-    public RoutedShares(SessionlessShareService own, ClusterView cluster, PeerCalls peers, int nodeId) {
-        this.own = own;
+    public RoutedShares(SessionlessShareService local, ClusterView cluster, PeerCalls peers, int nodeId) {
+        this.local = local;
         this.cluster = cluster;
         this.peers = peers;
         this.nodeId = nodeId;
@@ -55,19 +54,17 @@ public final class RoutedShares {
      * @param acknowledged the acknowledgement results; no error means that they were stored
      */
     public record Visited(
-            int lockMs,
-            Map<PartitionId, Optional<OperationError>> acknowledged,
-            List<VisitedPartition> partitions) {}
+            int lockMs, Map<PartitionId, Optional<OperationError>> acknowledged, List<AcquiredPartition> partitions) {}
 
     /**
      * The records of one partition. Immutable by convention: the buffer is never modified.
      *
      * @param batches may contain records that were not acquired
      */
-    public record VisitedPartition(PartitionId place, ByteBuffer batches, List<AcquiredRun> acquired) {}
+    public record AcquiredPartition(PartitionId partitionId, ByteBuffer batches, List<AcquiredRun> acquired) {}
 
     /** Returns fetch options with a strict record limit. */
-    public static ShareFetchParams wishes(int maxWaitMs, int maxBytes, int maxRecords) {
+    public static ShareFetchParams fetchParams(int maxWaitMs, int maxBytes, int maxRecords) {
         return new ShareFetchParams(maxWaitMs, 1, maxBytes, maxRecords, BATCH_SIZE, true);
     }
 
@@ -75,58 +72,58 @@ public final class RoutedShares {
     public Future<Void> serve() {
         Future<Void> reopening = peers.serve(
                 ShareRedeliveryRpc.KIND,
-                call -> own.reopen(call.groupId(), call.place(), call.offsets(), call.times()));
+                call -> local.redrive(call.groupId(), call.partitionId(), call.offsets(), call.times()));
         return reopening.compose(served -> peers.serve(ShareFetchRpc.KIND, call -> {
             if (call.leaves()) {
-                own.leave(call.visit().groupId(), call.visit().memberId());
-                return Future.succeededFuture(Outcome.done(nothing()));
+                local.leave(call.request().groupId(), call.request().memberId());
+                return Future.succeededFuture(Outcome.done(emptyResult()));
             }
-            return visitHere(call.visit(), call.wishes()).map(Outcome::done);
+            return shareFetchLocal(call.request(), call.params()).map(Outcome::done);
         }));
     }
 
-    private static Visited nothing() {
+    private static Visited emptyResult() {
         return new Visited(0, Map.of(), List.of());
     }
 
     /** Returns the number of brokers that lead these partitions. */
-    public int leaders(List<PartitionId> places) {
+    public int leaderCount(List<PartitionId> places) {
         return byLeader(places).size();
     }
 
     /** Applies a consumer's acknowledgements and fetches records. The fetch limits are divided among the leaders. */
-    public Future<Visited> visit(SessionlessShareRequest visit, ShareFetchParams wishes) {
-        Set<PartitionId> all = new LinkedHashSet<>(visit.places());
-        all.addAll(visit.acknowledgements().keySet());
+    public Future<Visited> shareFetch(SessionlessShareRequest shareFetch, ShareFetchParams fetchParams) {
+        Set<PartitionId> all = new LinkedHashSet<>(shareFetch.partitions());
+        all.addAll(shareFetch.acknowledgements().keySet());
         Map<Integer, List<PartitionId>> leaders = byLeader(List.copyOf(all));
-        ShareFetchParams part = wishes(
-                wishes.maxWaitMs(),
-                parts(wishes.maxBytes(), leaders.size()),
-                parts(wishes.maxRecords(), leaders.size()));
+        ShareFetchParams part = fetchParams(
+                fetchParams.maxWaitMs(),
+                parts(fetchParams.maxBytes(), leaders.size()),
+                parts(fetchParams.maxRecords(), leaders.size()));
         List<Future<Visited>> asked = new ArrayList<>();
-        leaders.forEach((node, places) -> asked.add(visitOn(node, part(visit, places), part)));
+        leaders.forEach((node, places) -> asked.add(shareFetchOn(node, part(shareFetch, places), part)));
         return Future.join(asked)
-                .map(done -> together(asked.stream().map(Future::result).toList()));
+                .map(done -> merge(asked.stream().map(Future::result).toList()));
     }
 
     private static int parts(int whole, int count) {
         return whole == 0 ? 0 : Math.max(1, whole / Math.max(1, count));
     }
 
-    private static SessionlessShareRequest part(SessionlessShareRequest visit, List<PartitionId> places) {
-        Map<PartitionId, List<Acknowledgement>> said = new HashMap<>(visit.acknowledgements());
+    private static SessionlessShareRequest part(SessionlessShareRequest shareFetch, List<PartitionId> places) {
+        Map<PartitionId, List<Acknowledgement>> said = new HashMap<>(shareFetch.acknowledgements());
         said.keySet().retainAll(new HashSet<>(places));
         return new SessionlessShareRequest(
-                visit.groupId(),
-                visit.memberId(),
-                visit.client(),
-                visit.places().stream().filter(places::contains).toList(),
+                shareFetch.groupId(),
+                shareFetch.memberId(),
+                shareFetch.client(),
+                shareFetch.partitions().stream().filter(places::contains).toList(),
                 said);
     }
 
-    private static Visited together(List<Visited> answers) {
+    private static Visited merge(List<Visited> answers) {
         Map<PartitionId, Optional<OperationError>> acknowledged = new LinkedHashMap<>();
-        List<VisitedPartition> partitions = new ArrayList<>();
+        List<AcquiredPartition> partitions = new ArrayList<>();
         int lockMs = 0;
         for (Visited answer : answers) {
             lockMs = Math.max(lockMs, answer.lockMs());
@@ -141,78 +138,78 @@ public final class RoutedShares {
         SessionlessShareRequest goodbye = new SessionlessShareRequest(groupId, memberId, "", List.of(), Map.of());
         byLeader(places).keySet().forEach(node -> {
             if (node == nodeId) {
-                own.leave(groupId, memberId);
+                local.leave(groupId, memberId);
             } else {
                 // If the request is lost, the leader releases the records when their locks expire.
                 peers.call(
                         node,
                         ShareFetchRpc.KIND,
                         new ShareFetchRpc(goodbye, ShareFetchParams.NOTHING, true),
-                        ANSWER_GRACE_MS);
+                        RESPONSE_GRACE_MS);
             }
         });
     }
 
     /** Redelivers acknowledged records to a group. Returns the log start offset. */
-    public Future<Outcome<Long>> reopen(String groupId, PartitionId place, List<Long> offsets, int times) {
+    public Future<Outcome<Long>> redeliver(String groupId, PartitionId place, List<Long> offsets, int times) {
         int leader = byLeader(List.of(place)).keySet().iterator().next();
         return leader == nodeId
-                ? own.reopen(groupId, place, offsets, times)
+                ? local.redrive(groupId, place, offsets, times)
                 : peers.call(
                         leader,
                         ShareRedeliveryRpc.KIND,
                         new ShareRedeliveryRpc(groupId, place, offsets, times),
-                        ANSWER_GRACE_MS);
+                        RESPONSE_GRACE_MS);
     }
 
     private Map<Integer, List<PartitionId>> byLeader(List<PartitionId> places) {
         Map<Integer, List<PartitionId>> leaders = new LinkedHashMap<>();
         for (PartitionId place : places) {
             int leader = PartitionsByLeader.leaderOf(
-                    cluster.image(), nodeId, new Place(place.topicId(), "", place.partition()));
+                    cluster.image(), nodeId, new RequestedPartition(place.topicId(), "", place.partition()));
             leaders.computeIfAbsent(leader, node -> new ArrayList<>()).add(place);
         }
         return leaders;
     }
 
-    private Future<Visited> visitOn(int node, SessionlessShareRequest visit, ShareFetchParams wishes) {
+    private Future<Visited> shareFetchOn(int node, SessionlessShareRequest shareFetch, ShareFetchParams fetchParams) {
         if (node == nodeId) {
-            return visitHere(visit, wishes);
+            return shareFetchLocal(shareFetch, fetchParams);
         }
         return peers.call(
                         node,
                         ShareFetchRpc.KIND,
-                        new ShareFetchRpc(visit, wishes, false),
-                        wishes.maxWaitMs() + ANSWER_GRACE_MS)
+                        new ShareFetchRpc(shareFetch, fetchParams, false),
+                        fetchParams.maxWaitMs() + RESPONSE_GRACE_MS)
                 .map(outcome -> outcome instanceof Outcome.Done<Visited> done
                         ? done.value()
-                        : unanswered(visit, ((Outcome.Refused<Visited>) outcome).refusal()));
+                        : failedResult(shareFetch, ((Outcome.Refused<Visited>) outcome).error()));
     }
 
-    private static Visited unanswered(SessionlessShareRequest visit, OperationError operationError) {
+    private static Visited failedResult(SessionlessShareRequest shareFetch, OperationError operationError) {
         Map<PartitionId, Optional<OperationError>> acknowledged = new LinkedHashMap<>();
-        visit.acknowledgements().keySet().forEach(place -> acknowledged.put(place, Optional.of(operationError)));
+        shareFetch.acknowledgements().keySet().forEach(place -> acknowledged.put(place, Optional.of(operationError)));
         return new Visited(0, acknowledged, List.of());
     }
 
-    private Future<Visited> visitHere(SessionlessShareRequest visit, ShareFetchParams wishes) {
-        return own.visit(visit, wishes).map(RoutedShares::inMemory);
+    private Future<Visited> shareFetchLocal(SessionlessShareRequest shareFetch, ShareFetchParams fetchParams) {
+        return local.fetchSessionless(shareFetch, fetchParams).map(RoutedShares::inMemory);
     }
 
     /** Omits partitions that returned no records, for any reason. The next fetch retries them. */
     private static Visited inMemory(ShareReply reply) {
-        List<VisitedPartition> partitions = new ArrayList<>();
+        List<AcquiredPartition> partitions = new ArrayList<>();
         Map<PartitionId, Optional<OperationError>> acknowledged = new LinkedHashMap<>(reply.acknowledged());
         for (ShareFetchResult records : reply.records()) {
             try (RecordSlice slice = records.records()) {
                 if (!records.acquired().isEmpty()) {
-                    partitions.add(
-                            new VisitedPartition(records.place(), RecordSlice.copyOf(slice), records.acquired()));
+                    partitions.add(new AcquiredPartition(
+                            records.partitionId(), RecordSlice.copyOf(slice), records.acquired()));
                 }
             } catch (IOException unreadable) {
                 // The records are redelivered when their locks expire. An acknowledgement keeps its own result.
                 acknowledged.putIfAbsent(
-                        records.place(),
+                        records.partitionId(),
                         Optional.of(new OperationError(
                                 Reason.STORAGE_ERROR, "Failed to read records: " + unreadable.getMessage())));
             }

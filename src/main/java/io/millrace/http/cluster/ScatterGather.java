@@ -1,13 +1,13 @@
 package io.millrace.http.cluster;
 
+import io.millrace.http.ApiHandler;
+import io.millrace.http.ApiReply;
+import io.millrace.http.ApiRequest;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.http.ApiHandler;
-import io.millrace.http.ApiReply;
-import io.millrace.http.ApiRequest;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -36,24 +36,24 @@ public final class ScatterGather {
     /**
      * The merged responses. Immutable.
      *
-     * @param unanswered the brokers that did not respond or returned an error
+     * @param unresponsive the brokers that did not respond or returned an error
      */
-    public record Answers(List<JsonObject> found, List<Integer> unanswered) {
-        public Answers {
-            found = List.copyOf(found);
-            unanswered = List.copyOf(unanswered);
+    public record Responses(List<JsonObject> results, List<Integer> unresponsive) {
+        public Responses {
+            results = List.copyOf(results);
+            unresponsive = List.copyOf(unresponsive);
         }
 
         /** Whether the leader of every partition of a topic has responded, so that a sum over the responses is the topic's total. */
-        public boolean cover(TopicRegistration topic) {
+        public boolean coversAllLeaders(TopicRegistration topic) {
             return topic.partitions().stream()
-                    .allMatch(partition -> partition.hasLeader() && !unanswered.contains(partition.leader()));
+                    .allMatch(partition -> partition.hasLeader() && !unresponsive.contains(partition.leader()));
         }
 
-        private Answers without(Stream<Integer> nodes) {
-            return new Answers(
-                    found,
-                    Stream.concat(unanswered.stream(), nodes)
+        private Responses without(Stream<Integer> nodes) {
+            return new Responses(
+                    results,
+                    Stream.concat(unresponsive.stream(), nodes)
                             .distinct()
                             .sorted()
                             .toList());
@@ -62,12 +62,12 @@ public final class ScatterGather {
         /** Returns a response with all results in the named field, and the brokers that are missing from them. */
         public ApiReply reply(String name) {
             return ApiReply.json(
-                    new JsonObject().put(name, new JsonArray(found)).put("unanswered", unanswered()));
+                    new JsonObject().put(name, new JsonArray(results)).put("unanswered", unresponsive()));
         }
     }
 
     /** Registers a synchronous local handler, which returns an array of objects. */
-    public void registerNow(String name, Function<ApiRequest, JsonArray> own) {
+    public void registerSync(String name, Function<ApiRequest, JsonArray> own) {
         register(name, request -> Future.succeededFuture(ApiReply.json(own.apply(request))));
     }
 
@@ -77,8 +77,8 @@ public final class ScatterGather {
     }
 
     /** Queries every reachable broker. */
-    public Future<Answers> ask(String name, ApiRequest request) {
-        return ask(
+    public Future<Responses> query(String name, ApiRequest request) {
+        return query(
                 name,
                 request,
                 cluster.image().reachableBrokers().stream()
@@ -88,9 +88,9 @@ public final class ScatterGather {
     }
 
     /** Queries every reachable node about itself. Registered nodes that are down count as unanswered. */
-    public Future<Answers> askAll(String name, ApiRequest request) {
+    public Future<Responses> queryAll(String name, ApiRequest request) {
         ClusterImage image = cluster.image();
-        return ask(name, request)
+        return query(name, request)
                 .map(answers -> answers.without(image.brokers().values().stream()
                         .filter(broker -> !broker.reachable())
                         .map(BrokerRegistration::nodeId)));
@@ -100,23 +100,23 @@ public final class ScatterGather {
      * Queries every reachable node for what is kept in some topics, such as the groups in {@code __consumer_offsets}. No node reports
      * an offline partition, so the nodes that hold one count as unanswered.
      */
-    public Future<Answers> askLeaders(String name, ApiRequest request, String... topics) {
+    public Future<Responses> queryLeaders(String name, ApiRequest request, String... topics) {
         ClusterImage image = cluster.image();
-        return ask(name, request)
+        return query(name, request)
                 .map(answers -> answers.without(Stream.of(topics)
                         .flatMap(topic -> image.topic(topic).stream())
                         .flatMap(ScatterGather::holdersOfOffline)));
     }
 
     /** Queries only the leaders of a topic. The nodes that hold one of its offline partitions count as unanswered. */
-    public Future<Answers> askLeadersOf(String name, ApiRequest request, TopicRegistration topic) {
+    public Future<Responses> queryLeadersOf(String name, ApiRequest request, TopicRegistration topic) {
         List<Integer> leaders = topic.partitions().stream()
                 .filter(PartitionRegistration::hasLeader)
                 .map(PartitionRegistration::leader)
                 .distinct()
                 .sorted()
                 .toList();
-        return ask(name, request, leaders).map(answers -> answers.without(holdersOfOffline(topic)));
+        return query(name, request, leaders).map(answers -> answers.without(holdersOfOffline(topic)));
     }
 
     private static Stream<Integer> holdersOfOffline(TopicRegistration topic) {
@@ -126,7 +126,7 @@ public final class ScatterGather {
     }
 
     /** Queries the given brokers. */
-    public Future<Answers> ask(String name, ApiRequest request, List<Integer> nodes) {
+    public Future<Responses> query(String name, ApiRequest request, List<Integer> nodes) {
         List<JsonObject> found = new ArrayList<>();
         List<Integer> unanswered = new ArrayList<>();
         List<Future<ApiReply>> asked = nodes.stream()
@@ -141,7 +141,7 @@ public final class ScatterGather {
                     unanswered.add(nodes.get(index));
                 }
             }
-            return Future.succeededFuture(new Answers(found, unanswered));
+            return Future.succeededFuture(new Responses(found, unanswered));
         });
     }
 }

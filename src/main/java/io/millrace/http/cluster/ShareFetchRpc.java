@@ -1,18 +1,17 @@
 package io.millrace.http.cluster;
 
-import io.millrace.common.PartitionId;
-
-import io.millrace.common.OperationError;
-import io.millrace.common.Outcome;
-import io.millrace.feature.queues.coordinator.Acknowledgement;
-import io.millrace.feature.queues.coordinator.Acknowledgement.Verdict;
-import io.millrace.feature.queues.coordinator.AcquiredRun;
-import io.millrace.http.cluster.RoutedShares.Visited;
-import io.millrace.http.cluster.RoutedShares.VisitedPartition;
 import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.common.PartitionId;
+import io.millrace.feature.queues.coordinator.Acknowledgement;
+import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
+import io.millrace.feature.queues.coordinator.AcquiredRun;
 import io.millrace.feature.queues.partition.SessionlessShareRequest;
 import io.millrace.feature.queues.partition.ShareFetchParams;
+import io.millrace.http.cluster.RoutedShares.AcquiredPartition;
+import io.millrace.http.cluster.RoutedShares.Visited;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -29,30 +28,30 @@ import java.util.Optional;
  *
  * @param leaves whether the request only reports that the consumer has left
  */
-record ShareFetchRpc(SessionlessShareRequest visit, ShareFetchParams wishes, boolean leaves) {
+record ShareFetchRpc(SessionlessShareRequest request, ShareFetchParams params, boolean leaves) {
     static final PeerRequest<ShareFetchRpc, Visited> KIND =
-            new PeerRequest<>("http-share", 1, new QuestionCodec(), new AnswerCodec());
+            new PeerRequest<>("http-share", 1, new RequestCodec(), new ResponseCodec());
 
-    private static final PeerCodec<PartitionId> PLACE = new PlaceCodec();
+    private static final PeerCodec<PartitionId> PARTITION_ID = new PartitionIdCodec();
     private static final PeerCodec<Acknowledgement> ACKNOWLEDGEMENT = new AcknowledgementCodec();
     private static final PeerCodec<AcquiredRun> RUN = new RunCodec();
-    private static final PeerCodec<VisitedPartition> PARTITION = new PartitionCodec();
+    private static final PeerCodec<AcquiredPartition> PARTITION = new PartitionCodec();
 
-    private static final class QuestionCodec implements PeerCodec<ShareFetchRpc> {
+    private static final class RequestCodec implements PeerCodec<ShareFetchRpc> {
         @Override
         public void write(DataOutput out, ShareFetchRpc call) throws IOException {
-            SessionlessShareRequest visit = call.visit();
+            SessionlessShareRequest visit = call.request();
             PeerFields.writeText(out, visit.groupId());
             PeerFields.writeText(out, visit.memberId());
             PeerFields.writeText(out, visit.client());
-            PeerFields.writeList(out, visit.places(), PLACE);
+            PeerFields.writeList(out, visit.partitions(), PARTITION_ID);
             out.writeInt(visit.acknowledgements().size());
             for (Map.Entry<PartitionId, List<Acknowledgement>> said :
                     visit.acknowledgements().entrySet()) {
-                PLACE.write(out, said.getKey());
+                PARTITION_ID.write(out, said.getKey());
                 PeerFields.writeList(out, said.getValue(), ACKNOWLEDGEMENT);
             }
-            ShareFetchParams wishes = call.wishes();
+            ShareFetchParams wishes = call.params();
             out.writeInt(wishes.maxWaitMs());
             out.writeInt(wishes.maxBytes());
             out.writeInt(wishes.maxRecords());
@@ -64,18 +63,18 @@ record ShareFetchRpc(SessionlessShareRequest visit, ShareFetchParams wishes, boo
             String groupId = PeerFields.readText(in);
             String memberId = PeerFields.readText(in);
             String client = PeerFields.readText(in);
-            List<PartitionId> places = PeerFields.readList(in, PLACE);
+            List<PartitionId> places = PeerFields.readList(in, PARTITION_ID);
             Map<PartitionId, List<Acknowledgement>> said = new HashMap<>();
             for (int count = in.readInt(); count > 0; count--) {
-                said.put(PLACE.read(in), PeerFields.readList(in, ACKNOWLEDGEMENT));
+                said.put(PARTITION_ID.read(in), PeerFields.readList(in, ACKNOWLEDGEMENT));
             }
-            ShareFetchParams wishes = RoutedShares.wishes(in.readInt(), in.readInt(), in.readInt());
+            ShareFetchParams wishes = RoutedShares.fetchParams(in.readInt(), in.readInt(), in.readInt());
             return new ShareFetchRpc(
                     new SessionlessShareRequest(groupId, memberId, client, places, said), wishes, in.readBoolean());
         }
     }
 
-    private static final class PlaceCodec implements PeerCodec<PartitionId> {
+    private static final class PartitionIdCodec implements PeerCodec<PartitionId> {
         @Override
         public void write(DataOutput out, PartitionId place) throws IOException {
             PeerFields.writeTopicId(out, place.topicId());
@@ -93,8 +92,8 @@ record ShareFetchRpc(SessionlessShareRequest visit, ShareFetchParams wishes, boo
         public void write(DataOutput out, Acknowledgement said) throws IOException {
             out.writeLong(said.first());
             out.writeLong(said.last());
-            PeerFields.writeText(out, said.verdict().name());
-            out.writeLong(said.restMs());
+            PeerFields.writeText(out, said.type().name());
+            out.writeLong(said.backoffMs());
             PeerFields.writeText(out, said.error());
         }
 
@@ -103,7 +102,7 @@ record ShareFetchRpc(SessionlessShareRequest visit, ShareFetchParams wishes, boo
             return new Acknowledgement(
                     in.readLong(),
                     in.readLong(),
-                    Verdict.valueOf(PeerFields.readText(in)),
+                    AcknowledgeType.valueOf(PeerFields.readText(in)),
                     in.readLong(),
                     PeerFields.readText(in));
         }
@@ -123,23 +122,23 @@ record ShareFetchRpc(SessionlessShareRequest visit, ShareFetchParams wishes, boo
         }
     }
 
-    private static final class PartitionCodec implements PeerCodec<VisitedPartition> {
+    private static final class PartitionCodec implements PeerCodec<AcquiredPartition> {
         @Override
-        public void write(DataOutput out, VisitedPartition partition) throws IOException {
-            PLACE.write(out, partition.place());
+        public void write(DataOutput out, AcquiredPartition partition) throws IOException {
+            PARTITION_ID.write(out, partition.partitionId());
             PeerFields.writeBytes(out, partition.batches());
             PeerFields.writeList(out, partition.acquired(), RUN);
         }
 
         @Override
-        public VisitedPartition read(DataInput in) throws IOException {
-            return new VisitedPartition(
-                    PLACE.read(in), ByteBuffer.wrap(PeerFields.readBytes(in)), PeerFields.readList(in, RUN));
+        public AcquiredPartition read(DataInput in) throws IOException {
+            return new AcquiredPartition(
+                    PARTITION_ID.read(in), ByteBuffer.wrap(PeerFields.readBytes(in)), PeerFields.readList(in, RUN));
         }
     }
 
-    private static final class AnswerCodec implements PeerCodec<Visited> {
-        private static final PeerCodec<Outcome<Boolean>> OUTCOME = PeerFields.outcomeOf(new KeptCodec());
+    private static final class ResponseCodec implements PeerCodec<Visited> {
+        private static final PeerCodec<Outcome<Boolean>> OUTCOME = PeerFields.outcomeOf(new AckResultCodec());
 
         @Override
         public void write(DataOutput out, Visited answer) throws IOException {
@@ -147,7 +146,7 @@ record ShareFetchRpc(SessionlessShareRequest visit, ShareFetchParams wishes, boo
             out.writeInt(answer.acknowledged().size());
             for (Map.Entry<PartitionId, Optional<OperationError>> each :
                     answer.acknowledged().entrySet()) {
-                PLACE.write(out, each.getKey());
+                PARTITION_ID.write(out, each.getKey());
                 OUTCOME.write(
                         out,
                         each.getValue()
@@ -162,18 +161,18 @@ record ShareFetchRpc(SessionlessShareRequest visit, ShareFetchParams wishes, boo
             int lockMs = in.readInt();
             Map<PartitionId, Optional<OperationError>> acknowledged = new LinkedHashMap<>();
             for (int count = in.readInt(); count > 0; count--) {
-                PartitionId place = PLACE.read(in);
+                PartitionId place = PARTITION_ID.read(in);
                 acknowledged.put(
                         place,
                         OUTCOME.read(in) instanceof Outcome.Refused<Boolean> refused
-                                ? Optional.of(refused.refusal())
+                                ? Optional.of(refused.error())
                                 : Optional.empty());
             }
             return new Visited(lockMs, acknowledged, new ArrayList<>(PeerFields.readList(in, PARTITION)));
         }
     }
 
-    private static final class KeptCodec implements PeerCodec<Boolean> {
+    private static final class AckResultCodec implements PeerCodec<Boolean> {
         @Override
         public void write(DataOutput out, Boolean kept) throws IOException {
             out.writeBoolean(kept);

@@ -1,28 +1,27 @@
 package io.millrace.http.cluster;
 
-import io.millrace.common.PartitionId;
-
 import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.common.PartitionId;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.util.List;
 
 /** A request to redeliver records to a share group, for a partition led by another broker. Immutable. */
-record ShareRedeliveryRpc(String groupId, PartitionId place, List<Long> offsets, int times) {
+record ShareRedeliveryRpc(String groupId, PartitionId partitionId, List<Long> offsets, int times) {
     private static final PeerCodec<Long> NUMBER = new NumberCodec();
 
     /** The response is the log start offset. */
     static final PeerRequest<ShareRedeliveryRpc, Long> KIND =
-            new PeerRequest<>("http-share-reopen", 1, new QuestionCodec(), NUMBER);
+            new PeerRequest<>("http-share-reopen", 1, new RequestCodec(), NUMBER);
 
-    private static final class QuestionCodec implements PeerCodec<ShareRedeliveryRpc> {
+    private static final class RequestCodec implements PeerCodec<ShareRedeliveryRpc> {
         @Override
         public void write(DataOutput out, ShareRedeliveryRpc call) throws IOException {
             PeerFields.writeText(out, call.groupId());
-            PeerFields.writeTopicId(out, call.place().topicId());
-            out.writeInt(call.place().partition());
+            PeerFields.writeTopicId(out, call.partitionId().topicId());
+            out.writeInt(call.partitionId().partition());
             PeerFields.writeList(out, call.offsets(), NUMBER);
             out.writeInt(call.times());
         }

@@ -30,8 +30,8 @@ public final class ConsoleRoutes {
 
     private static final Logger log = LoggerFactory.getLogger(ConsoleRoutes.class);
 
-    private static final String FOR_GOOD = "public, max-age=31536000, immutable";
-    private static final String ASK_EACH_TIME = "no-cache";
+    private static final String CACHE_IMMUTABLE = "public, max-age=31536000, immutable";
+    private static final String CACHE_REVALIDATE = "no-cache";
     private static final int NOT_MODIFIED = 304;
     private static final List<String> PAGES = List.of("text/html", "text/*", "*/*");
 
@@ -60,7 +60,7 @@ public final class ConsoleRoutes {
     /** Clients that do not request a page get information about the broker, as from the REST proxies. */
     private void start(RoutingContext context) {
         String accept = context.request().getHeader("Accept");
-        if (accept == null || PAGES.stream().anyMatch(type -> MediaTypes.isNamed(accept, type))) {
+        if (accept == null || PAGES.stream().anyMatch(type -> MediaTypes.isListed(accept, type))) {
             page(context);
         } else {
             context.next();
@@ -72,7 +72,8 @@ public final class ConsoleRoutes {
             context.next(); // No such file.
             return;
         }
-        files().onSuccess(found -> send(context, found.page(), ASK_EACH_TIME)).onFailure(failure -> apologize(context));
+        files().onSuccess(found -> send(context, found.page(), CACHE_REVALIDATE))
+                .onFailure(failure -> sendLoadError(context));
     }
 
     private void file(RoutingContext context) {
@@ -85,9 +86,9 @@ public final class ConsoleRoutes {
                     // cache them.
                     boolean current = versionAndName[0].equals(found.version());
                     file.ifPresentOrElse(
-                            known -> send(context, known, current ? FOR_GOOD : ASK_EACH_TIME), context::next);
+                            known -> send(context, known, current ? CACHE_IMMUTABLE : CACHE_REVALIDATE), context::next);
                 })
-                .onFailure(failure -> apologize(context));
+                .onFailure(failure -> sendLoadError(context));
     }
 
     private Future<ConsoleFiles> files() {
@@ -109,7 +110,7 @@ public final class ConsoleRoutes {
         return loading.future();
     }
 
-    private static void apologize(RoutingContext context) {
+    private static void sendLoadError(RoutingContext context) {
         Problem problem = new Problem(
                 ProblemCode.INTERNAL,
                 "Failed to load the console from this broker's jar. See the broker log for details. The HTTP"

@@ -1,7 +1,8 @@
 package io.millrace.http.consumers;
 
-import io.millrace.metadata.ClusterView;
 import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.JsonFields;
@@ -13,8 +14,7 @@ import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.decoding.RecordFormatConverter;
 import io.millrace.http.records.RecordArray;
-import io.millrace.coordinator.group.service.GroupService;
-import io.millrace.feature.schemas.service.SchemaLookup;
+import io.millrace.metadata.ClusterView;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -32,7 +32,7 @@ final class Consumer {
     final String groupId;
     final String name;
     /** The config as the client sent it. */
-    private final JsonObject wanted;
+    private final JsonObject rawConfig;
 
     final ConsumerSettings settings;
     final GroupMembership membership;
@@ -40,23 +40,23 @@ final class Consumer {
     final Positions positions;
     private final ConsumerFetcher reads;
     /** Manually assigned partitions. If there are any, the consumer is not a group member. */
-    private final ManualAssignment chosen;
+    private final ManualAssignment manualAssignment;
 
-    private Future<Void> beating = Future.succeededFuture();
+    private Future<Void> heartbeatInFlight = Future.succeededFuture();
     private final PollSequencer pollSequencer;
     private boolean closed;
-    private boolean noteworthy;
+    private boolean snapshotDirty;
     /**
      * The permissions of the last caller. Positions are neither initialized nor advanced in topics that it may not
      * read.
      */
-    CallerPermissions reader = CallerPermissions.OF_NODE;
+    CallerPermissions callerPermissions = CallerPermissions.INTERNAL;
 
     /** The principal that set the subscription, or empty if another broker received it. */
     private String subscriber = "";
 
     /** Whether the consumer belongs to a stream, whose broker sends regular keep-alives. */
-    boolean ofStream;
+    boolean ownedByStream;
 
     long lastUsedMs;
     long nextHeartbeatMs;
@@ -64,7 +64,7 @@ final class Consumer {
     Consumer(
             String groupId,
             String name,
-            JsonObject wanted,
+            JsonObject rawConfig,
             GroupMembership membership,
             ClusterView cluster,
             GroupService groups,
@@ -74,57 +74,59 @@ final class Consumer {
             HttpMemory memory) {
         this.groupId = groupId;
         this.name = name;
-        this.wanted = wanted;
-        this.settings = ConsumerSettings.read(JsonFields.read(wanted.toBuffer()));
+        this.rawConfig = rawConfig;
+        this.settings = ConsumerSettings.read(JsonFields.read(rawConfig.toBuffer()));
         this.membership = membership;
         this.pollSequencer = new PollSequencer(name);
-        this.chosen = new ManualAssignment(cluster);
+        this.manualAssignment = new ManualAssignment(cluster);
         this.initialOffsets = new InitialOffsets(groupId, settings, groups, offsets);
         this.positions = new Positions(groupId, settings, membership, groups, initialOffsets);
         this.reads = new ConsumerFetcher(
                 settings,
                 positions,
                 reads,
-                new RecordFormatConverter(schemas.seenBy(membership::sees), settings.format()),
+                new RecordFormatConverter(schemas.restrictedTo(membership::canSee), settings.format()),
                 memory);
     }
 
     /** Returns a snapshot from which another broker can restore this consumer. */
-    JsonObject note() {
-        noteworthy = false;
+    JsonObject snapshot() {
+        snapshotDirty = false;
         JsonArray places = new JsonArray();
-        chosen.names()
+        manualAssignment
+                .names()
                 .forEach(place ->
                         places.add(new JsonObject().put("topic", place.topic()).put("partition", place.partition())));
         return new JsonObject()
                 .put("group", groupId)
                 .put("name", name)
                 .put("member", membership.memberId())
-                .put("settings", wanted)
+                .put("settings", rawConfig)
                 .put("topics", new JsonArray(membership.topics()))
                 .put("pattern", membership.pattern().orElse(null))
                 .put("places", places)
-                .put("ends", initialOffsets.note());
+                .put("ends", initialOffsets.snapshot());
     }
 
     /** Returns whether any state in the snapshot has changed. */
-    boolean noteworthy() {
-        return noteworthy;
+    boolean snapshotDirty() {
+        return snapshotDirty;
     }
 
     /** Restores the state from a snapshot. */
-    void resume(JsonObject note) {
+    void restore(JsonObject snapshot) {
         List<String> topics = new ArrayList<>();
-        note.getJsonArray("topics").forEach(topic -> topics.add((String) topic));
-        membership.subscribe(topics, Optional.ofNullable(note.getString("pattern")));
+        snapshot.getJsonArray("topics").forEach(topic -> topics.add((String) topic));
+        membership.subscribe(topics, Optional.ofNullable(snapshot.getString("pattern")));
         membership.resume();
         Set<TopicPartition> places = new HashSet<>();
-        note.getJsonArray("places").forEach(each -> {
+        snapshot.getJsonArray("places").forEach(each -> {
             JsonObject place = (JsonObject) each;
             places.add(new TopicPartition(place.getString("topic"), place.getInteger("partition")));
         });
-        chosen.choose(places);
-        initialOffsets.resume(note.getJsonArray("ends", new JsonArray())); // Older brokers do not write this field.
+        manualAssignment.assign(places);
+        initialOffsets.restore(
+                snapshot.getJsonArray("ends", new JsonArray())); // Older brokers do not write this field.
     }
 
     boolean subscribed() {
@@ -141,41 +143,43 @@ final class Consumer {
 
     /** Returns the currently assigned partitions. */
     Set<TopicIdPartition> assigned() {
-        return chosen.isEmpty() ? membership.owned() : chosen.places();
+        return manualAssignment.isEmpty() ? membership.owned() : manualAssignment.existingPartitions();
     }
 
     private Set<TopicIdPartition> readable(Set<TopicIdPartition> places) {
-        return places.stream().filter(place -> reader.mayRead(place.topic())).collect(Collectors.toSet());
+        return places.stream()
+                .filter(place -> callerPermissions.mayRead(place.topic()))
+                .collect(Collectors.toSet());
     }
 
     /**
      * Returns the topics that the client named explicitly. Pattern matches are not included; they are limited to topics
      * that it may read.
      */
-    private Set<String> named() {
-        return chosen.isEmpty()
+    private Set<String> namedTopics() {
+        return manualAssignment.isEmpty()
                 ? Set.copyOf(membership.topics())
-                : chosen.names().stream().map(TopicPartition::topic).collect(Collectors.toSet());
+                : manualAssignment.names().stream().map(TopicPartition::topic).collect(Collectors.toSet());
     }
 
     /** Returns the assignment by name, including manually assigned partitions that do not exist yet. */
     List<TopicPartition> assignment() {
-        Stream<TopicPartition> names = chosen.isEmpty()
+        Stream<TopicPartition> names = manualAssignment.isEmpty()
                 ? membership.owned().stream().map(place -> new TopicPartition(place.topic(), place.partition()))
-                : chosen.names().stream();
+                : manualAssignment.names().stream();
         return names.sorted(Comparator.comparing(TopicPartition::topic).thenComparing(TopicPartition::partition))
                 .toList();
     }
 
     Future<Void> subscribe(List<String> topics, Optional<String> pattern) {
-        if (!chosen.isEmpty()) {
+        if (!manualAssignment.isEmpty()) {
             throw new RequestRejectedException(
                     ProblemCode.ALREADY_SUBSCRIBED,
                     "Consumer '" + name + "' has manually assigned partitions. Delete its subscription first.");
         }
-        subscriber = reader.caller().principal();
+        subscriber = callerPermissions.caller().principal();
         membership.subscribe(topics, pattern);
-        return beating.transform(told -> heartbeat()).eventually(initialOffsets::settled);
+        return heartbeatInFlight.transform(told -> heartbeat()).eventually(initialOffsets::awaitLookups);
     }
 
     Future<Void> assign(Set<TopicPartition> partitions) {
@@ -184,22 +188,22 @@ final class Consumer {
                     ProblemCode.ALREADY_SUBSCRIBED,
                     "Consumer '" + name + "' is subscribed to topics. Delete its subscription first.");
         }
-        subscriber = reader.caller().principal();
-        chosen.choose(partitions);
-        Set<TopicIdPartition> now = chosen.places();
+        subscriber = callerPermissions.caller().principal();
+        manualAssignment.assign(partitions);
+        Set<TopicIdPartition> now = manualAssignment.existingPartitions();
         positions.retain(now);
-        lookAtEnds(now);
-        return initialOffsets.settled();
+        resolveEndOffsets(now);
+        return initialOffsets.awaitLookups();
     }
 
     /** Failures are ignored. The first poll repeats the lookup and reports any error. */
-    private void lookAtEnds(Set<TopicIdPartition> got) {
-        positions.lookAtEnds(readable(got)).onSuccess(found -> noteworthy |= found);
+    private void resolveEndOffsets(Set<TopicIdPartition> got) {
+        positions.resolveEndOffsets(readable(got)).onSuccess(found -> snapshotDirty |= found);
     }
 
     Future<Void> unsubscribe() {
-        chosen.choose(Set.of());
-        return positions.commitIfWanted().eventually(membership::leave).eventually(() -> {
+        manualAssignment.assign(Set.of());
+        return positions.maybeAutoCommit().eventually(membership::leave).eventually(() -> {
             membership.subscribe(List.of(), Optional.empty());
             positions.retain(Set.of());
             return Future.succeededFuture();
@@ -209,7 +213,7 @@ final class Consumer {
     /** Leaves the group permanently. */
     Future<Void> close() {
         closed = true;
-        return positions.commitIfWanted().eventually(membership::leave);
+        return positions.maybeAutoCommit().eventually(membership::leave);
     }
 
     /**
@@ -218,13 +222,13 @@ final class Consumer {
      * the commit.
      */
     Future<Void> heartbeat() {
-        if (beating.isComplete()) {
-            beating = beat();
+        if (heartbeatInFlight.isComplete()) {
+            heartbeatInFlight = sendHeartbeat();
         }
-        return beating;
+        return heartbeatInFlight;
     }
 
-    private Future<Void> beat() {
+    private Future<Void> sendHeartbeat() {
         if (closed || !subscribed()) {
             return Future.succeededFuture(); // A poll in progress must not make it rejoin.
         }
@@ -234,30 +238,32 @@ final class Consumer {
             if (before.equals(now)) {
                 return Future.succeededFuture();
             }
-            Future<Void> saved = positions.commitIfWanted();
+            Future<Void> saved = positions.maybeAutoCommit();
             positions.retain(now);
-            lookAtEnds(now); // Do not keep the group waiting for the acknowledgement.
-            return membership.hasNews() && membership.joined() ? saved.transform(ignored -> beat()) : saved;
+            resolveEndOffsets(now); // Do not keep the group waiting for the acknowledgement.
+            return membership.needsAcknowledgement() && membership.joined()
+                    ? saved.transform(ignored -> sendHeartbeat())
+                    : saved;
         });
     }
 
     /** Returns records, waiting for the first one until {@code clock} expires. */
     Future<RecordArray> poll(String exchange, int maxBytes, PollDeadline clock) {
-        if (!subscribed() && chosen.isEmpty()) {
+        if (!subscribed() && manualAssignment.isEmpty()) {
             throw new RequestRejectedException(
                     ProblemCode.NOT_SUBSCRIBED,
                     "Consumer '" + name + "' is not subscribed to any topics or assigned any partitions.");
         }
-        reader.requireAnyToRead(named(), subscriber);
+        callerPermissions.requireAnyToRead(namedTopics(), subscriber);
         return pollSequencer.poll(
                 exchange,
                 clock,
                 () -> positions
-                        .commitIfWanted()
+                        .maybeAutoCommit()
                         .transform(committed -> pollOn(maxBytes, clock))
                         .map(found -> {
                             if (found.count() == 0) {
-                                reader.requireAllToRead(named(), subscriber);
+                                callerPermissions.requireAllToRead(namedTopics(), subscriber);
                             }
                             return found;
                         }),
@@ -265,8 +271,8 @@ final class Consumer {
     }
 
     /** Rewinds after a response did not reach the client, so that it reads the same records again. */
-    void undelivered(String exchange) {
-        pollSequencer.undelivered(exchange);
+    void onUndelivered(String exchange) {
+        pollSequencer.onUndelivered(exchange);
     }
 
     private Future<RecordArray> pollOn(int maxBytes, PollDeadline clock) {
@@ -274,10 +280,10 @@ final class Consumer {
         positions.retain(assigned); // A manually assigned topic may have been deleted and recreated.
         Set<TopicIdPartition> readable = readable(assigned);
         return positions
-                .findMissing(readable)
+                .initializeMissing(readable)
                 .compose(ready -> reads.read(readable, maxBytes, clock))
                 .compose(records -> {
-                    if (records.count() > 0 || clock.leftMs() <= 0 || closed) {
+                    if (records.count() > 0 || clock.remainingMs() <= 0 || closed) {
                         return Future.succeededFuture(records);
                     }
                     return pause(clock).compose(again -> pollOn(maxBytes, clock));
@@ -289,28 +295,29 @@ final class Consumer {
      * often than the group's interval.
      */
     private Future<Void> pause(PollDeadline clock) {
-        if (!positions.isEmpty() && !reads.refused()) {
+        if (!positions.isEmpty() && !reads.lastReadFailed()) {
             return Future.succeededFuture();
         }
         return clock.pause()
-                .compose(ignored -> positions.isEmpty() && chosen.isEmpty() ? heartbeat() : Future.succeededFuture());
+                .compose(ignored ->
+                        positions.isEmpty() && manualAssignment.isEmpty() ? heartbeat() : Future.succeededFuture());
     }
 
     void seek(TopicPartition partition, long offset) {
-        positions.move(place(partition), offset);
+        positions.move(assignedPartition(partition), offset);
     }
 
     Future<Void> seekTo(TopicPartition partition, boolean beginning) {
-        return positions.moveTo(place(partition), beginning);
+        return positions.moveTo(assignedPartition(partition), beginning);
     }
 
-    private TopicIdPartition place(TopicPartition wanted) {
+    private TopicIdPartition assignedPartition(TopicPartition rawConfig) {
         return assigned().stream()
-                .filter(place -> place.topic().equals(wanted.topic()) && place.partition() == wanted.partition())
+                .filter(place -> place.topic().equals(rawConfig.topic()) && place.partition() == rawConfig.partition())
                 .findFirst()
                 .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.PARTITION_NOT_FOUND,
-                        wanted + " is not assigned to consumer '" + name + "'.",
-                        "No current assignment for partition " + wanted));
+                        rawConfig + " is not assigned to consumer '" + name + "'.",
+                        "No current assignment for partition " + rawConfig));
     }
 }

@@ -33,21 +33,21 @@ final class ConsumerFetcher {
     private final Positions positions;
     private final RoutedReads reads;
     private final HttpMemory memory;
-    private final RecordFormatConverter reading;
+    private final RecordFormatConverter converter;
     /** How far the last read advanced each position. */
-    private List<Move> moves = List.of();
+    private List<PositionAdvance> moves = List.of();
 
-    private boolean refused;
+    private boolean lastReadFailed;
 
-    private record Move(TopicIdPartition place, long from, long to) {}
+    private record PositionAdvance(TopicIdPartition partition, long from, long to) {}
 
     ConsumerFetcher(
             ConsumerSettings settings,
             Positions positions,
             RoutedReads reads,
-            RecordFormatConverter reading,
+            RecordFormatConverter converter,
             HttpMemory memory) {
-        this.reading = reading;
+        this.converter = converter;
         this.memory = memory;
         this.settings = settings;
         this.positions = positions;
@@ -55,16 +55,16 @@ final class ConsumerFetcher {
     }
 
     /** Returns whether the last read failed for any partition. */
-    boolean refused() {
-        return refused;
+    boolean lastReadFailed() {
+        return lastReadFailed;
     }
 
     /** Returns an action that rewinds the positions to before the last read, except those that have changed since. */
     Runnable undo() {
-        List<Move> done = moves;
+        List<PositionAdvance> done = moves;
         return () -> done.stream()
-                .filter(move -> positions.isAt(move.place(), move.to()))
-                .forEach(move -> positions.move(move.place(), move.from()));
+                .filter(move -> positions.isAt(move.partition(), move.to()))
+                .forEach(move -> positions.move(move.partition(), move.from()));
     }
 
     /** Reads some of the partitions once, waiting at most the clock's fetch wait. */
@@ -73,7 +73,7 @@ final class ConsumerFetcher {
         moves = new ArrayList<>();
         Map<TopicIdPartition, Long> asked = positions.copy();
         asked.keySet().retainAll(readable);
-        refused = asked.isEmpty() && !positions.isEmpty();
+        lastReadFailed = asked.isEmpty() && !positions.isEmpty();
         if (asked.isEmpty()) {
             return Future.succeededFuture(records);
         }
@@ -81,9 +81,9 @@ final class ConsumerFetcher {
         List<PartitionRead> wanted = asked.entrySet().stream()
                 .map(entry -> partitionRead(entry.getKey(), entry.getValue(), maxBytes))
                 .toList();
-        FetchCommand command =
-                new FetchCommand(settings.isolation(), settings.minBytes(), maxBytes, (int) clock.turnMs(), wanted);
-        return reading.withSchemas(() -> reads.read(command, memory, outcomes -> {
+        FetchCommand command = new FetchCommand(
+                settings.isolation(), settings.minBytes(), maxBytes, (int) clock.fetchWaitMs(), wanted);
+        return converter.withSchemas(() -> reads.read(command, memory, outcomes -> {
             List<RuntimeException> unreadable = new ArrayList<>();
             for (int index = 0; index < places.size(); index++) {
                 try {
@@ -119,16 +119,16 @@ final class ConsumerFetcher {
             FetchedRecordExtractor unpacking =
                     new FetchedRecordExtractor(place.topic(), place.partition(), offset, done.value());
             try {
-                unpacking.forEach(record -> records.add(reading.read(record)));
+                unpacking.forEach(record -> records.add(converter.read(record)));
             } finally { // A record that cannot be delivered blocks only its own partition.
                 if (unpacking.nextOffset() != offset) {
                     positions.move(place, unpacking.nextOffset());
-                    moves.add(new Move(place, offset, unpacking.nextOffset()));
+                    moves.add(new PositionAdvance(place, offset, unpacking.nextOffset()));
                 }
             }
         } else {
-            refused = true;
-            OperationError operationError = ((Outcome.Refused<InMemoryFetchResult>) outcome).refusal();
+            lastReadFailed = true;
+            OperationError operationError = ((Outcome.Refused<InMemoryFetchResult>) outcome).error();
             Problem problem = Problems.of(operationError);
             if (problem.code() == ProblemCode.OFFSET_OUT_OF_RANGE) {
                 positions.forget(place);

@@ -1,7 +1,9 @@
 package io.millrace.http.consumers;
 
-import io.millrace.metadata.ClusterView;
 import io.millrace.common.Clock;
+import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.feature.queues.http.share.ShareHub;
+import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
@@ -14,10 +16,8 @@ import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.cluster.RoutedShares;
 import io.millrace.http.cluster.ScatterGather;
-import io.millrace.http.cluster.ScatterGather.Answers;
-import io.millrace.feature.queues.http.share.ShareHub;
-import io.millrace.coordinator.group.service.GroupService;
-import io.millrace.feature.schemas.service.SchemaLookup;
+import io.millrace.http.cluster.ScatterGather.Responses;
+import io.millrace.metadata.ClusterView;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -45,11 +45,11 @@ import org.slf4j.LoggerFactory;
 public final class ConsumerHub {
     private static final Logger log = LoggerFactory.getLogger(ConsumerHub.class);
     private static final long CHECK_MS = 500;
-    private static final long STREAM_SILENCE_MS = 45_000;
-    private static final int LEARNING_ATTEMPTS = 20;
-    private static final long LEARNING_PAUSE_MS = 2_000;
+    private static final long STREAM_IDLE_TIMEOUT_MS = 45_000;
+    private static final int SNAPSHOT_LOAD_ATTEMPTS = 20;
+    private static final long SNAPSHOT_LOAD_BACKOFF_MS = 2_000;
     /** Snapshots kept per allowed local consumer, because a broker keeps those of the whole cluster. */
-    private static final int NOTES_OF_CONSUMER = 10;
+    private static final int SNAPSHOTS_PER_CONSUMER = 10;
 
     private final Vertx vertx;
     private final Context context;
@@ -63,7 +63,7 @@ public final class ConsumerHub {
     private final HttpMemory memory;
     private final int maxConsumers;
     private final long idleTimeoutMs;
-    private final ConsumerSnapshots notes;
+    private final ConsumerSnapshots snapshots;
     private final Map<Key, Consumer> consumers = new HashMap<>();
     private final ShareHub shares;
 
@@ -74,7 +74,7 @@ public final class ConsumerHub {
      *
      * @param shareSessionMs the session timeout of share group members
      */
-    public record Ports(
+    public record Dependencies(
             Vertx vertx,
             Clock clock,
             RandomGenerator random,
@@ -89,7 +89,7 @@ public final class ConsumerHub {
             ToIntFunction<String> shareSessionMs) {}
 
     /** Creates a hub with its own context. */
-    public ConsumerHub(Ports ports, int maxConsumers, long idleTimeoutMs) {
+    public ConsumerHub(Dependencies ports, int maxConsumers, long idleTimeoutMs) {
         this.vertx = ports.vertx();
         this.context = vertx.getOrCreateContext();
         this.clock = ports.clock();
@@ -101,15 +101,15 @@ public final class ConsumerHub {
         this.schemas = ports.schemas();
         this.memory = ports.memory();
         this.maxConsumers = maxConsumers;
-        this.notes = new ConsumerSnapshots(
+        this.snapshots = new ConsumerSnapshots(
                 ports.nodes(),
                 new UUID(random.nextLong(), random.nextLong()).toString(),
-                NOTES_OF_CONSUMER * Math.max(1, maxConsumers),
-                memory.state(),
+                SNAPSHOTS_PER_CONSUMER * Math.max(1, maxConsumers),
+                memory.clientStateHeap(),
                 this::isLive);
         this.idleTimeoutMs = idleTimeoutMs;
         this.shares = new ShareHub(
-                groups, cluster, ports.shares(), schemas, memory, ports.shareSessionMs(), this::clock, notes);
+                groups, cluster, ports.shares(), schemas, memory, ports.shareSessionMs(), this::clock, snapshots);
     }
 
     /** Returns a handler that runs on the hub's context, with a separate handler for share consumers. */
@@ -125,28 +125,29 @@ public final class ConsumerHub {
 
     /** Starts the periodic consumer heartbeats. */
     public void start() {
-        notes.serve(this);
+        snapshots.serve(this);
         context.runOnContext(ignored -> {
             vertx.setPeriodic(CHECK_MS, tick -> check());
-            learn(LEARNING_ATTEMPTS);
+            loadSnapshots(SNAPSHOT_LOAD_ATTEMPTS);
         });
     }
 
     /** Loads the consumer snapshots of the other brokers before they restart too. Older brokers do not provide them. */
-    private void learn(int attempts) {
-        List<Future<Answers>> asked =
-                IntStream.range(0, ConsumerSnapshots.PARTS).mapToObj(notes::ask).toList();
+    private void loadSnapshots(int attempts) {
+        List<Future<Responses>> asked = IntStream.range(0, ConsumerSnapshots.CHUNKS)
+                .mapToObj(snapshots::requestChunk)
+                .toList();
         Future.all(asked)
                 .onComplete(done -> context.runOnContext(back -> {
                     boolean complete = done.succeeded();
-                    for (Future<Answers> part : asked) {
+                    for (Future<Responses> part : asked) {
                         if (part.succeeded()) {
-                            part.result().found().forEach(notes::learn);
-                            complete &= part.result().unanswered().isEmpty();
+                            part.result().results().forEach(snapshots::storeIfNewer);
+                            complete &= part.result().unresponsive().isEmpty();
                         }
                     }
                     if (!complete && attempts > 1) {
-                        vertx.setTimer(LEARNING_PAUSE_MS, again -> learn(attempts - 1));
+                        vertx.setTimer(SNAPSHOT_LOAD_BACKOFF_MS, again -> loadSnapshots(attempts - 1));
                     }
                 }));
     }
@@ -157,14 +158,15 @@ public final class ConsumerHub {
             Promise<ApiReply> answer = Promise.promise();
             context.runOnContext(ignored -> {
                 if (isKnown(request)) {
-                    answered(handler, request).onComplete(answer);
+                    invoke(handler, request).onComplete(answer);
                 } else {
-                    notes.search(request.pathParameter("group"), request.pathParameter("name"))
+                    snapshots
+                            .search(request.pathParameter("group"), request.pathParameter("name"))
                             .onComplete(found -> context.runOnContext(back -> {
                                 if (found.succeeded()) {
-                                    found.result().ifPresent(notes::learn);
+                                    found.result().ifPresent(snapshots::storeIfNewer);
                                 }
-                                answered(handler, request).onComplete(answer);
+                                invoke(handler, request).onComplete(answer);
                             }));
                 }
             });
@@ -176,21 +178,21 @@ public final class ConsumerHub {
     private boolean isKnown(ApiRequest request) {
         String groupId = request.path().getOrDefault("group", "");
         String name = request.path().getOrDefault("name", "");
-        return name.isEmpty() || consumers.containsKey(new Key(groupId, name)) || remembers(groupId, name);
+        return name.isEmpty() || consumers.containsKey(new Key(groupId, name)) || hasSnapshot(groupId, name);
     }
 
     /** Returns whether this broker can restore a consumer. */
-    boolean remembers(String groupId, String name) {
-        return notes.find(groupId, name).isPresent();
+    boolean hasSnapshot(String groupId, String name) {
+        return snapshots.find(groupId, name).isPresent();
     }
 
-    private static Future<ApiReply> answered(ApiHandler handler, ApiRequest request) {
+    private static Future<ApiReply> invoke(ApiHandler handler, ApiRequest request) {
         return Future.succeededFuture(request).compose(handler::handle);
     }
 
     /** Creates a share consumer and returns its name. */
-    String createShared(String groupId, JsonObject settings) {
-        requireRoom();
+    String createShareConsumer(String groupId, JsonObject settings) {
+        requireCapacity();
         requireFree(groupId, settings.getValue("name") instanceof String name ? name : "");
         String memberId = new UUID(random.nextLong(), random.nextLong()).toString();
         return shares.create(groupId, settings, memberId, nowMs());
@@ -199,9 +201,9 @@ public final class ConsumerHub {
     /** Rejects a request that creates a consumer or gives it topics, unless there is heap for that. */
     void requireHeap(ApiRequest request, String action) {
         int jsonBytes = request.body().length() + request.pathParameter("group").length();
-        if (!notes.makeSpace(ConsumerSnapshots.heapBytes(jsonBytes))) {
+        if (!snapshots.makeSpace(ConsumerSnapshots.heapBytes(jsonBytes))) {
             throw new RequestRejectedException(
-                    ProblemCode.OUT_OF_MEMORY, memory.state().reject(action));
+                    ProblemCode.OUT_OF_MEMORY, memory.clientStateHeap().reject(action));
         }
     }
 
@@ -224,11 +226,11 @@ public final class ConsumerHub {
         String name = wanted.name().orElse("consumer-" + memberId);
         requireFree(groupId, name);
         Consumer consumer = make(groupId, name, memberId.toString(), settings);
-        notes.write(consumer.note());
+        snapshots.write(consumer.snapshot());
         return consumer;
     }
 
-    private void requireRoom() {
+    private void requireCapacity() {
         if (consumers.size() + shares.size() >= maxConsumers) {
             throw new RequestRejectedException(
                     ProblemCode.TOO_MANY_CONSUMERS,
@@ -238,7 +240,7 @@ public final class ConsumerHub {
     }
 
     private Consumer make(String groupId, String name, String memberId, JsonObject settings) {
-        requireRoom();
+        requireCapacity();
         GroupMembership membership = new GroupMembership(groups, cluster, groupId, memberId, name);
         Consumer consumer =
                 new Consumer(groupId, name, settings, membership, cluster, groups, reads, offsets, schemas, memory);
@@ -248,8 +250,8 @@ public final class ConsumerHub {
     }
 
     /** Publishes a consumer's changed subscription or assignment to the other brokers. */
-    void changed(Consumer consumer) {
-        notes.write(consumer.note());
+    void publishSnapshot(Consumer consumer) {
+        snapshots.write(consumer.snapshot());
     }
 
     /**
@@ -257,11 +259,11 @@ public final class ConsumerHub {
      * member.
      */
     private Optional<Consumer> restored(String groupId, String name) {
-        return notes.find(groupId, name).map(note -> {
+        return snapshots.find(groupId, name).map(note -> {
             log.info("Resumed consumer '{}' of group '{}' on this broker", name, groupId);
             Consumer consumer = make(groupId, name, note.getString("member"), note.getJsonObject("settings"));
-            consumer.resume(note);
-            notes.write(consumer.note());
+            consumer.restore(note);
+            snapshots.write(consumer.snapshot());
             return consumer;
         });
     }
@@ -269,9 +271,9 @@ public final class ConsumerHub {
     /** Returns the consumer named in the request path. */
     Consumer find(ApiRequest request) {
         Consumer consumer = find(request.pathParameter("group"), request.pathParameter("name"));
-        consumer.reader = request.rights();
-        consumer.ofStream = !request.header(InternalConsumerClient.STREAM).isEmpty();
-        consumer.membership.usedBy(request.rights());
+        consumer.callerPermissions = request.permissions();
+        consumer.ownedByStream = !request.header(InternalConsumerClient.STREAM).isEmpty();
+        consumer.membership.setCaller(request.permissions());
         return consumer;
     }
 
@@ -292,7 +294,7 @@ public final class ConsumerHub {
 
     Future<Void> remove(Consumer consumer) {
         consumers.remove(new Key(consumer.groupId, consumer.name), consumer);
-        notes.forget(consumer.groupId, consumer.name);
+        snapshots.forget(consumer.groupId, consumer.name);
         return consumer.close();
     }
 
@@ -300,9 +302,9 @@ public final class ConsumerHub {
      * Discards the local state of a consumer that moved to another broker, so that its stale positions are never
      * reused.
      */
-    void elsewhere(String groupId, String name) {
+    void discardMoved(String groupId, String name) {
         consumers.remove(new Key(groupId, name));
-        shares.elsewhere(groupId, name);
+        shares.onMoved(groupId, name);
     }
 
     PollDeadline clock(long timeoutMs) {
@@ -315,8 +317,8 @@ public final class ConsumerHub {
     }
 
     /** A stream's broker can fail without notice, and other members are waiting for its partitions. */
-    private long patienceMs(Consumer consumer) {
-        return consumer.ofStream ? Math.min(STREAM_SILENCE_MS, idleTimeoutMs) : idleTimeoutMs;
+    private long idleTimeoutMsOf(Consumer consumer) {
+        return consumer.ownedByStream ? Math.min(STREAM_IDLE_TIMEOUT_MS, idleTimeoutMs) : idleTimeoutMs;
     }
 
     private void check() {
@@ -324,24 +326,24 @@ public final class ConsumerHub {
         shares.check(nowMs, nowMs - idleTimeoutMs);
         List<Consumer> idle = new ArrayList<>();
         for (Consumer consumer : List.copyOf(consumers.values())) { // Copied because gone() removes entries.
-            if (!consumer.polling() && nowMs - consumer.lastUsedMs > patienceMs(consumer)) {
+            if (!consumer.polling() && nowMs - consumer.lastUsedMs > idleTimeoutMsOf(consumer)) {
                 idle.add(consumer);
             } else if (consumer.subscribed() && nowMs >= consumer.nextHeartbeatMs) {
                 consumer.nextHeartbeatMs = nowMs + consumer.membership.heartbeatIntervalMs();
-                consumer.heartbeat().onFailure(failure -> gone(consumer, failure));
+                consumer.heartbeat().onFailure(failure -> onHeartbeatFailure(consumer, failure));
             }
-            if (consumer.noteworthy()) {
-                notes.write(consumer.note());
+            if (consumer.snapshotDirty()) {
+                snapshots.write(consumer.snapshot());
             }
         }
         for (Consumer consumer : idle) {
             log.info("Closed idle consumer '{}' of group '{}'", consumer.name, consumer.groupId);
-            remove(consumer).onFailure(failure -> gone(consumer, failure));
+            remove(consumer).onFailure(failure -> onHeartbeatFailure(consumer, failure));
         }
     }
 
     /** When the coordinator moves, the group's consumers move with it and are {@link #restored} there. */
-    private void gone(Consumer consumer, Throwable failure) {
+    private void onHeartbeatFailure(Consumer consumer, Throwable failure) {
         boolean elsewhere = failure instanceof RequestRejectedException refused
                 && refused.problem().code() == ProblemCode.NO_COORDINATOR;
         log.info(

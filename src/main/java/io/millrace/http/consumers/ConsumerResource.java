@@ -7,8 +7,9 @@ import static io.millrace.http.BodySchema.text;
 import static io.millrace.http.RequiredPermissions.onGroup;
 import static io.millrace.security.access.Operation.READ;
 
-import io.millrace.metadata.ClusterView;
 import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.feature.queues.http.share.ShareHub;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
@@ -21,13 +22,12 @@ import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
-import io.millrace.http.proxy.ReadOptionsParser;
 import io.millrace.http.cluster.ForwardedRequests;
+import io.millrace.http.proxy.ReadOptionsParser;
 import io.millrace.http.records.EmbeddedFormat;
-import io.millrace.feature.queues.http.share.ShareHub;
-import io.millrace.security.access.Operation;
-import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.service.CoordinatorLookup;
+import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -73,34 +73,34 @@ public final class ConsumerResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        BodySchema place = object().needs("topic", text()).needs("partition", number());
+        BodySchema place = object().withRequired("topic", text()).withRequired("partition", number());
         BodySchema places = object().with("partitions", listOf(place));
-        BodySchema offsets =
-                object().with("offsets", listOf(place.needs("offset", number()).with("metadata", text())));
+        BodySchema offsets = object().with(
+                        "offsets", listOf(place.withRequired("offset", number()).with("metadata", text())));
         routes.post("/consumers/{group}", onGroup(READ), owned("consumer-create", this::create))
-                .takes(ConsumerSettings.BODY)
-                .as("createConsumer")
+                .body(ConsumerSettings.BODY)
+                .operationId("createConsumer")
                 .delete(INSTANCE, onGroup(READ), owned("consumer-delete", this::delete, hub.shares()::delete))
-                .as("deleteConsumer")
+                .operationId("deleteConsumer")
                 .post(
                         INSTANCE + "/subscription",
                         onGroup(READ),
                         owned("consumer-subscribe", this::subscribe, this::subscribeShared))
-                .takes(object().with("topics", listOf(text())).with("topic_pattern", text()))
-                .as("subscribe")
+                .body(object().with("topics", listOf(text())).with("topic_pattern", text()))
+                .operationId("subscribe")
                 .get(
                         INSTANCE + "/subscription",
                         onGroup(READ),
                         owned("consumer-subscription", this::subscription, hub.shares()::subscription))
-                .as("listSubscriptions")
+                .operationId("listSubscriptions")
                 .delete(
                         INSTANCE + "/subscription",
                         onGroup(READ),
                         owned("consumer-unsubscribe", this::unsubscribe, hub.shares()::unsubscribe))
-                .as("unsubscribe")
+                .operationId("unsubscribe")
                 .post(INSTANCE + "/assignments", onGroup(READ), positioned("consumer-assign", this::assign))
-                .takes(places)
-                .as("assign")
+                .body(places)
+                .operationId("assign")
                 .get(INSTANCE + "/assignments", onGroup(READ), positioned("consumer-assignments", this::assignments))
                 .get(
                         INSTANCE + "/records",
@@ -108,17 +108,17 @@ public final class ConsumerResource {
                         owned("consumer-records", this::records, hub.shares()::records),
                         "timeout",
                         "max_bytes")
-                .as("poll")
-                .undelivered(owned("consumer-undelivered", this::undelivered, hub.shares()::undelivered))
+                .operationId("poll")
+                .onUndelivered(owned("consumer-undelivered", this::undelivered, hub.shares()::undelivered))
                 .post(
                         INSTANCE + "/acknowledgements",
                         onGroup(READ),
                         owned("consumer-acknowledge", this::notShared, hub.shares()::acknowledge))
-                .takes(ShareHub.ACKNOWLEDGEMENTS)
-                .as("acknowledge")
+                .body(ShareHub.ACKNOWLEDGEMENTS)
+                .operationId("acknowledge")
                 .post(INSTANCE + "/offsets", onGroup(READ), positioned("consumer-commit", positions::commit))
-                .takes(offsets)
-                .as("commit")
+                .body(offsets)
+                .operationId("commit")
                 .get(
                         INSTANCE + "/offsets",
                         onGroup(READ),
@@ -126,24 +126,24 @@ public final class ConsumerResource {
                         "topic",
                         "partition")
                 .post(INSTANCE + "/positions", onGroup(READ), positioned("consumer-seek", positions::seek))
-                .takes(offsets)
-                .as("seek")
+                .body(offsets)
+                .operationId("seek")
                 .post(
                         INSTANCE + "/positions/beginning",
                         onGroup(READ),
                         positioned("consumer-seek-first", r -> positions.seekTo(r, true)))
-                .takes(places)
-                .as("seekToBeginning")
+                .body(places)
+                .operationId("seekToBeginning")
                 .post(
                         INSTANCE + "/positions/end",
                         onGroup(READ),
                         positioned("consumer-seek-last", r -> positions.seekTo(r, false)))
-                .takes(places)
-                .as("seekToEnd");
+                .body(places)
+                .operationId("seekToEnd");
     }
 
     /** Returns an in-process client of this API. Must be called after the routes are added. */
-    public InternalConsumerClient calls() {
+    public InternalConsumerClient internalClient() {
         return new InternalConsumerClient(handlers);
     }
 
@@ -185,7 +185,7 @@ public final class ConsumerResource {
         String group = request.pathParameter("group");
         JsonObject wanted = request.json().whole();
         boolean shares = ShareHub.TYPE.equals(wanted.getValue("type"));
-        String name = shares ? hub.createShared(group, wanted) : hub.create(group, wanted).name;
+        String name = shares ? hub.createShareConsumer(group, wanted) : hub.create(group, wanted).name;
         String encoded = URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
         return reply(new JsonObject().put("instance_id", name).put("base_uri", base + "/instances/" + encoded));
     }
@@ -204,11 +204,11 @@ public final class ConsumerResource {
         hub.requireHeap(request, "subscribe a consumer");
         Consumer consumer = hub.find(request);
         JsonFields body = request.json();
-        boolean listed = body.isGiven("topics");
+        boolean listed = body.isNonNull("topics");
         List<String> topics = body.texts("topics");
         Optional<String> pattern = body.text("topic_pattern");
-        body.end();
-        topics.forEach(topic -> request.rights().require(RoutePermission.onTopic(Operation.READ, topic)));
+        body.rejectUnknownFields();
+        topics.forEach(topic -> request.permissions().require(RoutePermission.onTopic(Operation.READ, topic)));
         if (listed && pattern.isPresent()) {
             throw new RequestRejectedException(
                     ProblemCode.ALREADY_SUBSCRIBED, "Specify either topics or topic_pattern, not both.");
@@ -223,14 +223,14 @@ public final class ConsumerResource {
             return unsubscribe(request);
         }
         Future<Void> subscribed = consumer.subscribe(topics, pattern);
-        hub.changed(consumer);
+        hub.publishSnapshot(consumer);
         return subscribed.map(done -> ApiReply.noContent());
     }
 
     private Future<ApiReply> unsubscribe(ApiRequest request) {
         Consumer consumer = hub.find(request);
         return consumer.unsubscribe().map(done -> {
-            hub.changed(consumer);
+            hub.publishSnapshot(consumer);
             return ApiReply.noContent();
         });
     }
@@ -238,13 +238,13 @@ public final class ConsumerResource {
     private Future<ApiReply> subscription(ApiRequest request) {
         Consumer consumer = hub.find(request);
         Map<String, JsonArray> byTopic = new TreeMap<>();
-        for (TopicPartition place : seen(consumer, request)) {
+        for (TopicPartition place : visibleAssignment(consumer, request)) {
             byTopic.computeIfAbsent(place.topic(), topic -> new JsonArray()).add(place.partition());
         }
         JsonArray partitions = new JsonArray();
         byTopic.forEach((topic, numbers) -> partitions.add(new JsonObject().put(topic, numbers)));
         Set<String> topics = new TreeSet<>(consumer.membership.topics());
-        topics.removeIf(topic -> !request.rights().seeTopic(topic));
+        topics.removeIf(topic -> !request.permissions().canSeeTopic(topic));
         topics.addAll(byTopic.keySet()); // Includes topics from a pattern and from manually assigned partitions.
         return reply(new JsonObject()
                 .put("topics", new JsonArray(List.copyOf(topics)))
@@ -252,9 +252,9 @@ public final class ConsumerResource {
     }
 
     /** Filtered, because another principal may have set the subscription. */
-    private static List<TopicPartition> seen(Consumer consumer, ApiRequest request) {
+    private static List<TopicPartition> visibleAssignment(Consumer consumer, ApiRequest request) {
         return consumer.assignment().stream()
-                .filter(place -> request.rights().seeTopic(place.topic()))
+                .filter(place -> request.permissions().canSeeTopic(place.topic()))
                 .toList();
     }
 
@@ -262,17 +262,17 @@ public final class ConsumerResource {
         hub.requireHeap(request, "assign partitions to a consumer");
         Consumer consumer = hub.find(request);
         JsonFields body = request.json();
-        Set<TopicPartition> partitions = Set.copyOf(PartitionFields.names(body, request.rights()));
-        body.end();
+        Set<TopicPartition> partitions = Set.copyOf(PartitionFields.names(body, request.permissions()));
+        body.rejectUnknownFields();
         return consumer.assign(partitions).map(done -> {
-            hub.changed(consumer);
+            hub.publishSnapshot(consumer);
             return ApiReply.noContent();
         });
     }
 
     private Future<ApiReply> assignments(ApiRequest request) {
         JsonArray partitions = new JsonArray();
-        seen(hub.find(request), request)
+        visibleAssignment(hub.find(request), request)
                 .forEach(place -> partitions.add(
                         new JsonObject().put("topic", place.topic()).put("partition", place.partition())));
         return reply(new JsonObject().put("partitions", partitions));
@@ -285,12 +285,12 @@ public final class ConsumerResource {
         long timeoutMs = request.queryNumber(
                 "timeout", Math.min(MAX_TIMEOUT_MS, consumer.settings.requestTimeoutMs()), 0, MAX_TIMEOUT_MS);
         return Future.succeededFuture(hub.clock(timeoutMs))
-                .compose(clock -> consumer.poll(request.header(ApiRequest.EXCHANGE), maxBytes, clock))
+                .compose(clock -> consumer.poll(request.header(ApiRequest.REQUEST_ID_HEADER), maxBytes, clock))
                 .map(found -> ApiReply.of(200, consumer.settings.format().mediaType(), found.end()));
     }
 
     private Future<ApiReply> undelivered(ApiRequest request) {
-        hub.find(request).undelivered(request.header(ApiRequest.EXCHANGE));
+        hub.find(request).onUndelivered(request.header(ApiRequest.REQUEST_ID_HEADER));
         return Future.succeededFuture(ApiReply.noContent());
     }
 

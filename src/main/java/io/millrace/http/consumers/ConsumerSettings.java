@@ -1,10 +1,10 @@
 package io.millrace.http.consumers;
 
 import static io.millrace.http.BodySchema.flag;
-import static io.millrace.http.BodySchema.flagInQuotes;
 import static io.millrace.http.BodySchema.number;
 import static io.millrace.http.BodySchema.object;
 import static io.millrace.http.BodySchema.oneOf;
+import static io.millrace.http.BodySchema.quotableFlag;
 import static io.millrace.http.BodySchema.text;
 
 import io.millrace.http.BodySchema;
@@ -45,7 +45,7 @@ record ConsumerSettings(
             .with("format", oneOf("binary", "json", "text"))
             .with("auto.offset.reset", oneOf("earliest", "latest", "none"))
             .with("enable.auto.commit", flag())
-            .with("auto.commit.enable", flagInQuotes())
+            .with("auto.commit.enable", quotableFlag())
             .with("fetch.min.bytes", number())
             .with("consumer.request.timeout.ms", number())
             .with("isolation.level", oneOf("read_uncommitted", "read_committed"));
@@ -58,10 +58,10 @@ record ConsumerSettings(
     static ConsumerSettings read(JsonFields body) {
         Optional<String> name = body.text("name");
         name.filter(text -> text.isEmpty() || text.length() > MAX_NAME_CHARS).ifPresent(text -> {
-            throw bad("name must be 1 to " + MAX_NAME_CHARS + " characters long.");
+            throw invalidConfig("name must be 1 to " + MAX_NAME_CHARS + " characters long.");
         });
         body.text("type").filter(type -> !type.equals("consumer")).ifPresent(type -> {
-            throw bad("Unknown consumer type '" + type + "'. Valid values: consumer, share.");
+            throw invalidConfig("Unknown consumer type '" + type + "'. Valid values: consumer, share.");
         });
         body.text("id"); // Distinguished the proxy instances of a cluster. The name is enough here, because any broker
         // serves any consumer.
@@ -77,7 +77,7 @@ record ConsumerSettings(
                         .orElse((long) DEFAULT_TIMEOUT_MS)
                         .intValue(),
                 isolation(body.text("isolation.level").orElse("read_uncommitted")));
-        body.end();
+        body.rejectUnknownFields();
         return settings;
     }
 
@@ -96,7 +96,7 @@ record ConsumerSettings(
             case "latest" -> OffsetReset.LATEST;
             case "none" -> OffsetReset.NONE;
             default ->
-                throw bad(
+                throw invalidConfig(
                         "auto.offset.reset",
                         policy,
                         "Invalid value `" + policy + "` for configuration auto.offset.reset. "
@@ -108,16 +108,18 @@ record ConsumerSettings(
         return switch (level) {
             case "read_uncommitted" -> FetchIsolation.HIGH_WATERMARK;
             case "read_committed" -> FetchIsolation.LAST_STABLE_OFFSET;
-            default -> throw bad("isolation.level", level, "String must be one of: read_committed, read_uncommitted");
+            default ->
+                throw invalidConfig(
+                        "isolation.level", level, "String must be one of: read_committed, read_uncommitted");
         };
     }
 
     /** Uses the wording of Kafka's clients, which the REST proxies pass on to theirs. */
-    private static RequestRejectedException bad(String key, String value, String expected) {
-        return bad("Invalid value " + value + " for configuration " + key + ": " + expected);
+    private static RequestRejectedException invalidConfig(String key, String value, String expected) {
+        return invalidConfig("Invalid value " + value + " for configuration " + key + ": " + expected);
     }
 
-    private static RequestRejectedException bad(String detail) {
+    private static RequestRejectedException invalidConfig(String detail) {
         return new RequestRejectedException(ProblemCode.BAD_CONSUMER_CONFIG, detail);
     }
 }

@@ -1,10 +1,10 @@
 package io.millrace.http.consumers;
 
 import io.millrace.common.memory.HeapAccount;
+import io.millrace.feature.queues.http.share.ShareHub;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.cluster.ScatterGather;
-import io.millrace.feature.queues.http.share.ShareHub;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
@@ -24,17 +24,17 @@ import java.util.function.BiPredicate;
  * <p>Owned by the hub's context. Bounded by count and by {@code heap.http.max.bytes}; the least recently written
  * snapshots are evicted first.
  */
-final class ConsumerSnapshots implements ShareHub.Notes {
+final class ConsumerSnapshots implements ShareHub.Snapshots {
     private static final String HANDLER = "consumer-note";
     private static final String SEARCH = "consumer-note-search";
     private static final String ALL = "consumer-notes";
     /** The number of chunks in which a starting broker loads the snapshots, which keeps each response small. */
-    static final int PARTS = 8;
+    static final int CHUNKS = 8;
 
     /** The field with a snapshot's version. The higher version wins. */
-    private static final String TURN = "turn";
+    private static final String VERSION = "turn";
 
-    private static final int MAX_SKIPPED_NOTES = 64;
+    private static final int MAX_SKIPPED_SNAPSHOTS = 64;
     private static final int CONSUMER_BYTES = 6 << 10;
     private static final int HEAP_PER_JSON_BYTE = 12;
 
@@ -42,22 +42,26 @@ final class ConsumerSnapshots implements ShareHub.Notes {
     /** Distinguishes this broker's snapshots from those of others. */
     private final String writer;
 
-    private final int maxNotes;
+    private final int maxSnapshots;
     private final HeapAccount heap;
     private final BiPredicate<String, String> isLive;
-    private final Map<String, Kept> notes = new LinkedHashMap<>();
+    private final Map<String, StoredSnapshot> snapshots = new LinkedHashMap<>();
 
     /** A snapshot and the heap charged for it and its consumer. */
-    private record Kept(JsonObject note, long heapBytes) {}
+    private record StoredSnapshot(JsonObject snapshot, long heapBytes) {}
 
     /**
      * @param isLive whether this broker hosts the consumer with a given group and name; its snapshot is never evicted
      */
     ConsumerSnapshots(
-            ScatterGather nodes, String writer, int maxNotes, HeapAccount heap, BiPredicate<String, String> isLive) {
+            ScatterGather nodes,
+            String writer,
+            int maxSnapshots,
+            HeapAccount heap,
+            BiPredicate<String, String> isLive) {
         this.writer = writer;
         this.nodes = nodes;
-        this.maxNotes = maxNotes;
+        this.maxSnapshots = maxSnapshots;
         this.heap = heap;
         this.isLive = isLive;
     }
@@ -72,12 +76,13 @@ final class ConsumerSnapshots implements ShareHub.Notes {
      * end, so that the next call does not scan them again.
      */
     boolean makeSpace(long bytes) {
-        int skipsLeft = Math.min(notes.size(), MAX_SKIPPED_NOTES);
-        while ((notes.size() > maxNotes || !heap.admits(bytes)) && !notes.isEmpty() && skipsLeft > 0) {
-            String key = notes.keySet().iterator().next();
-            Kept oldest = Objects.requireNonNull(notes.remove(key));
-            if (isLive.test(oldest.note().getString("group"), oldest.note().getString("name"))) {
-                notes.put(key, oldest);
+        int skipsLeft = Math.min(snapshots.size(), MAX_SKIPPED_SNAPSHOTS);
+        while ((snapshots.size() > maxSnapshots || !heap.admits(bytes)) && !snapshots.isEmpty() && skipsLeft > 0) {
+            String key = snapshots.keySet().iterator().next();
+            StoredSnapshot oldest = Objects.requireNonNull(snapshots.remove(key));
+            if (isLive.test(
+                    oldest.snapshot().getString("group"), oldest.snapshot().getString("name"))) {
+                snapshots.put(key, oldest);
                 skipsLeft--;
             } else {
                 heap.add(-oldest.heapBytes());
@@ -92,7 +97,7 @@ final class ConsumerSnapshots implements ShareHub.Notes {
             JsonObject note = request.body().toJsonObject();
             if (!writer.equals(note.getString("writer"))) {
                 take(note);
-                hub.elsewhere(note.getString("group"), note.getString("name"));
+                hub.discardMoved(note.getString("group"), note.getString("name"));
             }
             return Future.succeededFuture(ApiReply.json(new JsonArray()));
         }));
@@ -109,15 +114,15 @@ final class ConsumerSnapshots implements ShareHub.Notes {
     }
 
     /** Requests one chunk of snapshots from every broker. */
-    Future<ScatterGather.Answers> ask(int part) {
-        return nodes.ask(ALL, request(new JsonObject().put("part", part)));
+    Future<ScatterGather.Responses> requestChunk(int part) {
+        return nodes.query(ALL, request(new JsonObject().put("part", part)));
     }
 
     private JsonArray part(int part) {
         JsonArray found = new JsonArray();
-        notes.forEach((key, kept) -> {
-            if (Math.floorMod(key.hashCode(), PARTS) == part) {
-                found.add(kept.note());
+        snapshots.forEach((key, kept) -> {
+            if (Math.floorMod(key.hashCode(), CHUNKS) == part) {
+                found.add(kept.snapshot());
             }
         });
         return found;
@@ -126,23 +131,23 @@ final class ConsumerSnapshots implements ShareHub.Notes {
     /** Queries every broker for the snapshot of a consumer that is unknown here. */
     Future<Optional<JsonObject>> search(String groupId, String name) {
         JsonObject wanted = new JsonObject().put("group", groupId).put("name", name);
-        return nodes.ask(SEARCH, request(wanted))
-                .map(answers -> answers.found().stream().max(Comparator.comparingInt(ConsumerSnapshots::turn)));
+        return nodes.query(SEARCH, request(wanted))
+                .map(answers -> answers.results().stream().max(Comparator.comparingInt(ConsumerSnapshots::versionOf)));
     }
 
     /** Stores another broker's snapshot unless the local one is newer. */
-    void learn(JsonObject note) {
+    void storeIfNewer(JsonObject note) {
         int known = find(note.getString("group"), note.getString("name"))
-                .map(ConsumerSnapshots::turn)
+                .map(ConsumerSnapshots::versionOf)
                 .orElse(-1);
-        if (turn(note) > known) {
+        if (versionOf(note) > known) {
             take(note);
         }
     }
 
     /** Older brokers do not version their snapshots. */
-    private static int turn(JsonObject note) {
-        return note.getInteger(TURN, 0);
+    private static int versionOf(JsonObject note) {
+        return note.getInteger(VERSION, 0);
     }
 
     private static ApiRequest request(JsonObject body) {
@@ -155,7 +160,7 @@ final class ConsumerSnapshots implements ShareHub.Notes {
 
     private void take(JsonObject note) {
         String key = key(note.getString("group"), note.getString("name"));
-        Kept earlier = notes.remove(key); // Removed first, so that it is reinserted as the newest entry.
+        StoredSnapshot earlier = snapshots.remove(key); // Removed first, so that it is reinserted as the newest entry.
         if (earlier != null) {
             heap.add(-earlier.heapBytes());
         }
@@ -164,7 +169,7 @@ final class ConsumerSnapshots implements ShareHub.Notes {
         }
         long bytes = heapBytes(note.encode().length());
         if (makeSpace(bytes) || writer.equals(note.getString("writer"))) {
-            notes.put(key, new Kept(note, bytes));
+            snapshots.put(key, new StoredSnapshot(note, bytes));
             heap.add(bytes);
         }
     }
@@ -172,26 +177,26 @@ final class ConsumerSnapshots implements ShareHub.Notes {
     /** Broadcasts a consumer's snapshot without waiting. If it is lost, the client has to create a new consumer. */
     @Override
     public void write(JsonObject note) {
-        tell(note);
+        broadcast(note);
     }
 
     /** Removes a consumer's snapshot from every broker. */
     @Override
     public void forget(String groupId, String name) {
-        tell(new JsonObject().put("group", groupId).put("name", name).put("closed", true));
+        broadcast(new JsonObject().put("group", groupId).put("name", name).put("closed", true));
     }
 
-    private void tell(JsonObject note) {
+    private void broadcast(JsonObject note) {
         int before = find(note.getString("group"), note.getString("name"))
-                .map(ConsumerSnapshots::turn)
+                .map(ConsumerSnapshots::versionOf)
                 .orElse(0);
-        note.put("writer", writer).put(TURN, before + 1);
+        note.put("writer", writer).put(VERSION, before + 1);
         take(note);
-        nodes.ask(HANDLER, request(note));
+        nodes.query(HANDLER, request(note));
     }
 
     @Override
     public Optional<JsonObject> find(String groupId, String name) {
-        return Optional.ofNullable(notes.get(key(groupId, name))).map(Kept::note);
+        return Optional.ofNullable(snapshots.get(key(groupId, name))).map(StoredSnapshot::snapshot);
     }
 }

@@ -1,20 +1,20 @@
 package io.millrace.http.consumers;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.coordinator.group.command.ConsumerGroupHeartbeat;
 import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.coordinator.group.event.TopicPartitions;
+import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.feature.schemas.coordinator.SubjectName;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.Problems;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.access.SubjectAccess;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.security.access.Operation;
-import io.millrace.coordinator.group.service.GroupService;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -45,13 +45,13 @@ final class GroupMembership {
     private int epoch = JOINING;
     private boolean joined;
     /** Whether the coordinator may know this member, possibly through another broker. */
-    private boolean heardOf;
+    private boolean knownToCoordinator;
 
-    private boolean sayOwned = true;
-    private Future<Void> asked = Future.succeededFuture();
+    private boolean reportOwned = true;
+    private Future<Void> inFlightHeartbeat = Future.succeededFuture();
     private Set<TopicIdPartition> owned = Set.of();
     /** The permissions of the last caller. A pattern matches only the topics that it may read. */
-    private CallerPermissions callerPermissions = CallerPermissions.OF_NODE;
+    private CallerPermissions callerPermissions = CallerPermissions.INTERNAL;
 
     private int heartbeatIntervalMs = 5_000;
 
@@ -91,39 +91,39 @@ final class GroupMembership {
         return topics;
     }
 
-    void usedBy(CallerPermissions caller) {
+    void setCaller(CallerPermissions caller) {
         callerPermissions = caller;
     }
 
     /** Returns whether a subject's schemas are visible to the client. */
-    boolean sees(SubjectName subject) {
-        return SubjectAccess.sees(callerPermissions, subject);
+    boolean canSee(SubjectName subject) {
+        return SubjectAccess.canSee(callerPermissions, subject);
     }
 
     /** Changes the subscription, effective with the next heartbeat. */
     void subscribe(List<String> names, Optional<String> regex) {
         topics = List.copyOf(names);
         pattern = regex;
-        sayOwned = true;
+        reportOwned = true;
     }
 
     /** Resumes a member that another broker hosted, which the coordinator may be waiting for. */
     void resume() {
-        heardOf = true;
+        knownToCoordinator = true;
     }
 
     /** Reports the owned partitions and applies the coordinator's response, which may change them. */
     Future<Void> heartbeat() {
-        if (!asked.isComplete()) {
-            return sayOwned ? asked.transform(heard -> heartbeat()) : asked;
+        if (!inFlightHeartbeat.isComplete()) {
+            return reportOwned ? inFlightHeartbeat.transform(heard -> heartbeat()) : inFlightHeartbeat;
         }
-        asked = ask();
-        return asked;
+        inFlightHeartbeat = sendHeartbeat();
+        return inFlightHeartbeat;
     }
 
     /** If the previous heartbeat may have been lost, sends the full state and gets a full response. */
-    private Future<Void> ask() {
-        boolean full = !joined || sayOwned;
+    private Future<Void> sendHeartbeat() {
+        boolean full = !joined || reportOwned;
         ConsumerGroupHeartbeat heartbeat = new ConsumerGroupHeartbeat(
                 groupId,
                 memberId,
@@ -136,38 +136,38 @@ final class GroupMembership {
                 full ? pattern.or(() -> Optional.of("")) : Optional.empty(),
                 Optional.empty(),
                 full ? Optional.of(byTopic(owned)) : Optional.empty(),
-                topic -> callerPermissions.have(RoutePermission.onTopic(Operation.READ, topic)));
-        heardOf = true;
-        sayOwned = false;
+                topic -> callerPermissions.has(RoutePermission.onTopic(Operation.READ, topic)));
+        knownToCoordinator = true;
+        reportOwned = false;
         return groups.submit(groupId, heartbeat)
                 .<Void>map(outcome -> {
-                    take(outcome);
+                    handleResponse(outcome);
                     return null;
                 })
-                .onFailure(unsure -> sayOwned = true);
+                .onFailure(unsure -> reportOwned = true);
     }
 
-    private void take(Outcome<ConsumerGroupHeartbeat.Reply> outcome) {
+    private void handleResponse(Outcome<ConsumerGroupHeartbeat.Reply> outcome) {
         if (outcome instanceof Outcome.Done<ConsumerGroupHeartbeat.Reply> done) {
             joined = true;
             epoch = done.value().memberEpoch();
             heartbeatIntervalMs = done.value().heartbeatIntervalMs();
-            done.value().assignment().ifPresent(this::own);
+            done.value().assignment().ifPresent(this::applyAssignment);
             return;
         }
         OperationError.Reason reason = ((Outcome.Refused<ConsumerGroupHeartbeat.Reply>) outcome)
-                .refusal()
+                .error()
                 .reason();
         if (reason == OperationError.Reason.UNKNOWN_MEMBER_ID || reason == OperationError.Reason.FENCED_MEMBER_EPOCH) {
             joined = false; // The member was removed from the group. It rejoins and owns nothing until then.
             owned = Set.of();
-            sayOwned = true;
+            reportOwned = true;
             return;
         }
         Problems.valueOf(outcome);
     }
 
-    private void own(List<TopicPartitions> assignment) {
+    private void applyAssignment(List<TopicPartitions> assignment) {
         Set<TopicIdPartition> assigned = new LinkedHashSet<>();
         for (TopicPartitions topic : assignment) {
             Optional<TopicRegistration> known = cluster.image().topic(topic.topicId());
@@ -175,26 +175,27 @@ final class GroupMembership {
                     .forEach(partition ->
                             assigned.add(new TopicIdPartition(topic.topicId(), registration.name(), partition))));
         }
-        sayOwned |= !assigned.equals(owned);
+        reportOwned |= !assigned.equals(owned);
         owned = assigned;
     }
 
     /** Returns whether the coordinator is waiting for an assignment change to be acknowledged. */
-    boolean hasNews() {
-        return !joined || sayOwned;
+    boolean needsAcknowledgement() {
+        return !joined || reportOwned;
     }
 
     /** Leaves the group. */
     Future<Void> leave() {
-        asked = asked.transform(heard -> heardOf ? sayGoodbye() : Future.succeededFuture());
-        return asked;
+        inFlightHeartbeat =
+                inFlightHeartbeat.transform(heard -> knownToCoordinator ? sendLeave() : Future.succeededFuture());
+        return inFlightHeartbeat;
     }
 
-    private Future<Void> sayGoodbye() {
-        heardOf = false;
+    private Future<Void> sendLeave() {
+        knownToCoordinator = false;
         joined = false;
         owned = Set.of();
-        sayOwned = true;
+        reportOwned = true;
         ConsumerGroupHeartbeat goodbye = new ConsumerGroupHeartbeat(
                 groupId,
                 memberId,

@@ -6,7 +6,8 @@ import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetFetch;
-import io.millrace.coordinator.group.command.OffsetFetch.FetchedPosition;
+import io.millrace.coordinator.group.command.OffsetFetch.FetchedOffset;
+import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
@@ -14,7 +15,6 @@ import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.consumers.ConsumerSettings.OffsetReset;
 import io.millrace.partition.service.OffsetService.OffsetQuery;
 import io.millrace.partition.service.PartitionRef;
-import io.millrace.coordinator.group.service.GroupService;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -43,13 +43,13 @@ final class InitialOffsets {
      * For the {@code latest} policy: the end offsets of partitions that had no committed offset when they were
      * assigned.
      */
-    private final Map<TopicIdPartition, Long> ends = new HashMap<>();
+    private final Map<TopicIdPartition, Long> endOffsets = new HashMap<>();
     /**
      * Partitions whose position is out of range. The reset policy applies to them regardless of the committed offset.
      */
-    private final Set<TopicIdPartition> astray = new HashSet<>();
+    private final Set<TopicIdPartition> outOfRange = new HashSet<>();
 
-    private Future<Void> looking = Future.succeededFuture();
+    private Future<Void> pendingLookups = Future.succeededFuture();
 
     InitialOffsets(String groupId, ConsumerSettings settings, GroupService groups, RoutedOffsets offsets) {
         this.groupId = groupId;
@@ -59,67 +59,69 @@ final class InitialOffsets {
     }
 
     /** Looks up the end offsets of newly assigned partitions. Returns true if it found any new ones. */
-    Future<Boolean> lookAtEnds(Collection<TopicIdPartition> got) {
+    Future<Boolean> resolveEndOffsets(Collection<TopicIdPartition> got) {
         List<TopicIdPartition> unknown =
-                got.stream().filter(place -> !ends.containsKey(place)).toList();
+                got.stream().filter(place -> !endOffsets.containsKey(place)).toList();
         if (settings.reset() != OffsetReset.LATEST || unknown.isEmpty()) {
             return Future.succeededFuture(false);
         }
-        int before = ends.size();
-        Future<Void> looked = looking.transform(earlier -> fetch(unknown)).compose(committed -> {
-            List<Future<?>> found = new ArrayList<>();
-            for (int index = 0; index < unknown.size(); index++) {
-                TopicIdPartition place = unknown.get(index);
-                FetchedPosition position = committed.get(index);
-                if (position.offset() < 0 && position.refusal().isEmpty()) {
-                    found.add(find(place, false).onSuccess(end -> ends.put(place, end)));
-                }
-            }
-            return Future.join(found).mapEmpty();
-        });
-        looking = looked;
-        return looked.map(done -> ends.size() > before);
+        int before = endOffsets.size();
+        Future<Void> looked = pendingLookups
+                .transform(earlier -> fetch(unknown))
+                .compose(committed -> {
+                    List<Future<?>> found = new ArrayList<>();
+                    for (int index = 0; index < unknown.size(); index++) {
+                        TopicIdPartition place = unknown.get(index);
+                        FetchedOffset position = committed.get(index);
+                        if (position.offset() < 0 && position.error().isEmpty()) {
+                            found.add(find(place, false).onSuccess(end -> endOffsets.put(place, end)));
+                        }
+                    }
+                    return Future.join(found).mapEmpty();
+                });
+        pendingLookups = looked;
+        return looked.map(done -> endOffsets.size() > before);
     }
 
     /** Completes when all lookups have finished, successfully or not. */
-    Future<Void> settled() {
-        return looking.otherwiseEmpty();
+    Future<Void> awaitLookups() {
+        return pendingLookups.otherwiseEmpty();
     }
 
     /** Returns the end offsets found for partitions without a committed offset. */
-    Map<TopicIdPartition, Long> ends() {
-        return Map.copyOf(ends);
+    Map<TopicIdPartition, Long> endOffsets() {
+        return Map.copyOf(endOffsets);
     }
 
     /** Returns the initial offset of each partition, omitting those with a pending transactional offset commit. */
     Future<Map<TopicIdPartition, Long>> find(List<TopicIdPartition> places) {
-        return looking.transform(looked -> fetch(places)).compose(committed -> {
+        return pendingLookups.transform(looked -> fetch(places)).compose(committed -> {
             Map<TopicIdPartition, Long> found = new HashMap<>();
             List<Future<?>> asked = new ArrayList<>();
             for (int index = 0; index < places.size(); index++) {
                 TopicIdPartition place = places.get(index);
-                FetchedPosition position = committed.get(index);
-                if (position.refusal().isEmpty()) {
+                FetchedOffset position = committed.get(index);
+                if (position.error().isEmpty()) {
                     asked.add(begin(place, position.offset()).onSuccess(offset -> found.put(place, offset)));
-                } else if (position.refusal().get().reason() != OperationError.Reason.UNSTABLE_OFFSET_COMMIT) {
+                } else if (position.error().get().reason() != OperationError.Reason.UNSTABLE_OFFSET_COMMIT) {
                     throw new RequestRejectedException(
-                            Problems.of(position.refusal().get()));
+                            Problems.of(position.error().get()));
                 }
             }
             return Future.join(asked).map(found);
         });
     }
 
-    private Future<List<FetchedPosition>> fetch(List<TopicIdPartition> places) {
+    private Future<List<FetchedOffset>> fetch(List<TopicIdPartition> places) {
         List<TopicPartition> wanted = places.stream()
                 .map(place -> new TopicPartition(place.topic(), place.partition()))
                 .toList();
         return groups.submit(groupId, new OffsetFetch(groupId, Optional.empty(), -1, true, Optional.of(wanted)))
-                .map(outcome -> Problems.valueOf(outcome).positions());
+                .map(outcome -> Problems.valueOf(outcome).offsets());
     }
 
     private Future<Long> begin(TopicIdPartition place, long committed) {
-        if (committed >= 0 && !astray.contains(place)) {
+        if (committed >= 0 && !outOfRange.contains(place)) {
             return Future.succeededFuture(committed);
         }
         if (settings.reset() == OffsetReset.NONE) {
@@ -132,7 +134,7 @@ final class InitialOffsets {
                                     : "the committed offset is out of range")
                             + ". Seek to an offset, or create a consumer with auto.offset.reset set to earliest or latest.");
         }
-        Long end = ends.get(place);
+        Long end = endOffsets.get(place);
         return end != null ? Future.succeededFuture(end) : find(place, settings.reset() == OffsetReset.EARLIEST);
     }
 
@@ -144,19 +146,19 @@ final class InitialOffsets {
     }
 
     /** Records that the position in this partition is out of range. */
-    void lost(TopicIdPartition place) {
-        ends.remove(place);
-        astray.add(place);
+    void markOutOfRange(TopicIdPartition place) {
+        endOffsets.remove(place);
+        outOfRange.add(place);
     }
 
     /** Records that the consumer has a position in this partition. */
-    void begun(TopicIdPartition place) {
-        astray.remove(place);
+    void markPositioned(TopicIdPartition place) {
+        outOfRange.remove(place);
     }
 
     /** Records committed offsets, which take precedence over the stored end offsets. */
-    void committed(List<OffsetCommit.Position> positions) {
-        positions.forEach(position -> ends.remove(new TopicIdPartition(
+    void committed(List<OffsetCommit.PartitionOffset> positions) {
+        positions.forEach(position -> endOffsets.remove(new TopicIdPartition(
                 position.topicId(),
                 position.partition().topic(),
                 position.partition().partition())));
@@ -164,14 +166,14 @@ final class InitialOffsets {
 
     /** Drops the partitions that are no longer assigned. */
     void retain(Set<TopicIdPartition> assigned) {
-        ends.keySet().retainAll(assigned);
-        astray.retainAll(assigned);
+        endOffsets.keySet().retainAll(assigned);
+        outOfRange.retainAll(assigned);
     }
 
     /** Returns the state that another broker needs to start at the same offsets. */
-    JsonArray note() {
+    JsonArray snapshot() {
         JsonArray note = new JsonArray();
-        ends.forEach((place, end) -> note.add(new JsonObject()
+        endOffsets.forEach((place, end) -> note.add(new JsonObject()
                 .put("id", place.topicId().toString())
                 .put("topic", place.topic())
                 .put("partition", place.partition())
@@ -180,11 +182,11 @@ final class InitialOffsets {
     }
 
     /** Restores the state from a snapshot. */
-    void resume(JsonArray note) {
-        note.forEach(each -> {
+    void restore(JsonArray snapshot) {
+        snapshot.forEach(each -> {
             JsonObject place = (JsonObject) each;
             TopicId.parse(place.getString("id"))
-                    .ifPresent(id -> ends.put(
+                    .ifPresent(id -> endOffsets.put(
                             new TopicIdPartition(id, place.getString("topic"), place.getInteger("partition")),
                             place.getLong("end")));
         });

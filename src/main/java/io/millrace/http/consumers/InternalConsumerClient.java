@@ -22,7 +22,7 @@ public final class InternalConsumerClient {
 
     /** Creates a client of these handlers, which are keyed by their inter-broker names. */
     public InternalConsumerClient(Map<String, ApiHandler> handlers) {
-        this(Map.copyOf(handlers), CallerPermissions.OF_NODE);
+        this(Map.copyOf(handlers), CallerPermissions.INTERNAL);
     }
 
     private InternalConsumerClient(Map<String, ApiHandler> handlers, CallerPermissions callerPermissions) {
@@ -31,7 +31,7 @@ public final class InternalConsumerClient {
     }
 
     /** Returns a client that acts with the given caller's permissions. */
-    public InternalConsumerClient by(CallerPermissions caller) {
+    public InternalConsumerClient withCaller(CallerPermissions caller) {
         return new InternalConsumerClient(handlers, caller);
     }
 
@@ -56,7 +56,7 @@ public final class InternalConsumerClient {
     }
 
     /** Keeps the consumer alive while it is not being polled. */
-    public Future<ApiReply> touch(String groupId, String name) {
+    public Future<ApiReply> keepAlive(String groupId, String name) {
         return call("consumer-subscription", groupId, name, Map.of(), new JsonObject());
     }
 

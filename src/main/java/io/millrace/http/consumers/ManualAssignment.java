@@ -1,7 +1,7 @@
 package io.millrace.http.consumers;
 
-import io.millrace.metadata.ClusterView;
 import io.millrace.common.TopicPartition;
+import io.millrace.metadata.ClusterView;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -17,7 +17,7 @@ final class ManualAssignment {
         this.cluster = cluster;
     }
 
-    void choose(Set<TopicPartition> partitions) {
+    void assign(Set<TopicPartition> partitions) {
         names = Set.copyOf(partitions);
     }
 
@@ -30,7 +30,7 @@ final class ManualAssignment {
     }
 
     /** Returns the assigned partitions that currently exist. */
-    Set<TopicIdPartition> places() {
+    Set<TopicIdPartition> existingPartitions() {
         Set<TopicIdPartition> places = new LinkedHashSet<>();
         for (TopicPartition name : names) {
             cluster.image()

@@ -1,13 +1,13 @@
 package io.millrace.http.consumers;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.TopicPartition;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RoutePermission;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.security.access.Operation;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,11 +24,11 @@ final class PartitionFields {
     }
 
     /** Resolves the {@code partitions} field. */
-    List<TopicIdPartition> places(JsonFields body, CallerPermissions callerPermissions) {
+    List<TopicIdPartition> resolveAll(JsonFields body, CallerPermissions callerPermissions) {
         List<TopicIdPartition> places = new ArrayList<>();
         for (JsonFields partition : body.objects("partitions")) {
-            places.add(place(partition, callerPermissions));
-            partition.end();
+            places.add(resolve(partition, callerPermissions));
+            partition.rejectUnknownFields();
         }
         return places;
     }
@@ -38,7 +38,7 @@ final class PartitionFields {
         List<TopicPartition> names = new ArrayList<>();
         for (JsonFields partition : body.objects("partitions")) {
             names.add(name(partition, callerPermissions));
-            partition.end();
+            partition.rejectUnknownFields();
         }
         return names;
     }
@@ -50,15 +50,15 @@ final class PartitionFields {
     }
 
     /** Resolves the {@code topic} and {@code partition} fields. */
-    TopicIdPartition place(JsonFields fields, CallerPermissions callerPermissions) {
+    TopicIdPartition resolve(JsonFields fields, CallerPermissions callerPermissions) {
         TopicPartition name = name(fields, callerPermissions);
-        return place(name.topic(), name.partition(), callerPermissions);
+        return resolve(name.topic(), name.partition(), callerPermissions);
     }
 
     /** Rejects the request if the partition does not exist. */
-    TopicIdPartition place(String name, int partition, CallerPermissions callerPermissions) {
+    TopicIdPartition resolve(String name, int partition, CallerPermissions callerPermissions) {
         TopicRegistration topic = cluster.image()
-                .seenBy(callerPermissions.access())
+                .visibleTo(callerPermissions.access())
                 .topic(name)
                 .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.TOPIC_NOT_FOUND, "Topic '" + name + "' does not exist."));

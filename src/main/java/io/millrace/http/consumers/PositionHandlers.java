@@ -3,13 +3,13 @@ package io.millrace.http.consumers;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetFetch;
+import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ErrorFormat;
 import io.millrace.http.JsonFields;
 import io.millrace.http.MediaTypes;
 import io.millrace.http.Problems;
-import io.millrace.coordinator.group.service.GroupService;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -24,12 +24,12 @@ import java.util.Optional;
 final class PositionHandlers {
     private final ConsumerHub hub;
     private final GroupService groups;
-    private final PartitionFields places;
+    private final PartitionFields partitionFields;
 
-    PositionHandlers(ConsumerHub hub, GroupService groups, PartitionFields places) {
+    PositionHandlers(ConsumerHub hub, GroupService groups, PartitionFields partitionFields) {
         this.hub = hub;
         this.groups = groups;
-        this.places = places;
+        this.partitionFields = partitionFields;
     }
 
     Future<ApiReply> commit(ApiRequest request) {
@@ -37,24 +37,24 @@ final class PositionHandlers {
         JsonFields body = request.json();
         boolean everything = !body.has("offsets");
         // Confluent clients send the offset of the last processed record, and all others the next offset.
-        int behind = request.dialect() == ErrorFormat.CONFLUENT ? 1 : 0;
-        List<OffsetCommit.Position> what = new ArrayList<>();
+        int behind = request.errorFormat() == ErrorFormat.CONFLUENT ? 1 : 0;
+        List<OffsetCommit.PartitionOffset> what = new ArrayList<>();
         for (JsonFields offset : body.objects("offsets")) {
-            TopicIdPartition place = places.place(offset, request.rights());
+            TopicIdPartition place = partitionFields.resolve(offset, request.permissions());
             what.add(Positions.toCommit(
                     place,
                     offset.requiredNumber("offset", 0, Long.MAX_VALUE - behind) + behind,
                     offset.text("metadata").orElse("")));
-            offset.end();
+            offset.rejectUnknownFields();
         }
-        body.end();
-        List<OffsetCommit.Position> positions = everything ? consumer.positions.all() : what;
+        body.rejectUnknownFields();
+        List<OffsetCommit.PartitionOffset> positions = everything ? consumer.positions.offsetsToCommit() : what;
         Future<Void> stored = everything ? consumer.positions.commitAll() : consumer.positions.commit(positions);
-        return stored.map(done -> committed(positions, request.dialect()));
+        return stored.map(done -> committed(positions, request.errorFormat()));
     }
 
     /** Confluent's REST proxy echoes the committed offsets. */
-    private static ApiReply committed(List<OffsetCommit.Position> positions, ErrorFormat errorFormat) {
+    private static ApiReply committed(List<OffsetCommit.PartitionOffset> positions, ErrorFormat errorFormat) {
         if (errorFormat != ErrorFormat.CONFLUENT) {
             return ApiReply.noContent();
         }
@@ -75,11 +75,12 @@ final class PositionHandlers {
         List<TopicIdPartition> asked = new ArrayList<>();
         if (request.query().containsKey("topic")) {
             int partition = (int) request.queryNumber("partition", 0, 0, Integer.MAX_VALUE);
-            asked.add(places.place(request.queryParameter("topic").orElse(""), partition, request.rights()));
+            asked.add(partitionFields.resolve(
+                    request.queryParameter("topic").orElse(""), partition, request.permissions()));
         } else {
             JsonFields body = request.json();
-            asked.addAll(places.places(body, request.rights()));
-            body.end();
+            asked.addAll(partitionFields.resolveAll(body, request.permissions()));
+            body.rejectUnknownFields();
         }
         List<TopicPartition> wanted = (asked.isEmpty() ? consumer.assigned() : asked)
                 .stream()
@@ -88,7 +89,7 @@ final class PositionHandlers {
         OffsetFetch command = new OffsetFetch(consumer.groupId, Optional.empty(), -1, false, Optional.of(wanted));
         return groups.submit(consumer.groupId, command).compose(outcome -> {
             JsonArray offsets = new JsonArray();
-            Problems.valueOf(outcome).positions().stream()
+            Problems.valueOf(outcome).offsets().stream()
                     .filter(position -> position.offset() >= 0)
                     .forEach(position -> offsets.add(new JsonObject()
                             .put("topic", position.partition().topic())
@@ -103,21 +104,21 @@ final class PositionHandlers {
         Consumer consumer = hub.find(request);
         JsonFields body = request.json();
         for (JsonFields offset : body.objects("offsets")) {
-            TopicPartition place = PartitionFields.name(offset, request.rights());
+            TopicPartition place = PartitionFields.name(offset, request.permissions());
             long target = offset.requiredNumber("offset", 0, Long.MAX_VALUE);
             offset.text("metadata");
-            offset.end();
+            offset.rejectUnknownFields();
             consumer.seek(place, target);
         }
-        body.end();
+        body.rejectUnknownFields();
         return Future.succeededFuture(ApiReply.noContent());
     }
 
     Future<ApiReply> seekTo(ApiRequest request, boolean beginning) {
         Consumer consumer = hub.find(request);
         JsonFields body = request.json();
-        List<TopicPartition> asked = PartitionFields.names(body, request.rights());
-        body.end();
+        List<TopicPartition> asked = PartitionFields.names(body, request.permissions());
+        body.rejectUnknownFields();
         return Future.join(asked.stream()
                         .map(place -> consumer.seekTo(place, beginning))
                         .toList())

@@ -2,9 +2,9 @@ package io.millrace.http.consumers;
 
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.command.OffsetCommit;
+import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
-import io.millrace.coordinator.group.service.GroupService;
 import io.vertx.core.Future;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,7 +61,7 @@ final class Positions {
      */
     void forget(TopicIdPartition place) {
         next.remove(place);
-        initialOffsets.lost(place);
+        initialOffsets.markOutOfRange(place);
     }
 
     /** Returns whether the position is still at this offset, and was neither dropped nor moved. */
@@ -73,7 +73,7 @@ final class Positions {
     /** Sets the position after a delivery or a seek. */
     void move(TopicIdPartition place, long offset) {
         next.put(place, offset);
-        initialOffsets.begun(place);
+        initialOffsets.markPositioned(place);
         uncommitted = true;
     }
 
@@ -85,7 +85,7 @@ final class Positions {
     }
 
     /** Initializes the positions of partitions that have none. */
-    Future<Void> findMissing(Set<TopicIdPartition> assigned) {
+    Future<Void> initializeMissing(Set<TopicIdPartition> assigned) {
         List<TopicIdPartition> missing =
                 assigned.stream().filter(place -> !next.containsKey(place)).toList();
         if (missing.isEmpty()) {
@@ -104,46 +104,46 @@ final class Positions {
     /**
      * If the consumer starts at the end of newly assigned partitions, looks up their end offsets and, with auto-commit, commits them. Returns true if any were found.
      */
-    Future<Boolean> lookAtEnds(Set<TopicIdPartition> assigned) {
+    Future<Boolean> resolveEndOffsets(Set<TopicIdPartition> assigned) {
         List<TopicIdPartition> got =
                 assigned.stream().filter(place -> !next.containsKey(place)).toList();
-        return initialOffsets.lookAtEnds(got).compose(found -> {
+        return initialOffsets.resolveEndOffsets(got).compose(found -> {
             if (!found || !settings.autoCommit()) {
                 return Future.succeededFuture(found);
             }
             uncommitted = true;
-            return commitIfWanted().map(true);
+            return maybeAutoCommit().map(true);
         });
     }
 
     /** Returns the offsets to commit: all positions, and the initial offsets of partitions not read yet. */
-    List<OffsetCommit.Position> all() {
-        Map<TopicIdPartition, Long> all = new LinkedHashMap<>(initialOffsets.ends());
+    List<OffsetCommit.PartitionOffset> offsetsToCommit() {
+        Map<TopicIdPartition, Long> all = new LinkedHashMap<>(initialOffsets.endOffsets());
         all.putAll(next);
         return all.entrySet().stream()
                 .map(entry -> toCommit(entry.getKey(), entry.getValue(), ""))
                 .toList();
     }
 
-    static OffsetCommit.Position toCommit(TopicIdPartition place, long offset, String metadata) {
-        return new OffsetCommit.Position(
+    static OffsetCommit.PartitionOffset toCommit(TopicIdPartition place, long offset, String metadata) {
+        return new OffsetCommit.PartitionOffset(
                 place.topicId(), new TopicPartition(place.topic(), place.partition()), offset, -1, metadata);
     }
 
     /** Commits the progress since the last commit, if auto-commit is enabled. */
-    Future<Void> commitIfWanted() {
+    Future<Void> maybeAutoCommit() {
         return settings.autoCommit() && uncommitted ? commitAll() : Future.succeededFuture();
     }
 
     Future<Void> commitAll() {
         uncommitted = false;
-        return commit(all())
+        return commit(offsetsToCommit())
                 .onFailure(lost ->
                         uncommitted = true); // A coordinator change must not make the consumer lose its position.
     }
 
     /** Commits client-specified offsets without changing the consumer's positions. */
-    Future<Void> commit(List<OffsetCommit.Position> what) {
+    Future<Void> commit(List<OffsetCommit.PartitionOffset> what) {
         if (what.isEmpty()) {
             return Future.succeededFuture();
         }
@@ -157,8 +157,8 @@ final class Positions {
                 true,
                 what);
         return groups.submit(groupId, command).map(outcome -> {
-            Problems.valueOf(outcome).positions().stream()
-                    .flatMap(stored -> stored.refusal().stream())
+            Problems.valueOf(outcome).partitions().stream()
+                    .flatMap(stored -> stored.error().stream())
                     .findFirst()
                     .ifPresent(operationError -> {
                         throw new RequestRejectedException(Problems.of(operationError));

@@ -1,8 +1,8 @@
 package io.millrace.http.decoding;
 
+import io.millrace.feature.schemas.type.WireFormat;
 import io.millrace.log.filter.CandidateRecord;
 import io.millrace.log.record.RecordHeader;
-import io.millrace.feature.schemas.type.WireFormat;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -3,15 +3,15 @@ package io.millrace.http.decoding;
 import io.millrace.common.Outcome;
 import io.millrace.common.Outcome.Done;
 import io.millrace.common.Outcome.Refused;
-import io.millrace.log.filter.CandidateRecord;
-import io.millrace.log.record.RecordHeader;
+import io.millrace.feature.schemas.format.SchemaFormats;
+import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.feature.schemas.type.FramedPayload;
 import io.millrace.feature.schemas.type.JsonForm;
 import io.millrace.feature.schemas.type.ParsedSchema;
 import io.millrace.feature.schemas.type.SchemaTag;
 import io.millrace.feature.schemas.type.WireFormat;
-import io.millrace.feature.schemas.format.SchemaFormats;
-import io.millrace.feature.schemas.service.SchemaLookup;
+import io.millrace.log.filter.CandidateRecord;
+import io.millrace.log.record.RecordHeader;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PayloadDecoder {
     /** The maximum number of schema lookups cached per reader. */
-    private static final int MAX_ASKED = 1_000;
+    private static final int MAX_CACHED_LOOKUPS = 1_000;
 
     /**
      * The maximum number of schemas fetched at once. Payloads that only appear to have a schema ID could each name a
@@ -39,17 +39,17 @@ public final class PayloadDecoder {
     private final SchemaLookup schemas;
     private final JsonForm form;
     private final TopicSchemas ofTopic;
-    private final Map<SchemaTag, Answer> answers = new LinkedHashMap<>(16, 0.75f, true) {
+    private final Map<SchemaTag, LookupResult> lookups = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<SchemaTag, Answer> eldest) {
-            return size() > MAX_ASKED;
+        protected boolean removeEldestEntry(Map.Entry<SchemaTag, LookupResult> eldest) {
+            return size() > MAX_CACHED_LOOKUPS;
         }
     };
 
     /** A lookup result: the schema, or the reason why there is none. */
-    private record Answer(Optional<ParsedSchema> schema, String problem) {}
+    private record LookupResult(Optional<ParsedSchema> schema, String problem) {}
 
     public PayloadDecoder(SchemaLookup schemas, JsonForm form) {
         this(schemas, form, TopicSchemas.NONE);
@@ -66,11 +66,11 @@ public final class PayloadDecoder {
     public Optional<SchemaTag> missing(@Nullable ByteBuffer payload, List<RecordHeader> headers, String header) {
         return framed(payload, headers, header)
                 .map(FramedPayload::tag)
-                .filter(tag -> !answers.containsKey(tag))
+                .filter(tag -> !lookups.containsKey(tag))
                 .filter(tag -> {
                     Optional<ParsedSchema> known =
-                            tag instanceof SchemaTag.Id named ? schemas.known(named.id()) : Optional.empty();
-                    known.ifPresent(schema -> answers.put(tag, new Answer(known, "")));
+                            tag instanceof SchemaTag.Id named ? schemas.cached(named.id()) : Optional.empty();
+                    known.ifPresent(schema -> lookups.put(tag, new LookupResult(known, "")));
                     return known.isEmpty();
                 });
     }
@@ -100,11 +100,12 @@ public final class PayloadDecoder {
         Future<Optional<ParsedSchema>> found = tag instanceof SchemaTag.Id named
                 ? schemas.find(named.id())
                 : schemas.find(((SchemaTag.Guid) tag).guid());
-        return found.map(schema -> new Answer(schema, "The schema with " + tag + " was not found in the registry."))
-                .otherwise(failure -> new Answer(
+        return found.map(schema ->
+                        new LookupResult(schema, "The schema with " + tag + " was not found in the registry."))
+                .otherwise(failure -> new LookupResult(
                         Optional.empty(), "Failed to read the schema with " + tag + ": " + failure.getMessage()))
                 .map(answer -> {
-                    answers.put(tag, answer);
+                    lookups.put(tag, answer);
                     return null;
                 });
     }
@@ -112,7 +113,7 @@ public final class PayloadDecoder {
     /** Decodes a payload with its schema, or returns it unchanged if it has none. */
     public DecodedPayload decode(@Nullable ByteBuffer payload, List<RecordHeader> headers, String header) {
         Optional<FramedPayload> framed = framed(payload, headers, header);
-        Answer answer = framed.map(FramedPayload::tag).map(answers::get).orElse(null);
+        LookupResult answer = framed.map(FramedPayload::tag).map(lookups::get).orElse(null);
         if (framed.isEmpty() || answer == null) {
             return new DecodedPayload(payload, Optional.empty());
         }
@@ -131,13 +132,15 @@ public final class PayloadDecoder {
         if (mayBeNumber) {
             return new DecodedPayload(payload, Optional.empty());
         }
-        String problem = ((Refused<String>) decoded).refusal().message();
+        String problem = ((Refused<String>) decoded).error().message();
         return new DecodedPayload(payload, Optional.of(new PayloadSchema(tag, answer.schema(), Optional.of(problem))));
     }
 
-    private static DecodedPayload withoutSchema(@Nullable ByteBuffer payload, FramedPayload framed, Answer answer) {
-        ByteBuffer shown =
-                SchemaFormats.withoutSchema(framed).map(PayloadDecoder::utf8).orElse(payload);
+    private static DecodedPayload withoutSchema(
+            @Nullable ByteBuffer payload, FramedPayload framed, LookupResult answer) {
+        ByteBuffer shown = SchemaFormats.decodeWithoutSchema(framed)
+                .map(PayloadDecoder::utf8)
+                .orElse(payload);
         return new DecodedPayload(
                 shown, Optional.of(new PayloadSchema(framed.tag(), Optional.empty(), Optional.of(answer.problem()))));
     }

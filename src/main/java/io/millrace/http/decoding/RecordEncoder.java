@@ -2,17 +2,17 @@ package io.millrace.http.decoding;
 
 import io.millrace.common.Outcome;
 import io.millrace.common.Outcome.Refused;
+import io.millrace.feature.schemas.service.SchemaLookup;
+import io.millrace.feature.schemas.service.SchemaLookup.Latest;
+import io.millrace.feature.schemas.type.JsonForm;
+import io.millrace.feature.schemas.type.ParsedSchema;
+import io.millrace.feature.schemas.type.SchemaType;
+import io.millrace.feature.schemas.type.WireFormat;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.decoding.SchemaFields.Choice;
 import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.http.records.IncomingRecord;
-import io.millrace.feature.schemas.type.JsonForm;
-import io.millrace.feature.schemas.type.ParsedSchema;
-import io.millrace.feature.schemas.type.SchemaType;
-import io.millrace.feature.schemas.type.WireFormat;
-import io.millrace.feature.schemas.service.SchemaLookup;
-import io.millrace.feature.schemas.service.SchemaLookup.Latest;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.json.Json;
@@ -51,7 +51,7 @@ public final class RecordEncoder {
         return new RecordEncoder(seen.apply(schemas), registrar, workers);
     }
 
-    private record Chosen(int id, ParsedSchema schema) {}
+    private record ResolvedSchema(int id, ParsedSchema schema) {}
 
     /** Serializes records for a topic. Records in formats without schemas are returned unchanged. */
     public Future<EncodedRecords> encode(
@@ -61,13 +61,14 @@ public final class RecordEncoder {
         }
         boolean hasKeys = records.stream().anyMatch(record -> record.key() != null);
         boolean hasValues = records.stream().anyMatch(record -> record.value() != null);
-        Future<Optional<Chosen>> key = choose(hasKeys, topic + "-key", format, fields.key());
-        Future<Optional<Chosen>> value = choose(hasValues, topic + "-value", format, fields.value());
+        Future<Optional<ResolvedSchema>> key = choose(hasKeys, topic + "-key", format, fields.key());
+        Future<Optional<ResolvedSchema>> value = choose(hasValues, topic + "-value", format, fields.value());
         return Future.all(key, value)
                 .compose(chosen -> workers.executeBlocking(() -> encode(records, key.result(), value.result()), false));
     }
 
-    private Future<Optional<Chosen>> choose(boolean isWanted, String subject, EmbeddedFormat format, Choice choice) {
+    private Future<Optional<ResolvedSchema>> choose(
+            boolean isWanted, String subject, EmbeddedFormat format, Choice choice) {
         if (!isWanted) {
             return Future.succeededFuture(Optional.empty());
         }
@@ -91,13 +92,13 @@ public final class RecordEncoder {
         });
     }
 
-    private static Chosen chosen(Latest latest) {
-        return new Chosen(latest.id(), latest.schema());
+    private static ResolvedSchema chosen(Latest latest) {
+        return new ResolvedSchema(latest.id(), latest.schema());
     }
 
-    private Future<Chosen> byId(int id) {
+    private Future<ResolvedSchema> byId(int id) {
         return schemas.find(id)
-                .map(found -> new Chosen(
+                .map(found -> new ResolvedSchema(
                         id,
                         found.orElseThrow(() -> new RequestRejectedException(
                                 ProblemCode.BAD_RECORD,
@@ -112,7 +113,8 @@ public final class RecordEncoder {
         };
     }
 
-    private static EncodedRecords encode(List<IncomingRecord> records, Optional<Chosen> key, Optional<Chosen> value) {
+    private static EncodedRecords encode(
+            List<IncomingRecord> records, Optional<ResolvedSchema> key, Optional<ResolvedSchema> value) {
         List<IncomingRecord> encoded = new ArrayList<>(records.size());
         for (IncomingRecord record : records) {
             int index = encoded.size();
@@ -123,11 +125,11 @@ public final class RecordEncoder {
                     encode(record.value(), value, index, "value"),
                     record.headers()));
         }
-        return new EncodedRecords(encoded, key.map(Chosen::id), value.map(Chosen::id));
+        return new EncodedRecords(encoded, key.map(ResolvedSchema::id), value.map(ResolvedSchema::id));
     }
 
     private static @Nullable ByteBuffer encode(
-            @Nullable ByteBuffer json, Optional<Chosen> chosen, int index, String what) {
+            @Nullable ByteBuffer json, Optional<ResolvedSchema> chosen, int index, String what) {
         if (json == null) {
             return null;
         }
@@ -142,7 +144,7 @@ public final class RecordEncoder {
             throw new RequestRejectedException(
                     ProblemCode.BAD_RECORD,
                     "In records[" + index + "], " + what + ": "
-                            + refused.refusal().message());
+                            + refused.error().message());
         }
         return ByteBuffer.wrap(WireFormat.withId(chosen.get().id(), ((Outcome.Done<byte[]>) encoded).value()));
     }

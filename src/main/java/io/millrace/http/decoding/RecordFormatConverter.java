@@ -1,16 +1,16 @@
 package io.millrace.http.decoding;
 
-import io.millrace.log.filter.PayloadFormat;
-import io.millrace.log.filter.Payloads;
+import io.millrace.feature.schemas.service.SchemaLookup;
+import io.millrace.feature.schemas.type.JsonForm;
+import io.millrace.feature.schemas.type.SchemaTag;
+import io.millrace.feature.schemas.type.WireFormat;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.http.records.OutgoingRecord;
+import io.millrace.log.filter.PayloadFormat;
+import io.millrace.log.filter.Payloads;
 import io.millrace.log.record.RecordHeader;
-import io.millrace.feature.schemas.type.JsonForm;
-import io.millrace.feature.schemas.type.SchemaTag;
-import io.millrace.feature.schemas.type.WireFormat;
-import io.millrace.feature.schemas.service.SchemaLookup;
 import io.vertx.core.Future;
 import io.vertx.core.json.Json;
 import java.nio.ByteBuffer;

@@ -1,9 +1,9 @@
 package io.millrace.http.decoding;
 
+import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.feature.schemas.type.FramedPayload;
 import io.millrace.feature.schemas.type.SchemaTag;
 import io.millrace.feature.schemas.type.WireFormat;
-import io.millrace.feature.schemas.service.SchemaLookup;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 import java.util.Map;
@@ -35,6 +35,6 @@ public record TopicSchemas(Optional<SchemaTag> key, Optional<SchemaTag> value) {
 
     /** Frames a payload that names no schema with the topic's default schema. Empty if the topic has none. */
     Optional<FramedPayload> frame(ByteBuffer payload, String header) {
-        return (header.equals(WireFormat.KEY_HEADER) ? key : value).map(tag -> WireFormat.whole(tag, payload));
+        return (header.equals(WireFormat.KEY_HEADER) ? key : value).map(tag -> WireFormat.unprefixed(tag, payload));
     }
 }

@@ -9,13 +9,13 @@ import io.millrace.coordinator.group.monitor.GroupLag;
 import io.millrace.coordinator.group.monitor.LagSeries;
 import io.millrace.coordinator.group.monitor.LogView;
 import io.millrace.coordinator.group.monitor.PartitionLag;
+import io.millrace.coordinator.group.service.GroupDiagnostics;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.Problems;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
-import io.millrace.coordinator.group.service.GroupDiagnostics;
 import io.millrace.metadata.service.CoordinatorLookup;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -33,12 +33,13 @@ public final class GroupMonitorResource {
     private static final int DRAWN_PARTITIONS = 10;
     private static final int MAX_PARTITIONS = 1_000;
 
-    private final GroupDiagnostics insight;
+    private final GroupDiagnostics diagnostics;
     private final CoordinatorLookup coordinators;
     private final ForwardedRequests forwarded;
 
-    public GroupMonitorResource(GroupDiagnostics insight, CoordinatorLookup coordinators, ForwardedRequests forwarded) {
-        this.insight = insight;
+    public GroupMonitorResource(
+            GroupDiagnostics diagnostics, CoordinatorLookup coordinators, ForwardedRequests forwarded) {
+        this.diagnostics = diagnostics;
         this.coordinators = coordinators;
         this.forwarded = forwarded;
     }
@@ -48,7 +49,7 @@ public final class GroupMonitorResource {
                 .get(
                         "/admin/groups/{group}/lag-history",
                         onGroup(DESCRIBE),
-                        byCoordinator("group-lag-history", this::course),
+                        byCoordinator("group-lag-history", this::lagHistory),
                         "partitions");
     }
 
@@ -63,29 +64,32 @@ public final class GroupMonitorResource {
     }
 
     private Future<ApiReply> lag(ApiRequest request) {
-        return insight.lag(request.pathParameter("group"))
-                .map(outcome -> ApiReply.json(json(Problems.valueOf(outcome).in(request.rights()::seeTopic))));
+        return diagnostics
+                .lag(request.pathParameter("group"))
+                .map(outcome -> ApiReply.json(
+                        json(Problems.valueOf(outcome).filterTopics(request.permissions()::canSeeTopic))));
     }
 
-    private Future<ApiReply> course(ApiRequest request) {
+    private Future<ApiReply> lagHistory(ApiRequest request) {
         String group = request.pathParameter("group");
         int most = (int) request.queryNumber("partitions", DRAWN_PARTITIONS, 0, MAX_PARTITIONS);
-        return insight.course(group, most, request.rights()::seeTopic)
+        return diagnostics
+                .lagHistory(group, most, request.permissions()::canSeeTopic)
                 .compose(course ->
-                        course.timesMs().isEmpty() ? known(group).map(course) : Future.succeededFuture(course))
+                        course.timesMs().isEmpty() ? requireGroup(group).map(course) : Future.succeededFuture(course))
                 .map(course -> ApiReply.json(json(course).put("group", group)));
     }
 
     /**
      * Fails if the group does not exist. An existing group also has no history until its first check.
      */
-    private Future<Void> known(String group) {
-        return insight.lag(group).map(Problems::valueOf).mapEmpty();
+    private Future<Void> requireGroup(String group) {
+        return diagnostics.lag(group).map(Problems::valueOf).mapEmpty();
     }
 
-    private static JsonObject json(LagSeries course) {
+    private static JsonObject json(LagSeries lagHistory) {
         JsonArray partitions = new JsonArray();
-        course.partitions().forEach((partition, lags) -> {
+        lagHistory.partitions().forEach((partition, lags) -> {
             JsonArray column = new JsonArray();
             lags.forEach(lag -> column.add(lag.orElse(null)));
             partitions.add(new JsonObject()
@@ -94,8 +98,8 @@ public final class GroupMonitorResource {
                     .put("lag", column));
         });
         return new JsonObject()
-                .put("time_ms", new JsonArray(course.timesMs()))
-                .put("lag", new JsonArray(course.lags()))
+                .put("time_ms", new JsonArray(lagHistory.timesMs()))
+                .put("lag", new JsonArray(lagHistory.lags()))
                 .put("partitions", partitions);
     }
 
@@ -111,7 +115,7 @@ public final class GroupMonitorResource {
         JsonArray partitions = new JsonArray();
         look.partitions().forEach(partition -> partitions.add(json(partition)));
         JsonArray members = new JsonArray();
-        look.view().members().forEach(member -> members.add(json(member, look.lookedMs())));
+        look.view().members().forEach(member -> members.add(json(member, look.checkedMs())));
         return new JsonObject()
                 .put("group", look.groupId())
                 .put("state", look.view().state())
@@ -119,18 +123,18 @@ public final class GroupMonitorResource {
                 .put("lag", isLagKnown(look) ? look.lag() : null)
                 .put("lag_ms", isLagKnown(look) ? look.lagMs() : null)
                 .put("since_commit_ms", look.sinceCommitMs().orElse(null))
-                .put("since_heard_ms", look.sinceHeardMs().orElse(null))
+                .put("since_heard_ms", look.sinceLastSeenMs().orElse(null))
                 .put("rebalance_count", look.view().rebalanceCount())
-                .put("last_trouble", lastTrouble(look.view().rebalances()).orElse(null))
+                .put("last_trouble", lastFailureCause(look.view().rebalances()).orElse(null))
                 .put("members", members)
                 .put("partitions", partitions);
     }
 
     /** Returns the cause of the group's current state, if that state was not intended. */
-    private static Optional<String> lastTrouble(List<Rebalance> rebalances) {
+    private static Optional<String> lastFailureCause(List<Rebalance> rebalances) {
         return rebalances.isEmpty()
                 ? Optional.empty()
-                : rebalances.get(rebalances.size() - 1).trouble();
+                : rebalances.get(rebalances.size() - 1).failureReason();
     }
 
     private static JsonObject json(MemberView member, long nowMs) {
@@ -139,10 +143,10 @@ public final class GroupMonitorResource {
                 .put("instance", member.instanceId().orElse(null))
                 .put("client", member.client().clientId())
                 .put("host", member.client().clientHost())
-                .put("awaited", member.awaited())
+                .put("awaited", member.blocksRebalance())
                 .put(
                         "since_heard_ms",
-                        member.lastHeardMs()
+                        member.lastSeenMs()
                                 .map(heardMs -> Math.max(0, nowMs - heardMs))
                                 .orElse(null));
     }

@@ -10,6 +10,7 @@ import io.millrace.coordinator.group.event.StreamsMemberSpec;
 import io.millrace.coordinator.group.event.StreamsTopology;
 import io.millrace.coordinator.group.event.StreamsTopology.InternalTopic;
 import io.millrace.coordinator.group.event.StreamsTopology.Subtopology;
+import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.coordinator.group.streams.task.TaskId;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
@@ -17,7 +18,6 @@ import io.millrace.http.CallerPermissions;
 import io.millrace.http.Problems;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
-import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.metadata.service.CoordinatorLookup;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -67,7 +67,7 @@ public final class StreamsGroupResource {
     private Future<ApiReply> describe(ApiRequest request) {
         String group = request.pathParameter("group");
         return groups.submit(group, new StreamsGroupDescribe(group))
-                .map(outcome -> ApiReply.json(json(Problems.valueOf(outcome), request.rights())));
+                .map(outcome -> ApiReply.json(json(Problems.valueOf(outcome), request.permissions())));
     }
 
     private static JsonObject json(StreamsGroupDescribe.Reply group, CallerPermissions callerPermissions) {
@@ -82,7 +82,7 @@ public final class StreamsGroupResource {
                 instances.add(new JsonObject().put("instance", process).put("members", members)));
         boolean seesAll = group.topology().stream()
                 .flatMap(topology -> topology.topics().stream())
-                .allMatch(callerPermissions::seeTopic);
+                .allMatch(callerPermissions::canSeeTopic);
         JsonArray problems = new JsonArray();
         group.problems()
                 .forEach(problem -> problems.add(
@@ -111,7 +111,7 @@ public final class StreamsGroupResource {
     private static Map<TaskId, Long> latestEnds(StreamsGroupDescribe.Reply group) {
         Map<TaskId, Long> latest = new HashMap<>();
         group.members()
-                .forEach(member -> member.ends().forEach((task, end) -> {
+                .forEach(member -> member.endOffsets().forEach((task, end) -> {
                     if (end < UNKNOWN_END) {
                         latest.merge(task, end, Math::max);
                     }
@@ -160,7 +160,7 @@ public final class StreamsGroupResource {
                 .put("from", move.from().orElse(null))
                 .put("to", move.to())
                 .put("at_ms", move.atMs())
-                .put("why", move.why());
+                .put("why", move.reason());
     }
 
     /** Omits topics that the caller may not see. */
@@ -169,19 +169,20 @@ public final class StreamsGroupResource {
         for (Subtopology part : topology.subtopologies()) {
             parts.add(new JsonObject()
                     .put("id", part.id())
-                    .put("sources", seen(part.sourceTopics(), callerPermissions))
+                    .put("sources", visibleTopics(part.sourceTopics(), callerPermissions))
                     .put("repartition_sources", topics(part.repartitionSources(), callerPermissions))
-                    .put("repartition_sinks", seen(part.repartitionSinks(), callerPermissions))
+                    .put("repartition_sinks", visibleTopics(part.repartitionSinks(), callerPermissions))
                     .put("changelogs", topics(part.changelogs(), callerPermissions)));
         }
         return new JsonObject().put("epoch", topology.epoch()).put("parts", parts);
     }
 
-    private static JsonArray seen(List<String> topics, CallerPermissions callerPermissions) {
-        return new JsonArray(topics.stream().filter(callerPermissions::seeTopic).toList());
+    private static JsonArray visibleTopics(List<String> topics, CallerPermissions callerPermissions) {
+        return new JsonArray(
+                topics.stream().filter(callerPermissions::canSeeTopic).toList());
     }
 
     private static JsonArray topics(List<InternalTopic> topics, CallerPermissions callerPermissions) {
-        return seen(topics.stream().map(InternalTopic::name).toList(), callerPermissions);
+        return visibleTopics(topics.stream().map(InternalTopic::name).toList(), callerPermissions);
     }
 }

@@ -69,7 +69,7 @@ record HiddenFields(List<String> key, List<String> value, List<String> headers) 
     }
 
     /** Returns whether a field in a filter is masked or is nested in a masked field. */
-    boolean hide(List<String> field) {
+    boolean isHidden(List<String> field) {
         List<String> hidden = switch (field.get(0)) {
             case "key" -> key;
             case "value" -> value;

@@ -1,14 +1,14 @@
 package io.millrace.http.masking;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.text.FieldNames;
-import io.millrace.log.filter.CandidateRecord;
-import io.millrace.log.filter.RecordFilter;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RoutePermission;
+import io.millrace.log.filter.CandidateRecord;
+import io.millrace.log.filter.RecordFilter;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.security.access.Operation;
 import java.util.List;
 import java.util.function.Supplier;
@@ -30,12 +30,12 @@ public final class RecordMask {
     }
 
     /**
-     * Returns the mask for a {@link io.millrace.http.RequiredPermissions#toLookAtTopic} request. Rejects a caller with only masked
+     * Returns the mask for a {@link io.millrace.http.RequiredPermissions#toViewTopic} request. Rejects a caller with only masked
      * access if the topic hides nothing.
      */
     public static RecordMask of(CallerPermissions callerPermissions, ClusterView cluster, TopicRegistration topic) {
         RoutePermission whole = RoutePermission.onTopic(Operation.READ, topic.name());
-        if (callerPermissions.have(whole) || setting(topic).isEmpty()) {
+        if (callerPermissions.has(whole) || setting(topic).isEmpty()) {
             callerPermissions.require(whole); // Also ends a running stream if the permission is revoked.
             return NONE;
         }
@@ -53,12 +53,12 @@ public final class RecordMask {
     }
 
     /** Returns the record as the caller may see it. */
-    public CandidateRecord over(CandidateRecord record) {
-        return hidesFields() ? new MaskedRecord(record, now()) : record;
+    public CandidateRecord apply(CandidateRecord record) {
+        return hidesFields() ? new MaskedRecord(record, currentFields()) : record;
     }
 
     /** The config can change during a search. If it is removed, a caller without read permission sees nothing. */
-    private HiddenFields now() {
+    private HiddenFields currentFields() {
         String text = setting.get();
         if (!text.equals(read)) {
             read = text;
@@ -73,7 +73,7 @@ public final class RecordMask {
             return;
         }
         for (List<String> field : filter.fields()) {
-            if (now().hide(field)) {
+            if (currentFields().isHidden(field)) {
                 throw new RequestRejectedException(
                         ProblemCode.BAD_FILTER,
                         "The field " + String.join(".", field)

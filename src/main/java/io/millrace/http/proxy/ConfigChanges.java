@@ -1,7 +1,7 @@
 package io.millrace.http.proxy;
 
-import io.millrace.metadata.controller.ConfigOperation;
 import io.millrace.common.config.Quantity;
+import io.millrace.metadata.controller.ConfigOperation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +18,7 @@ public final class ConfigChanges {
                 .map(setting -> new ConfigOperation(
                         setting.getValue().isPresent() ? ConfigOperation.Kind.SET : ConfigOperation.Kind.DELETE,
                         setting.getKey(),
-                        setting.getValue().map(value -> Quantity.plain(setting.getKey(), value))))
+                        setting.getValue().map(value -> Quantity.normalize(setting.getKey(), value))))
                 .toList();
     }
 }

@@ -1,6 +1,5 @@
 package io.millrace.http.proxy;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.Outcome;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ErrorFormat;
@@ -9,7 +8,8 @@ import io.millrace.http.Problem;
 import io.millrace.http.Problems;
 import io.millrace.http.decoding.EncodedRecords;
 import io.millrace.http.records.IncomingRecord;
-import io.millrace.http.records.RecordProducer.Placed;
+import io.millrace.http.records.RecordProducer.RecordLocation;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -24,7 +24,10 @@ final class ProduceReply {
     private ProduceReply() {}
 
     static ApiReply of(
-            TopicRegistration topic, EncodedRecords encoded, List<Outcome<Placed>> outcomes, ErrorFormat errorFormat) {
+            TopicRegistration topic,
+            EncodedRecords encoded,
+            List<Outcome<RecordLocation>> outcomes,
+            ErrorFormat errorFormat) {
         List<IncomingRecord> records = encoded.records();
         JsonArray offsets = new JsonArray();
         for (int index = 0; index < outcomes.size(); index++) {
@@ -34,7 +37,7 @@ final class ProduceReply {
                         .partition()
                         .filter(partition -> partition >= topic.partitions().size())
                         .ifPresent(partition -> answer.put("detail", answer.getString("message"))
-                                .put("message", notThere(topic, partition)));
+                                .put("message", missingPartitionMessage(topic, partition)));
             }
             offsets.add(answer);
         }
@@ -50,20 +53,20 @@ final class ProduceReply {
      * Returns the error that the bridge relays from its producer, which waits for the partition to appear. The broker
      * has the metadata and does not wait.
      */
-    private static String notThere(TopicRegistration topic, int partition) {
+    private static String missingPartitionMessage(TopicRegistration topic, int partition) {
         return "Partition " + partition + " of topic " + topic.name() + " with partition count "
                 + topic.partitions().size() + " is not present in metadata after 10000 ms.";
     }
 
-    private static JsonObject toJson(Outcome<Placed> outcome, ErrorFormat errorFormat) {
+    private static JsonObject toJson(Outcome<RecordLocation> outcome, ErrorFormat errorFormat) {
         boolean everyField = errorFormat == ErrorFormat.CONFLUENT;
-        if (outcome instanceof Outcome.Done<Placed> done) {
+        if (outcome instanceof Outcome.Done<RecordLocation> done) {
             JsonObject placed = new JsonObject()
                     .put("partition", done.value().partition())
                     .put("offset", done.value().offset());
             return everyField ? placed.putNull("error_code").putNull("error") : placed;
         }
-        Problem problem = Problems.of(((Outcome.Refused<Placed>) outcome).refusal());
+        Problem problem = Problems.of(((Outcome.Refused<RecordLocation>) outcome).error());
         JsonObject nowhere = everyField ? new JsonObject().putNull("partition").putNull("offset") : new JsonObject();
         return nowhere.put("error_code", problem.codeIn(errorFormat))
                 .put(everyField ? "error" : "message", problem.detail());

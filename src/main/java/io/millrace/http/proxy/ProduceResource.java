@@ -1,6 +1,6 @@
 package io.millrace.http.proxy;
 
-import static io.millrace.http.BodySchema.anything;
+import static io.millrace.http.BodySchema.anyValue;
 import static io.millrace.http.BodySchema.listOf;
 import static io.millrace.http.BodySchema.number;
 import static io.millrace.http.BodySchema.object;
@@ -8,7 +8,6 @@ import static io.millrace.http.BodySchema.text;
 import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.WRITE;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.Outcome;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
@@ -27,7 +26,8 @@ import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.http.records.IncomingRecord;
 import io.millrace.http.records.RecordParser;
 import io.millrace.http.records.RecordProducer;
-import io.millrace.http.records.RecordProducer.Placed;
+import io.millrace.http.records.RecordProducer.RecordLocation;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.service.TopicAutoCreation;
 import io.vertx.core.Future;
 import java.util.Arrays;
@@ -51,26 +51,26 @@ public final class ProduceResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        BodySchema header = object().needs("key", text()).with("value", text());
-        BodySchema record = object().with("key", anything())
-                .with("value", anything())
+        BodySchema header = object().withRequired("key", text()).with("value", text());
+        BodySchema record = object().with("key", anyValue())
+                .with("value", anyValue())
                 .with("headers", listOf(header))
                 .with("timestamp", number())
                 .with("partition", number());
-        BodySchema body = object().needs("records", listOf(record))
+        BodySchema body = object().withRequired("records", listOf(record))
                 .with("key_schema_id", number())
                 .with("key_schema", text())
                 .with("value_schema_id", number())
                 .with("value_schema", text())
-                .as(Arrays.stream(EmbeddedFormat.values())
+                .withMediaTypes(Arrays.stream(EmbeddedFormat.values())
                         .map(EmbeddedFormat::mediaType)
                         .toArray(String[]::new));
         routes.post("/topics/{topic}", onTopic(WRITE), request -> produce(request, Optional.empty()), "async")
-                .takes(body)
-                .as("send")
+                .body(body)
+                .operationId("send")
                 .post("/topics/{topic}/partitions/{partition}", onTopic(WRITE), this::produceToPartition, "async")
-                .takes(body)
-                .as("sendToPartition");
+                .body(body)
+                .operationId("sendToPartition");
     }
 
     private Future<ApiReply> produceToPartition(ApiRequest request) {
@@ -79,8 +79,8 @@ public final class ProduceResource {
 
     private Future<ApiReply> produce(ApiRequest request, Optional<Integer> partition) {
         EmbeddedFormat format = EmbeddedFormat.ofBody(request.mediaType());
-        boolean async = request.querySwitch("async");
-        boolean valuesNeeded = request.dialect() == ErrorFormat.STRIMZI;
+        boolean async = request.queryFlag("async");
+        boolean valuesNeeded = request.errorFormat() == ErrorFormat.STRIMZI;
         List<IncomingRecord> read = RecordParser.records(request.body().getBytes(), format, valuesNeeded);
         List<IncomingRecord> records = partition.isEmpty()
                 ? read
@@ -88,18 +88,18 @@ public final class ProduceResource {
         SchemaFields schemas =
                 format.hasSchema() ? SchemaFields.read(request.body().getBytes()) : SchemaFields.NONE;
         String name = request.pathParameter("topic");
-        return topics.find(name, () -> request.rights().requireCreation(name))
+        return topics.findOrCreate(name, () -> request.permissions().requireCreation(name))
                 .map(Problems::valueOf)
-                .compose(topic -> encoding.with(all -> SubjectAccess.seen(all, request.rights()))
+                .compose(topic -> encoding.with(all -> SubjectAccess.visibleSchemas(all, request.permissions()))
                         .encode(topic.name(), format, schemas, records)
-                        .compose(encoded -> produce(topic, encoded, request.dialect(), async)));
+                        .compose(encoded -> produce(topic, encoded, request.errorFormat(), async)));
     }
 
     private Future<ApiReply> produce(
             TopicRegistration topic, EncodedRecords records, ErrorFormat errorFormat, boolean async) {
-        Future<List<Outcome<Placed>>> produced = producer.produce(topic, records.records());
+        Future<List<Outcome<RecordLocation>>> produced = producer.produce(topic, records.records());
         if (async) {
-            produced.onSuccess(outcomes -> logRefusals(topic, outcomes));
+            produced.onSuccess(outcomes -> logErrors(topic, outcomes));
             return Future.succeededFuture(ApiReply.noContent());
         }
         return produced.map(outcomes -> ProduceReply.of(topic, records, outcomes, errorFormat));
@@ -116,13 +116,13 @@ public final class ProduceResource {
     }
 
     /** No client waits for these outcomes, so errors can only be logged. */
-    private static void logRefusals(TopicRegistration topic, List<Outcome<Placed>> outcomes) {
+    private static void logErrors(TopicRegistration topic, List<Outcome<RecordLocation>> outcomes) {
         outcomes.stream()
                 .filter(Outcome.Refused.class::isInstance)
                 .findFirst()
                 .ifPresent(refused -> log.warn(
                         "{}: records produced with async=true were rejected: {}",
                         topic.name(),
-                        ((Outcome.Refused<Placed>) refused).refusal().message()));
+                        ((Outcome.Refused<RecordLocation>) refused).error().message()));
     }
 }

@@ -3,8 +3,7 @@ package io.millrace.http.proxy;
 import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.READ;
 
-import io.millrace.metadata.PartitionRegistration;
-import io.millrace.metadata.TopicRegistration;
+import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.HttpMemory;
@@ -20,12 +19,13 @@ import io.millrace.http.decoding.SchemaNotLoadedException;
 import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.http.records.FetchedRecordExtractor;
 import io.millrace.http.records.RecordArray;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.FetchIsolation;
 import io.millrace.partition.service.OffsetService.OffsetQuery;
 import io.millrace.partition.service.PartitionRef;
-import io.millrace.feature.schemas.service.SchemaLookup;
 import io.vertx.core.Future;
 import java.util.List;
 
@@ -82,7 +82,7 @@ public final class RecordResource {
                     List.of(new PartitionRead(
                             topic.id(), topic.name(), partition.partition(), offset, maxBytes, -1, -1)));
             RecordFormatConverter reading =
-                    new RecordFormatConverter(SubjectAccess.seen(schemas, request.rights()), format);
+                    new RecordFormatConverter(SubjectAccess.visibleSchemas(schemas, request.permissions()), format);
             return reading.withSchemas(() -> reads.read(command, memory, outcomes -> {
                 FetchedRecordExtractor unpacking = new FetchedRecordExtractor(
                         place.topic(), place.partition(), offset, Problems.valueOf(outcomes.get(0)));

@@ -2,17 +2,13 @@ package io.millrace.http.proxy;
 
 import static io.millrace.http.BodySchema.number;
 import static io.millrace.http.BodySchema.object;
-import static io.millrace.http.BodySchema.settings;
+import static io.millrace.http.BodySchema.stringMap;
 import static io.millrace.http.BodySchema.text;
-import static io.millrace.http.RequiredPermissions.ASKED_BY_RESOURCE;
-import static io.millrace.http.RequiredPermissions.NOTHING;
+import static io.millrace.http.RequiredPermissions.CHECKED_BY_RESOURCE;
+import static io.millrace.http.RequiredPermissions.NONE;
 import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.PartitionRegistration;
-import io.millrace.metadata.TopicRegistration;
-import io.millrace.metadata.controller.CreateTopic;
 import io.millrace.common.config.ConfigValue;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
@@ -22,12 +18,16 @@ import io.millrace.http.Problems;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.RoutedOffsets;
-import io.millrace.security.access.Operation;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.controller.CreateTopic;
+import io.millrace.metadata.service.ConfigService;
+import io.millrace.metadata.service.TopicService;
 import io.millrace.partition.service.FetchIsolation;
 import io.millrace.partition.service.OffsetService.OffsetQuery;
 import io.millrace.partition.service.PartitionRef;
-import io.millrace.metadata.service.ConfigService;
-import io.millrace.metadata.service.TopicService;
+import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
@@ -63,26 +63,26 @@ public final class TopicResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        routes.get("/", NOTHING, this::about)
-                .as("info")
-                .get("/api", NOTHING, this::about)
-                .get("/brokers", NOTHING, this::brokers)
-                .get("/topics", ASKED_BY_RESOURCE, this::list)
-                .as("listTopics")
+        routes.get("/", NONE, this::about)
+                .operationId("info")
+                .get("/api", NONE, this::about)
+                .get("/brokers", NONE, this::brokers)
+                .get("/topics", CHECKED_BY_RESOURCE, this::list)
+                .operationId("listTopics")
                 .get("/topics/{topic}", onTopic(DESCRIBE), this::describe)
-                .as("getTopic")
+                .operationId("getTopic")
                 .get("/topics/{topic}/partitions", onTopic(DESCRIBE), this::partitions)
-                .as("listPartitions")
+                .operationId("listPartitions")
                 .get("/topics/{topic}/partitions/{partition}", onTopic(DESCRIBE), this::partition)
-                .as("getPartition")
+                .operationId("getPartition")
                 .get("/topics/{topic}/partitions/{partition}/offsets", onTopic(DESCRIBE), this::offsets)
-                .as("getOffsets")
-                .post("/admin/topics", ASKED_BY_RESOURCE, this::create, "dry_run")
-                .takes(object().needs("topic_name", text())
+                .operationId("getOffsets")
+                .post("/admin/topics", CHECKED_BY_RESOURCE, this::create, "dry_run")
+                .body(object().withRequired("topic_name", text())
                         .with("partitions_count", number())
                         .with("replication_factor", number())
-                        .with("configs", settings()))
-                .as("createTopic");
+                        .with("configs", stringMap()))
+                .operationId("createTopic");
     }
 
     private Future<ApiReply> about(ApiRequest request) {
@@ -108,7 +108,7 @@ public final class TopicResource {
     private Future<ApiReply> describe(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
         JsonObject described = new JsonObject().put("name", topic.name());
-        if (request.rights().have(RoutePermission.onTopic(Operation.DESCRIBE_CONFIGS, topic.name()))) {
+        if (request.permissions().has(RoutePermission.onTopic(Operation.DESCRIBE_CONFIGS, topic.name()))) {
             JsonObject settings = new JsonObject();
             for (ConfigValue value : configs.effective(topic).describe()) {
                 settings.put(value.key().name(), value.value().orElse(null));
@@ -142,12 +142,12 @@ public final class TopicResource {
     private Future<ApiReply> create(ApiRequest request) {
         JsonFields body = request.json();
         String name = body.requiredText("topic_name");
-        request.rights().requireCreation(name);
+        request.permissions().requireCreation(name);
         long partitions = body.number("partitions_count", 1, 10_000).orElse((long) CreateTopic.DEFAULT);
         long replicas = body.number("replication_factor", 1, Short.MAX_VALUE).orElse((long) CreateTopic.DEFAULT);
-        var settings = ConfigChanges.of(body.settings("configs"));
-        body.end();
-        boolean dryRun = request.querySwitch("dry_run");
+        var settings = ConfigChanges.of(body.stringMap("configs"));
+        body.rejectUnknownFields();
+        boolean dryRun = request.queryFlag("dry_run");
         CreateTopic command = new CreateTopic(name, (int) partitions, (int) replicas, Map.of(), settings);
         return topics.create(List.of(command), dryRun).map(outcomes -> {
             TopicRegistration created = Problems.valueOf(outcomes.get(0));
@@ -162,7 +162,7 @@ public final class TopicResource {
 
     /** Uses the media type of both REST proxies unless the client requests plain JSON. */
     private static Future<ApiReply> reply(ApiRequest request, Buffer json) {
-        boolean plain = MediaTypes.isNamed(request.header("accept"), ApiReply.JSON);
+        boolean plain = MediaTypes.isListed(request.header("accept"), ApiReply.JSON);
         return Future.succeededFuture(ApiReply.of(200, plain ? ApiReply.JSON : MediaTypes.KAFKA_V2, json));
     }
 }

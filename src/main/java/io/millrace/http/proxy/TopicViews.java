@@ -1,13 +1,13 @@
 package io.millrace.http.proxy;
 
-import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.PartitionRegistration;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 
@@ -21,18 +21,18 @@ public final class TopicViews {
 
     /** Returns the metadata visible to the caller. */
     public ClusterImage image(ApiRequest request) {
-        return cluster.image().seenBy(request.rights().access());
+        return cluster.image().visibleTo(request.permissions().access());
     }
 
     /** The topic in the path. */
     public TopicRegistration topic(ApiRequest request) {
-        return topic(request.pathParameter("topic"), request.rights());
+        return topic(request.pathParameter("topic"), request.permissions());
     }
 
     /** Returns the named topic, which must exist and be visible to the caller. */
     public TopicRegistration topic(String name, CallerPermissions callerPermissions) {
         return cluster.image()
-                .seenBy(callerPermissions.access())
+                .visibleTo(callerPermissions.access())
                 .topic(name)
                 .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.TOPIC_NOT_FOUND,

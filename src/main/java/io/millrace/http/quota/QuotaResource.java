@@ -1,14 +1,14 @@
 package io.millrace.http.quota;
 
 import static io.millrace.http.BodySchema.object;
-import static io.millrace.http.BodySchema.settings;
+import static io.millrace.http.BodySchema.stringMap;
 import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER_CONFIGS;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
 import io.millrace.common.Clock;
-import io.millrace.common.text.Whitespace;
 import io.millrace.common.config.Quantity;
+import io.millrace.common.text.Whitespace;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.JsonFields;
@@ -17,13 +17,13 @@ import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.metadata.service.QuotaService;
 import io.millrace.security.quota.QuotaChange;
 import io.millrace.security.quota.QuotaEntity;
 import io.millrace.security.quota.QuotaKind;
 import io.millrace.security.quota.QuotaMeters;
 import io.millrace.security.quota.QuotaMeters.Throttled;
-import io.millrace.security.quota.QuotaMeters.Use;
-import io.millrace.metadata.service.QuotaService;
+import io.millrace.security.quota.QuotaMeters.Usage;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -67,14 +67,14 @@ public final class QuotaResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        nodes.registerNow(USE, request -> use());
+        nodes.registerSync(USE, request -> use());
         routes.get("/admin/quotas", onCluster(DESCRIBE), this::list)
                 .get(
                         "/admin/quotas/use",
                         onCluster(DESCRIBE),
-                        request -> nodes.ask(USE, request).map(found -> found.reply("clients")))
+                        request -> nodes.query(USE, request).map(found -> found.reply("clients")))
                 .patch("/admin/quotas", onCluster(ALTER_CONFIGS), this::alter, "dry_run")
-                .takes(object().needs("entity", settings()).needs("quotas", RATES));
+                .body(object().withRequired("entity", stringMap()).withRequired("quotas", RATES));
     }
 
     private Future<ApiReply> list(ApiRequest request) {
@@ -91,49 +91,49 @@ public final class QuotaResource {
 
     private static JsonObject rates(Map<QuotaKind, Double> limits) {
         JsonObject rates = new JsonObject();
-        limits.forEach((kind, rate) -> rates.put(kind.word(), rate));
+        limits.forEach((kind, rate) -> rates.put(kind.kafkaName(), rate));
         return rates;
     }
 
     /** The default entity has no name. */
     private static JsonObject names(QuotaEntity entity) {
         JsonObject names = new JsonObject();
-        entity.names().forEach((subject, name) -> names.put(subject.word(), name.orElse(null)));
+        entity.names().forEach((subject, name) -> names.put(subject.kafkaName(), name.orElse(null)));
         return names;
     }
 
     private static JsonObject json(Throttled client) {
         return new JsonObject()
-                .put("user", client.share().user())
-                .put("client_id", client.share().client())
-                .put("quota", client.share().kind().word())
+                .put("user", client.key().user())
+                .put("client_id", client.key().client())
+                .put("quota", client.key().kind().kafkaName())
                 .put("rate", client.rate())
-                .put("wait_ms", client.waitMs());
+                .put("wait_ms", client.throttleTimeMs());
     }
 
     /** Returns the quota usage on this broker. */
     private JsonArray use() {
-        QuotaRates.Rates now = rates.now();
+        QuotaRates.Rates now = rates.current();
         JsonArray clients = new JsonArray();
-        meters.uses().stream()
-                .sorted(Comparator.comparingLong(Use::waitMs)
-                        .thenComparingDouble(use -> part(use, now))
+        meters.usages().stream()
+                .sorted(Comparator.comparingLong(Usage::throttleTimeMs)
+                        .thenComparingDouble(use -> utilization(use, now))
                         .reversed())
                 .limit(MAX_CLIENTS)
                 .forEach(use -> clients.add(new JsonObject()
                         .put("broker", nodeId)
-                        .put("user", use.limit().share().user())
-                        .put("client_id", use.limit().share().client())
-                        .put("quota", use.limit().share().kind().word())
-                        .put("entity", names(use.limit().setFor()))
+                        .put("user", use.limit().key().user())
+                        .put("client_id", use.limit().key().client())
+                        .put("quota", use.limit().key().kind().kafkaName())
+                        .put("entity", names(use.limit().entity()))
                         .put("rate", use.limit().rate())
-                        .put("used", now.of(use.limit().share()).orElse(null))
-                        .put("wait_ms", use.waitMs())));
+                        .put("used", now.of(use.limit().key()).orElse(null))
+                        .put("wait_ms", use.throttleTimeMs())));
         return clients;
     }
 
-    private static double part(Use use, QuotaRates.Rates now) {
-        return now.of(use.limit().share()).orElse(0.0) / use.limit().rate();
+    private static double utilization(Usage use, QuotaRates.Rates now) {
+        return now.of(use.limit().key()).orElse(0.0) / use.limit().rate();
     }
 
     /**
@@ -142,27 +142,26 @@ public final class QuotaResource {
      */
     private Future<ApiReply> alter(ApiRequest request) {
         JsonFields body = request.json();
-        List<QuotaChange.Name> names = body.settings("entity").entrySet().stream()
-                .map(part -> new QuotaChange.Name(part.getKey(), part.getValue()))
+        List<QuotaChange.EntityComponent> names = body.stringMap("entity").entrySet().stream()
+                .map(part -> new QuotaChange.EntityComponent(part.getKey(), part.getValue()))
                 .toList();
-        List<QuotaChange.Wish> wishes = body.settings("quotas").entrySet().stream()
-                .map(wish ->
-                        new QuotaChange.Wish(wish.getKey(), wish.getValue().map(text -> rate(wish.getKey(), text))))
+        List<QuotaChange.Op> wishes = body.stringMap("quotas").entrySet().stream()
+                .map(wish -> new QuotaChange.Op(wish.getKey(), wish.getValue().map(text -> rate(wish.getKey(), text))))
                 .toList();
-        body.end();
+        body.rejectUnknownFields();
         QuotaChange change = new QuotaChange(names, wishes);
-        change.complaint().ifPresent(why -> {
+        change.validate().ifPresent(why -> {
             throw new RequestRejectedException(ProblemCode.UNPROCESSABLE, why);
         });
         Map<QuotaKind, Double> before = meters.quotas().limits().getOrDefault(change.entity(), Map.of());
         if (before.isEmpty()) {
-            refuseBlanks(change.entity());
+            rejectBlankNames(change.entity());
         }
         JsonObject reply = new JsonObject()
                 .put("entity", names(change.entity()))
                 .put("before", rates(before))
                 .put("quotas", rates(change.applyTo(before)));
-        return request.querySwitch("dry_run")
+        return request.queryFlag("dry_run")
                 ? Future.succeededFuture(ApiReply.json(reply))
                 : quotas.alter(List.of(change)).map(outcome -> {
                     Problems.valueOf(outcome);
@@ -171,10 +170,10 @@ public final class QuotaResource {
     }
 
     /** An existing quota can always be changed or removed, whatever its entity name. */
-    private static void refuseBlanks(QuotaEntity entity) {
+    private static void rejectBlankNames(QuotaEntity entity) {
         entity.names().values().stream()
                 .flatMap(Optional::stream)
-                .flatMap(name -> Whitespace.complaint(name).stream())
+                .flatMap(name -> Whitespace.validationError(name).stream())
                 .findFirst()
                 .ifPresent(why -> {
                     throw new RequestRejectedException(ProblemCode.UNPROCESSABLE, why);
@@ -182,7 +181,7 @@ public final class QuotaResource {
     }
 
     private static double rate(String kind, String text) {
-        return number(Quantity.plain(kind, text))
+        return number(Quantity.normalize(kind, text))
                 .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.UNPROCESSABLE,
                         kind + " must be a number, not '" + text + "'."

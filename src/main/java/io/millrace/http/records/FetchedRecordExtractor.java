@@ -51,7 +51,7 @@ public final class FetchedRecordExtractor {
                 if (sizeBytes < RecordBatch.HEADER_BYTES || position + sizeBytes > bytes.limit()) {
                     return; // The batch was truncated by the read limit, and the next read returns it.
                 }
-                if (!unpack(batch, take)) {
+                if (!extractBatch(batch, take)) {
                     return;
                 }
                 nextOffset = Math.max(nextOffset, batch.lastOffset() + 1);
@@ -65,8 +65,8 @@ public final class FetchedRecordExtractor {
         }
     }
 
-    private boolean unpack(RecordBatch batch, Predicate<OutgoingRecord> take) throws CorruptRecordException {
-        if (aborted.hides(batch)) {
+    private boolean extractBatch(RecordBatch batch, Predicate<OutgoingRecord> take) throws CorruptRecordException {
+        if (aborted.shouldSkip(batch)) {
             return true;
         }
         try (RecordReader reader = RecordReader.open(batch)) {

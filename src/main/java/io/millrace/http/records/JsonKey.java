@@ -35,7 +35,7 @@ final class JsonKey {
     private JsonKey() {}
 
     /** Returns the canonical form of a valid JSON key. Most keys are already canonical and are returned unchanged. */
-    static ByteBuffer spelled(ByteBuffer json) throws IOException {
+    static ByteBuffer canonicalize(ByteBuffer json) throws IOException {
         return isPlain(json) ? json : rewritten(json);
     }
 

@@ -90,7 +90,7 @@ public final class RecordParser {
                 throw new RequestRejectedException(new Problem(
                         problem.code(),
                         "In records[" + records.size() + "]: " + problem.detail(),
-                        problem.inStrimzi()));
+                        problem.strimziMessages()));
             }
         }
     }
@@ -155,7 +155,7 @@ public final class RecordParser {
     private static @Nullable ByteBuffer key(JsonParser parser, byte[] bytes, int from, EmbeddedFormat format)
             throws IOException {
         ByteBuffer key = payload(parser, bytes, from, format, "key");
-        return key == null || format != EmbeddedFormat.JSON ? key : JsonKey.spelled(key);
+        return key == null || format != EmbeddedFormat.JSON ? key : JsonKey.canonicalize(key);
     }
 
     private static @Nullable ByteBuffer payload(
@@ -241,7 +241,7 @@ public final class RecordParser {
         } catch (IllegalArgumentException wrong) {
             throw new RequestRejectedException(
                     ProblemCode.BAD_BASE64,
-                    "The " + field + " is not valid base64: " + EmbeddedMessage.ended(wrong.getMessage()));
+                    "The " + field + " is not valid base64: " + EmbeddedMessage.asSentence(wrong.getMessage()));
         }
     }
 

@@ -1,6 +1,5 @@
 package io.millrace.http.records;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.Clock;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
@@ -8,9 +7,10 @@ import io.millrace.common.config.TopicConfig;
 import io.millrace.http.cluster.RoutedAppends;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordBatchBuilder;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.service.ConfigService;
 import io.millrace.partition.service.AppendCommand;
 import io.millrace.partition.service.AppendReply;
-import io.millrace.metadata.service.ConfigService;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ public final class RecordProducer {
     private final ConfigService configs;
     private final Clock clock;
     /** Rotates records without a key to a different partition with each request. */
-    private final AtomicInteger turn = new AtomicInteger();
+    private final AtomicInteger roundRobinCounter = new AtomicInteger();
 
     public RecordProducer(RoutedAppends appends, ConfigService configs, Clock clock) {
         this.appends = appends;
@@ -43,14 +43,14 @@ public final class RecordProducer {
     }
 
     /** The partition and offset of a produced record. Immutable. */
-    public record Placed(int partition, long offset) {}
+    public record RecordLocation(int partition, long offset) {}
 
     /**
      * Appends records to a topic, and returns one outcome per record in the same order.
      *
      * <p>Records of one call that go to the same partition keep their order.
      */
-    public Future<List<Outcome<Placed>>> produce(TopicRegistration topic, List<IncomingRecord> records) {
+    public Future<List<Outcome<RecordLocation>>> produce(TopicRegistration topic, List<IncomingRecord> records) {
         Batches batches = new Batches(topic, records.size());
         TopicConfig config = configs.effective(topic);
         batches.maxBytes = Math.min(MAX_BATCH_BYTES, config.maxMessageBytes());
@@ -99,7 +99,7 @@ public final class RecordProducer {
     /** Returns the next partition that has a leader, or any partition if none has. */
     private int nextKeyless(TopicRegistration topic) {
         int count = topic.partitions().size();
-        int first = Math.floorMod(turn.getAndIncrement(), count);
+        int first = Math.floorMod(roundRobinCounter.getAndIncrement(), count);
         for (int step = 0; step < count; step++) {
             int candidate = (first + step) % count;
             if (topic.partitions().get(candidate).hasLeader()) {
@@ -112,7 +112,7 @@ public final class RecordProducer {
     /** The in-flight batches of one call. Confined to the call. */
     private static final class Batches {
         private final TopicRegistration topic;
-        private final @Nullable Outcome<Placed>[] outcomes;
+        private final @Nullable Outcome<RecordLocation>[] outcomes;
         private final List<Batch> closed = new ArrayList<>();
         private final @Nullable Batch[] open;
         private int maxBytes;
@@ -148,25 +148,25 @@ public final class RecordProducer {
                     .toList();
         }
 
-        List<Outcome<Placed>> placed(List<Outcome<AppendReply>> replies) {
+        List<Outcome<RecordLocation>> placed(List<Outcome<AppendReply>> replies) {
             for (int slot = 0; slot < replies.size(); slot++) {
                 Batch batch = closed.get(slot);
                 for (int place = 0; place < batch.indexes.size(); place++) {
                     int inBatch = place;
-                    outcomes[batch.indexes.get(place)] =
-                            replies.get(slot).map(reply -> new Placed(batch.partition, reply.baseOffset() + inBatch));
+                    outcomes[batch.indexes.get(place)] = replies.get(slot)
+                            .map(reply -> new RecordLocation(batch.partition, reply.baseOffset() + inBatch));
                 }
             }
             return all();
         }
 
-        List<Outcome<Placed>> all() {
+        List<Outcome<RecordLocation>> all() {
             return List.copyOf(Arrays.asList(outcomes));
         }
 
         @SuppressWarnings("unchecked") // There is no other way to create a generic array.
-        private static @Nullable Outcome<Placed>[] newArray(int size) {
-            return (Outcome<Placed>[]) new Outcome<?>[size];
+        private static @Nullable Outcome<RecordLocation>[] newArray(int size) {
+            return (Outcome<RecordLocation>[]) new Outcome<?>[size];
         }
     }
 
@@ -178,7 +178,7 @@ public final class RecordProducer {
 
         Batch(int partition, int expectedBytes) {
             this.partition = partition;
-            this.builder = RecordBatchBuilder.plain(expectedBytes);
+            this.builder = RecordBatchBuilder.uncompressed(expectedBytes);
         }
     }
 }

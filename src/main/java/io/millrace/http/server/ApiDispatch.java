@@ -1,6 +1,5 @@
 package io.millrace.http.server;
 
-import io.millrace.security.audit.AuditedCaller;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.Endpoint;
@@ -15,6 +14,7 @@ import io.millrace.http.StreamRoute;
 import io.millrace.http.StrimziValidation;
 import io.millrace.http.access.HttpAccess;
 import io.millrace.http.audit.HttpAudit;
+import io.millrace.security.audit.AuditedCaller;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -74,7 +74,7 @@ final class ApiDispatch {
         table.streams().stream().filter(stream -> !stream.isPage()).forEach(stream -> paths.add(stream.path()));
         for (Route route : table.routes()) {
             paths.add(route.path());
-            router.route(route.method(), vertxPath(route.path())).handler(context -> answer(context, route));
+            router.route(route.method(), vertxPath(route.path())).handler(context -> respond(context, route));
         }
         for (String path : paths) {
             router.route(vertxPath(path)).handler(context -> Replies.methodNotAllowed(context, path, table));
@@ -94,50 +94,50 @@ final class ApiDispatch {
             boolean changes = !route.isPage() && !READING.contains(route.method());
             boolean joins = !route.isPage() && context.queryParams().contains("group");
             Optional<Problem> refusal = changes
-                    ? admission.complaint(context, true)
+                    ? admission.rejection(context, true)
                     : joins
-                            ? admission.complaintOfMove(context)
-                            : CrossSiteGuard.complaintOfWebSocket(context.request());
+                            ? admission.consumeRejection(context)
+                            : CrossSiteGuard.webSocketRejection(context.request());
             if (refusal.isEmpty() && !route.isPage()) {
                 refusal = admission
-                        .forbidden(context, route)
-                        .or(() -> admission.beyondQuota(
-                                context, route.path(), charge -> charge.countAsItGoes(context.request(), vertx)));
+                        .aclRejection(context, route)
+                        .or(() -> admission.quotaRejection(
+                                context, route.path(), charge -> charge.chargePeriodically(context.request(), vertx)));
             }
             if (refusal.isPresent()) {
-                noteRefusal(context, route, refusal.get());
-                Replies.refuseEarly(context, refusal.get(), ErrorFormat.PROBLEM);
+                auditRejection(context, route, refusal.get());
+                Replies.rejectEarly(context, refusal.get(), ErrorFormat.PROBLEM);
                 return;
             }
             if (!route.isPage()) {
-                context.put(StreamRoute.RIGHTS, access.of(HttpAdmission.caller(context)));
-                watch(context, route);
+                context.put(StreamRoute.PERMISSIONS, access.permissionsOf(HttpAdmission.caller(context)));
+                monitorAccess(context, route);
             }
             route.handler().handle(context);
             if (!route.isPage()) {
-                audit.began(
-                        who(context),
+                audit.recordStreamStart(
+                        auditedCaller(context),
                         route,
                         context.pathParams(),
                         ApiRequestParser.query(context.queryParams()),
-                        StreamRoute.rights(context).granted());
+                        StreamRoute.permissions(context).granted());
             }
         } catch (RequestRejectedException refused) {
-            noteRefusal(context, route, refused.problem());
-            Replies.refuseEarly(context, refused.problem(), ErrorFormat.PROBLEM);
+            auditRejection(context, route, refused.problem());
+            Replies.rejectEarly(context, refused.problem(), ErrorFormat.PROBLEM);
         }
     }
 
     /** Handles a stream that failed asynchronously before it started. */
     private static void failed(RoutingContext context) {
         ApiReply reply = replyTo(context.failure(), context.request(), ErrorFormat.PROBLEM);
-        Replies.write(ClosingResponse.of(context.response()), reply);
+        Replies.write(ClosingResponse.mark(context.response()), reply);
     }
 
     /** Ends a stream when its session or permission is no longer valid. */
-    private void watch(RoutingContext context, StreamRoute route) {
-        BooleanSupplier stands = context.get(HttpAuthenticator.STANDS);
-        if (!access.isOn() && stands == null) {
+    private void monitorAccess(RoutingContext context, StreamRoute route) {
+        BooleanSupplier stands = context.get(HttpAuthenticator.STILL_VALID);
+        if (!access.isEnabled() && stands == null) {
             return;
         }
         StreamAccessMonitor.begin(
@@ -145,25 +145,26 @@ final class ApiDispatch {
                 context,
                 () -> stands == null || stands.getAsBoolean()
                         ? admission
-                                .forbidden(context, route)
-                                .or(StreamRoute.rights(context)::lost)
+                                .aclRejection(context, route)
+                                .or(StreamRoute.permissions(context)::revocationError)
                                 .map(Problem::detail)
                         : Optional.of(
                                 "The session has expired or ended, or the user's password has changed since the stream started."));
     }
 
-    private void answer(RoutingContext context, Route route) {
+    private void respond(RoutingContext context, Route route) {
         HttpServerRequest request = context.request();
-        ErrorFormat errorFormat = route.dialect(request.getHeader("Accept"));
-        Optional<Problem> refusal = route.changes()
-                ? admission.complaint(context, !route.asks())
-                : route.moves() ? admission.complaintOfMove(context) : Optional.empty();
-        refusal = refusal.or(() -> admission.forbidden(context, route))
-                .or(() -> audit.obstacle(route, context.pathParams(), ApiRequestParser.query(context.queryParams())))
-                .or(() -> admission.beyondQuota(context, route.path(), charge -> charge.countAtTheEnd(request)));
+        ErrorFormat errorFormat = route.errorFormatFor(request.getHeader("Accept"));
+        Optional<Problem> refusal = route.isMutating()
+                ? admission.rejection(context, !route.readOnly())
+                : route.advancesConsumer() ? admission.consumeRejection(context) : Optional.empty();
+        refusal = refusal.or(() -> admission.aclRejection(context, route))
+                .or(() -> audit.checkAuditable(
+                        route, context.pathParams(), ApiRequestParser.query(context.queryParams())))
+                .or(() -> admission.quotaRejection(context, route.path(), charge -> charge.chargeOnEnd(request)));
         if (refusal.isPresent()) {
-            noteRefusal(context, route, refusal.get());
-            Replies.refuseEarly(context, refusal.get(), errorFormat);
+            auditRejection(context, route, refusal.get());
+            Replies.rejectEarly(context, refusal.get(), errorFormat);
             return;
         }
         RequestBodyReader reading = new RequestBodyReader(vertx, request, memory, maxBodyBytes);
@@ -186,24 +187,29 @@ final class ApiDispatch {
             ApiRequestParser.checkQuery(context.queryParams(), route.query());
         }
         ApiRequest read = responseDeliveryTracker.begin(
-                route, ApiRequestParser.read(context, errorFormat, body, access.of(HttpAdmission.caller(context))));
+                route,
+                ApiRequestParser.read(context, errorFormat, body, access.permissionsOf(HttpAdmission.caller(context))));
         if (errorFormat == ErrorFormat.STRIMZI) {
             StrimziValidation.check(route, read);
         }
-        return audit.watch(
-                who(context),
+        return audit.recordOutcome(
+                auditedCaller(context),
                 route,
                 read,
                 Future.succeededFuture(read).compose(asked -> route.handler().handle(asked)));
     }
 
-    private void noteRefusal(RoutingContext context, Endpoint endpoint, Problem problem) {
-        audit.refused(
-                who(context), endpoint, context.pathParams(), ApiRequestParser.query(context.queryParams()), problem);
+    private void auditRejection(RoutingContext context, Endpoint endpoint, Problem problem) {
+        audit.recordRejection(
+                auditedCaller(context),
+                endpoint,
+                context.pathParams(),
+                ApiRequestParser.query(context.queryParams()),
+                problem);
     }
 
-    private static AuditedCaller who(RoutingContext context) {
-        return HttpAudit.who(context.request(), HttpAdmission.caller(context));
+    private static AuditedCaller auditedCaller(RoutingContext context) {
+        return HttpAudit.auditedCaller(context.request(), HttpAdmission.caller(context));
     }
 
     private static ApiReply replyTo(Throwable failure, HttpServerRequest request, ErrorFormat errorFormat) {
@@ -226,22 +232,22 @@ final class ApiDispatch {
      */
     private Future<Integer> write(HttpServerResponse response, Route route, ErrorFormat errorFormat, ApiReply reply) {
         int sizeBytes = reply.body().length();
-        if (sizeBytes <= HttpMemory.SMALL_BYTES || (route.changes() && !route.asks())) {
+        if (sizeBytes <= HttpMemory.SMALL_BYTES || (route.isMutating() && !route.readOnly())) {
             return writeCounted(response, reply).map(reply.status());
         }
-        if (memory.takeForResponse(sizeBytes)) {
+        if (memory.tryReserveForResponse(sizeBytes)) {
             return Replies.write(response, reply)
-                    .onComplete(written -> memory.giveBackOutput(sizeBytes))
+                    .onComplete(written -> memory.releaseOutput(sizeBytes))
                     .map(reply.status());
         }
-        Problem full = HttpMemory.unreadResponses();
+        Problem full = HttpMemory.unreadResponsesError();
         return writeCounted(response, full.toReply(errorFormat)).map(full.code().status());
     }
 
     /** The response counts against the memory limit until the client has read it or disconnected. */
     private Future<Void> writeCounted(HttpServerResponse response, ApiReply reply) {
         int sizeBytes = reply.body().length();
-        memory.hold(sizeBytes);
-        return Replies.write(response, reply).onComplete(written -> memory.giveBack(sizeBytes));
+        memory.forceReserve(sizeBytes);
+        return Replies.write(response, reply).onComplete(written -> memory.release(sizeBytes));
     }
 }

@@ -38,36 +38,36 @@ final class BrowserSessions {
 
     private final SessionTokens tokens;
     /** Sessions of users authenticated by an identity provider; empty if there is none. */
-    private final Optional<OidcSessions> guests;
+    private final Optional<OidcSessions> oidcSessions;
 
-    private final SessionRevoker ending;
+    private final SessionRevoker revoker;
 
-    BrowserSessions(SessionTokens tokens, Optional<OidcSessions> guests, SessionRevoker ending) {
-        this.ending = ending;
+    BrowserSessions(SessionTokens tokens, Optional<OidcSessions> oidcSessions, SessionRevoker revoker) {
+        this.revoker = revoker;
         this.tokens = tokens;
-        this.guests = guests;
+        this.oidcSessions = oidcSessions;
     }
 
     /**
      * A login that a browser has started at an identity provider.
      *
-     * @param to the page to return to afterward
+     * @param returnUrl the page to return to afterward
      */
-    record Attempt(LoginAttempt attempt, String to) {}
+    record PendingLogin(LoginAttempt attempt, String returnUrl) {}
 
     /** Returns the logged-in user, or empty if the request has no valid session cookie. */
-    Optional<AuthenticatedUser> visitor(HttpServerRequest request) {
+    Optional<AuthenticatedUser> authenticatedUser(HttpServerRequest request) {
         return cookie(name(request), request)
                 .flatMap(token -> tokens.session(token)
                         .map(session -> new AuthenticatedUser(
                                 session.user(),
                                 Set.of(),
                                 () -> tokens.session(token).isPresent()))
-                        .or(() -> guest(token)
+                        .or(() -> oidcSession(token)
                                 .map(guest -> new AuthenticatedUser(
                                         guest.name(),
                                         guest.groups(),
-                                        () -> guests.orElseThrow().stands(guest)))));
+                                        () -> oidcSessions.orElseThrow().isValid(guest)))));
     }
 
     /** Ends the request's session, and its user's older sessions, on every broker. */
@@ -75,14 +75,14 @@ final class BrowserSessions {
         Optional<Secret> token = cookie(name(request), request);
         set(request, "", 0);
         return token.flatMap(tokens::session)
-                .map(session -> ending.end(session.owner(), session.endMs(), tokens.nowMs()))
-                .or(() -> token.flatMap(this::guest)
-                        .map(guest -> ending.end(guest.owner(), guest.endMs(), tokens.nowMs())))
+                .map(session -> revoker.revoke(session.owner(), session.expiryMs(), tokens.nowMs()))
+                .or(() -> token.flatMap(this::oidcSession)
+                        .map(guest -> revoker.revoke(guest.owner(), guest.expiryMs(), tokens.nowMs())))
                 .orElseGet(Future::succeededFuture);
     }
 
-    private Optional<OidcSessions.Guest> guest(Secret token) {
-        return guests.flatMap(known -> known.guest(token));
+    private Optional<OidcSessions.OidcUser> oidcSession(Secret token) {
+        return oidcSessions.flatMap(known -> known.sessionUser(token));
     }
 
     private static Optional<Secret> cookie(String name, HttpServerRequest request) {
@@ -93,12 +93,12 @@ final class BrowserSessions {
      * Returns why a request with a cookie is rejected. Browsers treat pages on other ports of this host as same-site.
      * Links are allowed from anywhere, because only the user sees the result.
      */
-    static Optional<Problem> complaint(HttpServerRequest request) {
+    static Optional<Problem> rejection(HttpServerRequest request) {
         boolean isLink =
                 request.method().equals(HttpMethod.GET) && "navigate".equals(request.getHeader("Sec-Fetch-Mode"));
         return isLink
                 ? Optional.empty()
-                : CrossSiteGuard.originComplaint(request)
+                : CrossSiteGuard.originRejection(request)
                         .map(foreign -> new Problem(
                                 ProblemCode.CROSS_SITE, "Cross-site requests cannot use a console session."));
     }
@@ -117,10 +117,10 @@ final class BrowserSessions {
      * @param sessionMs the session lifetime, or 0 for that of the token
      */
     boolean begin(HttpServerRequest request, TokenOwner owner, long sessionMs) {
-        OidcSessions known = guests.orElseThrow();
-        OidcSessions.Guest guest = known.guest(owner.name(), owner.groups(), owner.endMs(), sessionMs);
+        OidcSessions known = oidcSessions.orElseThrow();
+        OidcSessions.OidcUser guest = known.sessionUser(owner.name(), owner.groups(), owner.expiryMs(), sessionMs);
         Optional<Secret> token = known.issue(guest);
-        token.ifPresent(issued -> set(request, issued.reveal(), known.leftSeconds(guest)));
+        token.ifPresent(issued -> set(request, issued.reveal(), known.remainingSeconds(guest)));
         return token.isPresent();
     }
 
@@ -135,12 +135,12 @@ final class BrowserSessions {
     }
 
     /** Returns the browser's pending login, which can be used only once. */
-    Optional<Attempt> attempt(HttpServerRequest request) {
+    Optional<PendingLogin> attempt(HttpServerRequest request) {
         Optional<Secret> kept = cookie(name(request) + ATTEMPT, request);
         kept.ifPresent(found -> request.response().addCookie(cookie(request, name(request) + ATTEMPT, "", 0)));
         return kept.map(found -> ATTEMPT_FORM.matcher(found.reveal()))
                 .filter(Matcher::matches)
-                .map(parts -> new Attempt(
+                .map(parts -> new PendingLogin(
                         new LoginAttempt(Secret.of(parts.group(1))),
                         new String(Base64.getUrlDecoder().decode(parts.group(2)), UTF_8)));
     }
@@ -159,6 +159,6 @@ final class BrowserSessions {
     }
 
     private String name(HttpServerRequest request) {
-        return (request.isSSL() ? OF_THIS_HOST : "") + NAME + tokens.mark();
+        return (request.isSSL() ? OF_THIS_HOST : "") + NAME + tokens.clusterTag();
     }
 }

@@ -12,17 +12,17 @@ final class ClosingResponse {
     private ClosingResponse() {}
 
     /** Marks a response whose headers have not been written yet, and returns it. */
-    static HttpServerResponse of(HttpServerResponse response) {
-        return hasStream(response) ? response : response.putHeader("Connection", "close");
+    static HttpServerResponse mark(HttpServerResponse response) {
+        return isMultiplexed(response) ? response : response.putHeader("Connection", "close");
     }
 
     /** Returns whether a response is marked. */
-    static boolean is(HttpServerResponse response) {
+    static boolean isMarked(HttpServerResponse response) {
         return "close".equals(response.headers().get("Connection"));
     }
 
     /** Returns whether a response is on a multiplexed connection. */
-    static boolean hasStream(HttpServerResponse response) {
+    static boolean isMultiplexed(HttpServerResponse response) {
         return response.streamId() != NO_STREAM;
     }
 }

@@ -20,7 +20,7 @@ final class CrossSiteGuard {
     private CrossSiteGuard() {}
 
     /** Sets the headers that forbid external resources, framing and MIME sniffing. */
-    static void protect(HttpServerResponse response) {
+    static void addSecurityHeaders(HttpServerResponse response) {
         response.putHeader("Content-Security-Policy", CONTENT_POLICY)
                 .putHeader("X-Content-Type-Options", "nosniff")
                 .putHeader("X-Frame-Options", "DENY")
@@ -29,20 +29,20 @@ final class CrossSiteGuard {
     }
 
     /** Returns why a modifying request is rejected, or empty if it is allowed. */
-    static Optional<Problem> complaint(HttpServerRequest request) {
-        Optional<Problem> foreign = originComplaint(request);
-        return foreign.isPresent() ? foreign : mediaTypeComplaint(request);
+    static Optional<Problem> rejection(HttpServerRequest request) {
+        Optional<Problem> foreign = originRejection(request);
+        return foreign.isPresent() ? foreign : mediaTypeRejection(request);
     }
 
     /**
      * Returns why a WebSocket upgrade is rejected. Browsers let any page open a WebSocket to any site and read from it.
      */
-    static Optional<Problem> complaintOfWebSocket(HttpServerRequest request) {
-        return "websocket".equalsIgnoreCase(request.getHeader("Upgrade")) ? originComplaint(request) : Optional.empty();
+    static Optional<Problem> webSocketRejection(HttpServerRequest request) {
+        return "websocket".equalsIgnoreCase(request.getHeader("Upgrade")) ? originRejection(request) : Optional.empty();
     }
 
     /** Returns why a cross-origin request of any kind is rejected. */
-    static Optional<Problem> originComplaint(HttpServerRequest request) {
+    static Optional<Problem> originRejection(HttpServerRequest request) {
         String fetchSite = request.getHeader("Sec-Fetch-Site");
         boolean foreign = "cross-site".equals(fetchSite) || "same-site".equals(fetchSite);
         String origin = request.getHeader("Origin");
@@ -63,7 +63,7 @@ final class CrossSiteGuard {
      * A cross-origin POST needs no CORS preflight if it has no media type or one of three, none of which is JSON. Other
      * methods are always preflighted, so their bodies may omit the media type.
      */
-    private static Optional<Problem> mediaTypeComplaint(HttpServerRequest request) {
+    private static Optional<Problem> mediaTypeRejection(HttpServerRequest request) {
         String header = request.getHeader("Content-Type");
         boolean unneeded =
                 header == null && (isEmpty(request) || !request.method().equals(HttpMethod.POST));

@@ -15,16 +15,16 @@ import java.util.function.Function;
 final class HealthRoutes {
     private static final int NOT_READY = 503;
 
-    private final HttpServerState gate;
+    private final HttpServerState serverState;
     private final Function<HealthCheck, String> shown;
 
     /**
      * @param login whether authentication is enabled; health requests are unauthenticated, so file system paths are
      *     then omitted
      */
-    HealthRoutes(HttpServerState gate, boolean login) {
-        this.gate = gate;
-        this.shown = login ? HealthCheck::told : HealthCheck::detail;
+    HealthRoutes(HttpServerState serverState, boolean login) {
+        this.serverState = serverState;
+        this.shown = login ? HealthCheck::publicDetail : HealthCheck::detail;
     }
 
     void addTo(Router router) {
@@ -41,7 +41,7 @@ final class HealthRoutes {
 
     /** A broker is live if an event loop responds and the JVM is not stuck in garbage collection. */
     private void live(RoutingContext context) {
-        List<HealthCheck> checks = gate.health();
+        List<HealthCheck> checks = serverState.health();
         boolean live = checks.stream().noneMatch(check -> check.name().equals(HealthCheck.GARBAGE_COLLECTION));
         send(
                 context,
@@ -50,8 +50,8 @@ final class HealthRoutes {
     }
 
     private void ready(RoutingContext context) {
-        List<HealthCheck> checks = gate.health();
-        boolean ready = checks.stream().allMatch(HealthCheck::good);
+        List<HealthCheck> checks = serverState.health();
+        boolean ready = checks.stream().allMatch(HealthCheck::healthy);
         send(
                 context,
                 ready ? 200 : NOT_READY,
@@ -63,7 +63,7 @@ final class HealthRoutes {
         for (HealthCheck check : checks) {
             reasons.add(new JsonObject()
                     .put("name", check.name())
-                    .put("good", check.good())
+                    .put("good", check.healthy())
                     .put("detail", shown.apply(check)));
         }
         return reasons;

@@ -29,7 +29,7 @@ final class HostGuard {
     }
 
     /** Returns why a request's host is rejected, or empty if it is allowed. */
-    Optional<Problem> complaint(HttpServerRequest request) {
+    Optional<Problem> rejection(HttpServerRequest request) {
         HostAndPort authority = request.authority();
         if (!strict || authority == null || isServed(authority.host().toLowerCase(Locale.ROOT))) {
             return Optional.empty();

@@ -27,8 +27,8 @@ final class HttpAdmission {
      * Returns why a modifying request is rejected. Read-only mode is enforced here for all routes, and again by the
      * services for other callers.
      */
-    Optional<Problem> complaint(RoutingContext context, boolean changes) {
-        Optional<Problem> unfit = CrossSiteGuard.complaint(context.request()).or(() -> coding(context.request()));
+    Optional<Problem> rejection(RoutingContext context, boolean changes) {
+        Optional<Problem> unfit = CrossSiteGuard.rejection(context.request()).or(() -> coding(context.request()));
         if (unfit.isPresent() || !changes || !readOnly || isDryRun(context.queryParams())) {
             return unfit;
         }
@@ -40,8 +40,8 @@ final class HttpAdmission {
     }
 
     /** Returns why a read that advances a group's position is rejected. */
-    Optional<Problem> complaintOfMove(RoutingContext context) {
-        return CrossSiteGuard.originComplaint(context.request())
+    Optional<Problem> consumeRejection(RoutingContext context) {
+        return CrossSiteGuard.originRejection(context.request())
                 .or(() -> readOnly
                         ? Optional.of(new Problem(
                                 ProblemCode.READ_ONLY,
@@ -64,17 +64,17 @@ final class HttpAdmission {
     }
 
     /** Returns why the current ACLs deny the caller a route. */
-    Optional<Problem> forbidden(RoutingContext context, Endpoint endpoint) {
-        return access.complaint(
+    Optional<Problem> aclRejection(RoutingContext context, Endpoint endpoint) {
+        return access.authorize(
                 caller(context), endpoint, context.pathParams(), ApiRequestParser.query(context.queryParams()));
     }
 
     /** Returns why the client is throttled. Otherwise, arranges for the request to be charged to its quota. */
-    Optional<Problem> beyondQuota(RoutingContext context, String route, Consumer<HttpQuotas.Charge> count) {
+    Optional<Problem> quotaRejection(RoutingContext context, String route, Consumer<HttpQuotas.Charge> count) {
         HttpServerRequest request = context.request();
         Optional<HttpQuotas.Charge> charge = quotas.flatMap(
                 all -> all.of(caller(context).principal(), request.method().name(), route));
-        Optional<Problem> refusal = charge.flatMap(one -> one.refusal(request.response()));
+        Optional<Problem> refusal = charge.flatMap(one -> one.throttleError(request.response()));
         if (refusal.isEmpty()) {
             charge.ifPresent(count);
         }

@@ -15,39 +15,42 @@ import java.util.function.Supplier;
  * The HTTP authentication mechanisms. API clients send a password or token with each request, and the console logs in
  * once. Thread-safe because its components are.
  *
- * @param guests the sessions of users authenticated by an identity provider
- * @param issuer the identity provider whose tokens are accepted, if any
- * @param signIn the single sign-on provider, if any
+ * @param oidcSessions the sessions of users authenticated by an identity provider
+ * @param identityProvider the identity provider whose tokens are accepted, if any
+ * @param loginFlow the single sign-on provider, if any
  * @param secret creates the shared cluster secret if it does not exist yet
- * @param ending revokes sessions before they expire
+ * @param revoker revokes sessions before they expire
  */
 public record HttpAuthMechanisms(
         PasswordCheck passwords,
         SessionTokens sessions,
-        OidcSessions guests,
-        Optional<IdentityProvider> issuer,
-        Optional<OidcLoginFlow> signIn,
+        OidcSessions oidcSessions,
+        Optional<IdentityProvider> identityProvider,
+        Optional<OidcLoginFlow> loginFlow,
         Supplier<Future<Void>> secret,
-        SessionRevoker ending) {
+        SessionRevoker revoker) {
     /**
      * Creates the mechanisms for a cluster's users.
      *
      * @param users the users from the cluster metadata and from the config
      */
     public static HttpAuthMechanisms of(
-            ListenerUserDirectory users, Optional<IdentityProvider> issuer, SessionRevoker ending, Clock clock) {
+            ListenerUserDirectory users,
+            Optional<IdentityProvider> identityProvider,
+            SessionRevoker revoker,
+            Clock clock) {
         return new HttpAuthMechanisms(
                 new PasswordCheck(users, clock),
                 new SessionTokens(users, clock),
                 new OidcSessions(users.cluster(), clock),
-                issuer,
+                identityProvider,
                 Optional.empty(),
                 Future::succeededFuture,
-                ending);
+                revoker);
     }
 
     /** Returns a copy with single sign-on through an identity provider. */
-    public HttpAuthMechanisms with(Optional<OidcLoginFlow> way, Supplier<Future<Void>> sharing) {
-        return new HttpAuthMechanisms(passwords, sessions, guests, issuer, way, sharing, ending);
+    public HttpAuthMechanisms withSingleSignOn(Optional<OidcLoginFlow> way, Supplier<Future<Void>> sharing) {
+        return new HttpAuthMechanisms(passwords, sessions, oidcSessions, identityProvider, way, sharing, revoker);
     }
 }

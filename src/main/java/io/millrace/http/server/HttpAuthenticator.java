@@ -33,7 +33,7 @@ final class HttpAuthenticator implements Handler<RoutingContext> {
     /** The routing context key of the request's {@link Caller}. */
     static final String CALLER = "caller";
     /** The routing context key of a {@link BooleanSupplier} that tells whether the authentication is still valid. */
-    static final String STANDS = "login stands";
+    static final String STILL_VALID = "login stands";
 
     private static final String BASIC = "basic ";
     private static final String BEARER = "bearer ";
@@ -43,7 +43,7 @@ final class HttpAuthenticator implements Handler<RoutingContext> {
 
     private static final int SEE_OTHER = 303;
 
-    private final HttpAuthMechanisms users;
+    private final HttpAuthMechanisms mechanisms;
     private final HttpPasswordVerifier passwords;
     private final Optional<HttpTokenVerifier> tokens;
     private final BrowserSessions sessions;
@@ -53,7 +53,7 @@ final class HttpAuthenticator implements Handler<RoutingContext> {
 
     /** @param open the paths that require no authentication */
     HttpAuthenticator(
-            HttpAuthMechanisms users,
+            HttpAuthMechanisms mechanisms,
             HttpPasswordVerifier passwords,
             Optional<HttpTokenVerifier> tokens,
             BrowserSessions sessions,
@@ -61,7 +61,7 @@ final class HttpAuthenticator implements Handler<RoutingContext> {
             Set<String> open,
             HttpAudit audit) {
         this.audit = audit;
-        this.users = users;
+        this.mechanisms = mechanisms;
         this.passwords = passwords;
         this.tokens = tokens;
         this.sessions = sessions;
@@ -92,36 +92,36 @@ final class HttpAuthenticator implements Handler<RoutingContext> {
         }
         Optional<String> owner = certificate(request);
         Optional<AuthenticatedUser> user =
-                owner.map(HttpAuthenticator::byCertificate).or(() -> sessions.visitor(request));
+                owner.map(HttpAuthenticator::byCertificate).or(() -> sessions.authenticatedUser(request));
         Optional<Problem> foreign =
-                owner.isEmpty() && user.isPresent() ? BrowserSessions.complaint(request) : Optional.empty();
+                owner.isEmpty() && user.isPresent() ? BrowserSessions.rejection(request) : Optional.empty();
         if (foreign.isPresent()) {
-            refuse(context, foreign.get());
+            reject(context, foreign.get());
         } else if (user.isPresent()) {
-            letIn(context, user.get());
+            admit(context, user.get());
         } else if (isOpen(request)) {
             context.next();
-        } else if (isForPeople(request)) {
-            sendToLogin(request);
+        } else if (isBrowserNavigation(request)) {
+            redirectToLogin(request);
         } else {
-            refuse(context, needed(isOfCatalog(request) ? wayOfEngines() : wayOfPrograms()));
+            reject(context, unauthenticated(isCatalogRequest(request) ? catalogAuthHint() : apiClientAuthHint()));
         }
     }
 
-    private String wayOfPrograms() {
+    private String apiClientAuthHint() {
         return "Authenticate with a username and password (curl -u name:password)"
                 + (tokens.isPresent()
                         ? ", or with a token from the identity provider (curl --oauth2-bearer TOKEN)."
                         : ".");
     }
 
-    private String wayOfEngines() {
+    private String catalogAuthHint() {
         return "Configure credentials in the catalog client: set header.Authorization=Basic followed by the"
                 + " Base64 encoding of name:password"
                 + (tokens.isPresent() ? ", or set token= to a token from the identity provider." : ".");
     }
 
-    private static boolean isOfCatalog(HttpServerRequest request) {
+    private static boolean isCatalogRequest(HttpServerRequest request) {
         return ErrorFormat.ofPath(request.path()).equals(Optional.of(ErrorFormat.ICEBERG));
     }
 
@@ -136,12 +136,12 @@ final class HttpAuthenticator implements Handler<RoutingContext> {
     }
 
     /** Returns whether the request is a browser navigation. */
-    private static boolean isForPeople(HttpServerRequest request) {
+    private static boolean isBrowserNavigation(HttpServerRequest request) {
         String accept = request.getHeader("Accept");
         return request.method().equals(HttpMethod.GET) && accept != null && accept.contains("text/html");
     }
 
-    private static void sendToLogin(HttpServerRequest request) {
+    private static void redirectToLogin(HttpServerRequest request) {
         request.response()
                 .setStatusCode(SEE_OTHER)
                 .putHeader("Location", PAGE + "?to=" + URLEncoder.encode(request.uri(), UTF_8))
@@ -155,12 +155,13 @@ final class HttpAuthenticator implements Handler<RoutingContext> {
         passwords
                 .accepts(request.remoteAddress().hostAddress(), given.user(), given.password())
                 .onComplete(accepted -> {
-                    audit.login(request, given.user(), "PASSWORD", accepted.succeeded() && accepted.result());
+                    audit.recordAuthentication(
+                            request, given.user(), "PASSWORD", accepted.succeeded() && accepted.result());
                     if (accepted.succeeded() && accepted.result()) {
                         request.resume();
-                        letIn(context, byPassword(given.user()));
+                        admit(context, byPassword(given.user()));
                     } else {
-                        refuse(context, needed("Invalid username or password."));
+                        reject(context, unauthenticated("Invalid username or password."));
                     }
                 });
     }
@@ -168,45 +169,47 @@ final class HttpAuthenticator implements Handler<RoutingContext> {
     private void check(RoutingContext context, HttpTokenVerifier guard, Secret token) {
         HttpServerRequest request = context.request();
         request.pause();
-        guard.judge(request.remoteAddress().hostAddress(), token).onComplete(found -> {
+        guard.validate(request.remoteAddress().hostAddress(), token).onComplete(found -> {
             if (found.result() instanceof TokenValidationResult.Accepted accepted) {
-                audit.login(request, accepted.owner().name(), "OAUTHBEARER", "");
+                audit.recordAuthentication(request, accepted.owner().name(), "OAUTHBEARER", "");
                 request.resume();
-                letIn(context, guard.visitor(accepted.owner()));
+                admit(context, guard.authenticatedUser(accepted.owner()));
             } else {
-                boolean isJudged = found.result() instanceof TokenValidationResult.Refused;
-                TokenValidationResult.Refused refused = isJudged
-                        ? (TokenValidationResult.Refused) found.result()
-                        : new TokenValidationResult.Refused("", String.valueOf(found.cause()));
-                audit.login(request, refused.user(), "OAUTHBEARER", refused.reason());
+                boolean isJudged = found.result() instanceof TokenValidationResult.Rejected;
+                TokenValidationResult.Rejected refused = isJudged
+                        ? (TokenValidationResult.Rejected) found.result()
+                        : new TokenValidationResult.Rejected("", String.valueOf(found.cause()));
+                audit.recordAuthentication(request, refused.user(), "OAUTHBEARER", refused.reason());
                 request.response().putHeader(CHALLENGE, "Bearer realm=\"millrace\", error=\"invalid_token\"");
-                refuse(context, needed("The token is invalid or has expired. See the broker log for details."));
+                reject(
+                        context,
+                        unauthenticated("The token is invalid or has expired. See the broker log for details."));
             }
         });
     }
 
     private AuthenticatedUser byPassword(String user) {
-        Object basis = users.passwords().basis(user);
+        Object basis = mechanisms.passwords().credentialOf(user);
         return new AuthenticatedUser(
-                user, Set.of(), () -> users.passwords().basis(user).equals(basis));
+                user, Set.of(), () -> mechanisms.passwords().credentialOf(user).equals(basis));
     }
 
     private static AuthenticatedUser byCertificate(String user) {
         return new AuthenticatedUser(user, Set.of(), Optional.empty());
     }
 
-    private static void letIn(RoutingContext context, AuthenticatedUser authenticatedUser) {
+    private static void admit(RoutingContext context, AuthenticatedUser authenticatedUser) {
         String host = context.request().remoteAddress().hostAddress();
         context.put(CALLER, new Caller("User:" + authenticatedUser.user(), host, authenticatedUser.groups()));
-        authenticatedUser.stands().ifPresent(stands -> context.put(STANDS, stands));
+        authenticatedUser.stillValid().ifPresent(stands -> context.put(STILL_VALID, stands));
         context.next();
     }
 
-    private static Problem needed(String reason) {
+    private static Problem unauthenticated(String reason) {
         return new Problem(ProblemCode.LOGIN_NEEDED, reason);
     }
 
-    private void refuse(RoutingContext context, Problem problem) {
+    private void reject(RoutingContext context, Problem problem) {
         HttpServerResponse response = context.response();
         boolean isAsked = response.headers().contains(CHALLENGE);
         if (problem.code() == ProblemCode.LOGIN_NEEDED && !isAsked && !isBrowser(context.request())) {
@@ -217,7 +220,7 @@ final class HttpAuthenticator implements Handler<RoutingContext> {
         }
         ErrorFormat errorFormat = ErrorFormat.ofPath(context.request().path()).orElse(ErrorFormat.PROBLEM);
         ApiReply reply = problem.toReply(errorFormat);
-        ClosingResponse.of(response)
+        ClosingResponse.mark(response)
                 .setStatusCode(reply.status())
                 .putHeader("Content-Type", reply.mediaType())
                 .end(reply.body());
@@ -234,7 +237,9 @@ final class HttpAuthenticator implements Handler<RoutingContext> {
         try {
             return session == null || tls.isEmpty()
                     ? Optional.empty()
-                    : tls.get().names().name(session.getPeerPrincipal().getName());
+                    : tls.get()
+                            .principalMapping()
+                            .name(session.getPeerPrincipal().getName());
         } catch (SSLPeerUnverifiedException showedNone) {
             return Optional.empty();
         }

@@ -28,18 +28,19 @@ final class HttpPasswordVerifier {
 
     /** Returns whether the password is correct for the user. */
     Future<Boolean> accepts(String address, String user, Secret password) {
-        if (passwords.isKnown(user, password)) {
+        if (passwords.canVerifyFast(user, password)) {
             return Future.succeededFuture(true);
         }
-        return context.executeBlocking(() -> passwords.accepts(user, password), false)
+        return context.executeBlocking(() -> passwords.verify(user, password), false)
                 .compose(accepted -> {
                     if (accepted) {
-                        failures.succeeded(address);
+                        failures.recordSuccess(address);
                         return Future.succeededFuture(true);
                     }
                     log.warn("{}: HTTP authentication failed: invalid username or password", address);
                     Promise<Boolean> late = Promise.promise();
-                    context.owner().setTimer(Math.max(1, failures.failed(address)), timer -> late.complete(false));
+                    context.owner()
+                            .setTimer(Math.max(1, failures.recordFailure(address)), timer -> late.complete(false));
                     return late.future();
                 });
     }

@@ -29,8 +29,8 @@ final class HttpQuotas {
     /** What a request is charged to. Immutable. */
     record Charge(QuotaMeters meters, Limit limit) {
         /** Returns why the request is throttled, and sets the retry time on the response. */
-        Optional<Problem> refusal(HttpServerResponse response) {
-            long waitMs = meters.waitMs(limit);
+        Optional<Problem> throttleError(HttpServerResponse response) {
+            long waitMs = meters.throttleTimeMs(limit);
             if (waitMs == 0) {
                 return Optional.empty();
             }
@@ -38,21 +38,21 @@ final class HttpQuotas {
             response.putHeader("Retry-After", Long.toString(seconds));
             return Optional.of(new Problem(
                     ProblemCode.THROTTLED,
-                    "The " + limit.share().kind().word() + " quota of " + (long) limit.rate()
+                    "The " + limit.key().kind().kafkaName() + " quota of " + (long) limit.rate()
                             + " bytes per second is exceeded. Retry in " + seconds + " s."));
         }
 
         /** Charges the transferred bytes when the response ends. */
-        void countAtTheEnd(HttpServerRequest request) {
-            request.response().endHandler(done -> meters.use(limit, bytes(request)));
+        void chargeOnEnd(HttpServerRequest request) {
+            request.response().endHandler(done -> meters.record(limit, bytes(request)));
         }
 
         /** Charges the transferred bytes every second, because the stream's handler owns the end callback. */
-        void countAsItGoes(HttpServerRequest request, Vertx vertx) {
+        void chargePeriodically(HttpServerRequest request, Vertx vertx) {
             AtomicReference<Double> counted = new AtomicReference<>(0.0);
             vertx.setPeriodic(MS_A_SECOND, timer -> {
                 double bytes = bytes(request);
-                meters.use(limit, bytes - counted.getAndSet(bytes));
+                meters.record(limit, bytes - counted.getAndSet(bytes));
                 if (request.response().ended() || request.response().closed()) {
                     vertx.cancelTimer(timer);
                 }
@@ -61,7 +61,7 @@ final class HttpQuotas {
 
         private double bytes(HttpServerRequest request) {
             return (double)
-                    (limit.share().kind() == QuotaKind.PRODUCED_BYTES
+                    (limit.key().kind() == QuotaKind.PRODUCED_BYTES
                             ? request.bytesRead()
                             : request.response().bytesWritten());
         }

@@ -1,12 +1,12 @@
 package io.millrace.http.server;
 
-import io.millrace.security.audit.AuditLog;
 import io.millrace.http.HealthCheck;
 import io.millrace.http.RouteTable;
 import io.millrace.http.access.HttpAccess;
 import io.millrace.http.audit.HttpAudit;
-import io.millrace.security.quota.QuotaMeters;
 import io.millrace.security.access.AclAuthorizer;
+import io.millrace.security.audit.AuditLog;
+import io.millrace.security.quota.QuotaMeters;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,13 +17,13 @@ import java.util.function.Supplier;
  * requests can report what it is waiting for. Thread-safe because its state is one immutable value in a volatile field.
  */
 public final class HttpServerState {
-    private static final HttpAccess EVERYBODY = new HttpAccess(AclAuthorizer.OFF, Set.of());
+    private static final HttpAccess ALLOW_ALL = new HttpAccess(AclAuthorizer.DISABLED, Set.of());
 
     /** The client quotas. Set before requests are accepted. */
     private volatile Optional<HttpQuotas> quotas = Optional.empty();
 
     /** The audit logger. Set before requests are accepted. */
-    private volatile HttpAudit audit = new HttpAudit(AuditLog.OFF);
+    private volatile HttpAudit audit = new HttpAudit(AuditLog.DISABLED);
 
     private volatile State state = new State(Optional.empty(), () -> List.of(waiting("starting")));
 
@@ -31,15 +31,15 @@ public final class HttpServerState {
     private record State(
             Optional<RouteTable> routes,
             Supplier<List<HealthCheck>> health,
-            Optional<HttpAuthMechanisms> users,
+            Optional<HttpAuthMechanisms> authMechanisms,
             HttpAccess access) {
         State(Optional<RouteTable> routes, Supplier<List<HealthCheck>> health) {
-            this(routes, health, Optional.empty(), EVERYBODY);
+            this(routes, health, Optional.empty(), ALLOW_ALL);
         }
     }
 
     private static HealthCheck waiting(String detail) {
-        return HealthCheck.bad("node", detail);
+        return HealthCheck.unhealthy("node", detail);
     }
 
     /** Marks the broker as not ready for the given reason. Only health requests are served meanwhile. */
@@ -58,26 +58,29 @@ public final class HttpServerState {
     }
 
     /** Starts accepting requests, authenticating users if required. */
-    public void open(RouteTable routes, Supplier<List<HealthCheck>> health, HttpAuthMechanisms users) {
-        open(routes, health, users, EVERYBODY);
+    public void open(RouteTable routes, Supplier<List<HealthCheck>> health, HttpAuthMechanisms authMechanisms) {
+        open(routes, health, authMechanisms, ALLOW_ALL);
     }
 
     /** Starts accepting requests, authenticating users if required and authorizing their requests. */
     public void open(
-            RouteTable routes, Supplier<List<HealthCheck>> health, HttpAuthMechanisms users, HttpAccess access) {
-        state = new State(Optional.of(routes), health, Optional.of(users), access);
+            RouteTable routes,
+            Supplier<List<HealthCheck>> health,
+            HttpAuthMechanisms authMechanisms,
+            HttpAccess access) {
+        state = new State(Optional.of(routes), health, Optional.of(authMechanisms), access);
     }
 
     HttpAccess access() {
         return state.access();
     }
 
-    Optional<HttpAuthMechanisms> users() {
-        return state.users();
+    Optional<HttpAuthMechanisms> authMechanisms() {
+        return state.authMechanisms();
     }
 
     /** Enables quota enforcement. */
-    public void limit(QuotaMeters meters) {
+    public void enableQuotas(QuotaMeters meters) {
         quotas = Optional.of(new HttpQuotas(meters));
     }
 
@@ -86,7 +89,7 @@ public final class HttpServerState {
     }
 
     /** Enables auditing of requests and logins. */
-    public void note(AuditLog trail) {
+    public void enableAudit(AuditLog trail) {
         audit = new HttpAudit(trail);
     }
 

@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
 /** The TLS configuration of the HTTP port, in the form that Vert.x requires. Immutable. */
 public final class HttpTls {
     private final ServerSSLOptions options;
-    private final PrincipalMapping names;
+    private final PrincipalMapping principalMapping;
 
     /**
      * Creates the configuration.
@@ -28,12 +28,12 @@ public final class HttpTls {
      */
     public HttpTls(TlsSettings settings, LoadedKeys keys, UnaryOperator<CertificateException> forEngine)
             throws UnusableKeysException {
-        names = settings.names();
+        principalMapping = settings.principalMapping();
         options = new ServerSSLOptions()
-                .setClientAuth(clientAuth(settings.clients()))
+                .setClientAuth(clientAuth(settings.clientAuth()))
                 .setKeyCertOptions(KeyCertOptions.wrap(keys.keyManagers()))
                 .setEnabledSecureTransportProtocols(new LinkedHashSet<>(settings.protocols()));
-        if (settings.clients() != ClientAuthMode.NONE) {
+        if (settings.clientAuth() != ClientAuthMode.NONE) {
             options.setTrustOptions(TrustOptions.wrap(keys.trustManager(forEngine)));
         }
         settings.cipherSuites().forEach(options::addEnabledCipherSuite);
@@ -48,8 +48,8 @@ public final class HttpTls {
     }
 
     /** Returns the mapping from certificate subjects to principals. */
-    PrincipalMapping names() {
-        return names;
+    PrincipalMapping principalMapping() {
+        return principalMapping;
     }
 
     ServerSSLOptions options() {

@@ -29,10 +29,10 @@ final class HttpTokenVerifier {
     }
 
     /** Validates a token sent from this address. */
-    Future<TokenValidationResult> judge(String address, Secret token) {
-        return identityProvider.judge(context, token).compose(verdict -> {
-            if (!(verdict instanceof TokenValidationResult.Refused refused)) {
-                failures.succeeded(address);
+    Future<TokenValidationResult> validate(String address, Secret token) {
+        return identityProvider.validate(context, token).compose(verdict -> {
+            if (!(verdict instanceof TokenValidationResult.Rejected refused)) {
+                failures.recordSuccess(address);
                 return Future.succeededFuture(verdict);
             }
             log.warn(
@@ -41,13 +41,13 @@ final class HttpTokenVerifier {
                     refused.user(),
                     refused.reason());
             Promise<TokenValidationResult> late = Promise.promise();
-            context.owner().setTimer(Math.max(1, failures.failed(address)), timer -> late.complete(refused));
+            context.owner().setTimer(Math.max(1, failures.recordFailure(address)), timer -> late.complete(refused));
             return late.future();
         });
     }
 
     /** Returns the user of a valid token. */
-    AuthenticatedUser visitor(TokenOwner owner) {
-        return new AuthenticatedUser(owner.name(), owner.groups(), () -> identityProvider.counts(owner));
+    AuthenticatedUser authenticatedUser(TokenOwner owner) {
+        return new AuthenticatedUser(owner.name(), owner.groups(), () -> identityProvider.isStillValid(owner));
     }
 }

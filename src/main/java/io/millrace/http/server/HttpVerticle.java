@@ -49,7 +49,7 @@ public final class HttpVerticle extends VerticleBase {
     private final HttpConfig config;
     private final Optional<HttpTls> tls;
     private final HostGuard hosts;
-    private final HttpServerState gate;
+    private final HttpServerState serverState;
     private final HttpMemory memory;
     private final FailedLogins failures = new FailedLogins(SystemClock.INSTANCE, FAILURE_DELAY_MS);
     private @Nullable HttpServer server;
@@ -57,11 +57,11 @@ public final class HttpVerticle extends VerticleBase {
     private @Nullable Router openRouter;
     private @Nullable RouteTable openRoutes;
 
-    public HttpVerticle(HttpConfig config, Optional<HttpTls> tls, HttpServerState gate, HttpMemory memory) {
+    public HttpVerticle(HttpConfig config, Optional<HttpTls> tls, HttpServerState serverState, HttpMemory memory) {
         this.config = config;
         this.tls = tls;
         this.hosts = new HostGuard(config);
-        this.gate = gate;
+        this.serverState = serverState;
         this.memory = memory;
     }
 
@@ -82,8 +82,8 @@ public final class HttpVerticle extends VerticleBase {
         closedRouter = closedRouter();
         HttpServer listening = vertx.createHttpServer(options)
                 .requestHandler(this::handle)
-                .invalidRequestHandler(this::refuseMalformed)
-                .exceptionHandler(HttpVerticle::tellOfFailure);
+                .invalidRequestHandler(this::rejectMalformed)
+                .exceptionHandler(HttpVerticle::logConnectionFailure);
         server = listening;
         String host = config.host().isEmpty() ? EVERY_INTERFACE : config.host();
         int port = config.port() == 0 && config.instances() > 1 ? SHARED_RANDOM_PORT : config.port();
@@ -96,12 +96,12 @@ public final class HttpVerticle extends VerticleBase {
     }
 
     /** Logs a failure that occurs before any request. TLS handshake failures are already logged in more detail. */
-    private static void tellOfFailure(Throwable cause) {
+    private static void logConnectionFailure(Throwable cause) {
         log.debug("Failed to establish an HTTP connection: {}", cause.toString());
     }
 
     /** Makes all instances on this port use new keys for new connections. */
-    public Future<?> renew(HttpTls keys) {
+    public Future<?> reloadTls(HttpTls keys) {
         return Objects.requireNonNull(server, "not started").updateSSLOptions(keys.options(), true);
     }
 
@@ -112,26 +112,26 @@ public final class HttpVerticle extends VerticleBase {
 
     private void handle(HttpServerRequest request) {
         RequestDrainer.after(vertx, request, RequestDrainer.BOUNDS);
-        Optional<Problem> refused = TargetGuard.complaint(request).or(() -> hosts.complaint(request));
+        Optional<Problem> refused = TargetGuard.rejection(request).or(() -> hosts.rejection(request));
         if (refused.isPresent()) {
-            refuse(request, refused.get());
+            reject(request, refused.get());
             return;
         }
-        CrossSiteGuard.protect(request.response());
-        Optional<RouteTable> routes = gate.routes();
+        CrossSiteGuard.addSecurityHeaders(request.response());
+        Optional<RouteTable> routes = serverState.routes();
         Router router = routes.isPresent() ? routerOf(routes.get()) : Objects.requireNonNull(closedRouter);
         router.handle(NormalizedRequest.of(request));
     }
 
-    private void refuseMalformed(HttpServerRequest request) {
+    private void rejectMalformed(HttpServerRequest request) {
         RequestDrainer.after(vertx, request, RequestDrainer.BOUNDS);
-        refuse(request, MalformedRequests.complaint(request, MAX_TARGET_BYTES, MAX_HEADER_BYTES));
+        reject(request, MalformedRequests.problemFor(request, MAX_TARGET_BYTES, MAX_HEADER_BYTES));
     }
 
     /** Responds and accepts no more requests on this connection, because the rest of this one may still be arriving. */
-    private static void refuse(HttpServerRequest request, Problem problem) {
-        CrossSiteGuard.protect(request.response());
-        ClosingResponse.of(request.response())
+    private static void reject(HttpServerRequest request, Problem problem) {
+        CrossSiteGuard.addSecurityHeaders(request.response());
+        ClosingResponse.mark(request.response())
                 .setStatusCode(problem.code().status())
                 .putHeader("Content-Type", Problem.MEDIA_TYPE)
                 .end(problem.toReply().body());
@@ -143,9 +143,9 @@ public final class HttpVerticle extends VerticleBase {
             return ready;
         }
         Router made = Router.router(vertx);
-        new HealthRoutes(gate, config.login()).addTo(made);
-        if (config.login()) {
-            addLogin(made, gate.users().orElseThrow());
+        new HealthRoutes(serverState, config.authenticationRequired()).addTo(made);
+        if (config.authenticationRequired()) {
+            addLogin(made, serverState.authMechanisms().orElseThrow());
         } else {
             SessionRoutes.addOpenTo(made);
         }
@@ -154,9 +154,9 @@ public final class HttpVerticle extends VerticleBase {
                         memory,
                         config.maxBodyBytes(),
                         config.readOnly(),
-                        gate.access(),
-                        gate.quotas(),
-                        gate.audit())
+                        serverState.access(),
+                        serverState.quotas(),
+                        serverState.audit())
                 .addTo(made, routes);
         openRouter = made;
         openRoutes = routes;
@@ -165,36 +165,39 @@ public final class HttpVerticle extends VerticleBase {
 
     private void addLogin(Router router, HttpAuthMechanisms users) {
         HttpPasswordVerifier passwords = new HttpPasswordVerifier(context, users.passwords(), failures);
-        BrowserSessions sessions =
-                new BrowserSessions(users.sessions(), users.signIn().map(way -> users.guests()), users.ending());
-        users.signIn()
-                .ifPresent(way -> new SignInRoutes(context, way, sessions, users.secret(), gate.audit()).addTo(router));
+        BrowserSessions sessions = new BrowserSessions(
+                users.sessions(), users.loginFlow().map(way -> users.oidcSessions()), users.revoker());
+        users.loginFlow()
+                .ifPresent(way ->
+                        new SignInRoutes(context, way, sessions, users.secret(), serverState.audit()).addTo(router));
         new SessionRoutes(
                         vertx,
                         memory,
                         passwords,
                         sessions,
                         users.secret(),
-                        users.signIn().map(OidcLoginFlow::host),
-                        gate.audit())
+                        users.loginFlow().map(OidcLoginFlow::host),
+                        serverState.audit())
                 .addTo(router);
         Set<String> open = config.metricsOpen() ? Set.of("/metrics") : Set.of();
-        Optional<HttpTokenVerifier> tokens =
-                users.issuer().map(identityProvider -> new HttpTokenVerifier(context, identityProvider, failures));
-        router.route().handler(new HttpAuthenticator(users, passwords, tokens, sessions, tls, open, gate.audit()));
+        Optional<HttpTokenVerifier> tokens = users.identityProvider()
+                .map(identityProvider -> new HttpTokenVerifier(context, identityProvider, failures));
+        router.route()
+                .handler(new HttpAuthenticator(users, passwords, tokens, sessions, tls, open, serverState.audit()));
     }
 
     private Router closedRouter() {
         Router router = Router.router(vertx);
-        new HealthRoutes(gate, config.login()).addTo(router);
-        router.route().handler(this::notYet);
+        new HealthRoutes(serverState, config.authenticationRequired()).addTo(router);
+        router.route().handler(this::rejectNotReady);
         return router;
     }
 
-    private void notYet(RoutingContext context) {
+    private void rejectNotReady(RoutingContext context) {
         Problem problem = new Problem(
                 ProblemCode.NOT_READY,
-                "The broker is not ready: " + gate.health().get(0).detail() + ". Poll /ready to check its readiness.");
+                "The broker is not ready: " + serverState.health().get(0).detail()
+                        + ". Poll /ready to check its readiness.");
         context.response()
                 .setStatusCode(problem.code().status())
                 .putHeader("Content-Type", Problem.MEDIA_TYPE)

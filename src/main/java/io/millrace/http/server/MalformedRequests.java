@@ -11,7 +11,7 @@ import io.vertx.core.http.HttpServerRequest;
 final class MalformedRequests {
     private MalformedRequests() {}
 
-    static Problem complaint(HttpServerRequest request, int maxTargetBytes, int maxHeaderBytes) {
+    static Problem problemFor(HttpServerRequest request, int maxTargetBytes, int maxHeaderBytes) {
         Throwable cause = request.decoderResult().cause();
         if (cause instanceof TooLongHttpLineException) {
             return new Problem(
@@ -28,6 +28,6 @@ final class MalformedRequests {
         return new Problem(
                 ProblemCode.BAD_REQUEST,
                 "Malformed HTTP/1.1 request: "
-                        + EmbeddedMessage.ended(cause == null ? "it cannot be parsed" : cause.getMessage()));
+                        + EmbeddedMessage.asSentence(cause == null ? "it cannot be parsed" : cause.getMessage()));
     }
 }

@@ -26,12 +26,12 @@ final class NormalizedRequest extends HttpServerRequestWrapper {
      * {@link TargetGuard}.
      */
     static HttpServerRequest of(HttpServerRequest request) {
-        String plain = plain(request.path());
+        String plain = normalize(request.path());
         boolean isPlain = plain.equals(request.path()) && request.uri().startsWith("/");
         return isPlain ? request : new NormalizedRequest(request, plain);
     }
 
-    static String plain(String path) {
+    static String normalize(String path) {
         String normal = RFC3986.normalizePath(path);
         return normal.length() > 1 && normal.endsWith("/") ? normal.substring(0, normal.length() - 1) : normal;
     }

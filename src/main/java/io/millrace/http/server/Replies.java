@@ -30,7 +30,7 @@ final class Replies {
         response.putHeader("Cache-Control", "no-store");
         if (reply.status() == ProblemCode.BODY_TOO_LARGE.status()
                 || reply.status() == ProblemCode.BODY_TOO_SLOW.status()) {
-            ClosingResponse.of(response);
+            ClosingResponse.mark(response);
         }
         return reply.mediaType().isEmpty()
                 ? response.end()
@@ -38,13 +38,13 @@ final class Replies {
     }
 
     /** Responds without waiting for the rest of the request body. */
-    static void refuseEarly(RoutingContext context, Problem problem, ErrorFormat errorFormat) {
-        write(ClosingResponse.of(context.response()), problem.toReply(errorFormat));
+    static void rejectEarly(RoutingContext context, Problem problem, ErrorFormat errorFormat) {
+        write(ClosingResponse.mark(context.response()), problem.toReply(errorFormat));
     }
 
     static void methodNotAllowed(RoutingContext context, String path, RouteTable table) {
         if (isWriteToTable(context.request())) {
-            refuseWrite(context);
+            rejectWrite(context);
             return;
         }
         Set<String> allowed = new TreeSet<>();
@@ -59,13 +59,13 @@ final class Replies {
             }
         }
         context.response().putHeader("Allow", String.join(", ", allowed));
-        refuseEarly(
+        rejectEarly(
                 context,
                 new Problem(
                         ProblemCode.METHOD_NOT_ALLOWED,
                         context.request().method() + " is not allowed on "
                                 + context.request().path() + ". Allowed methods: " + String.join(", ", allowed) + "."),
-                dialectOf(context.request()));
+                errorFormatOf(context.request()));
     }
 
     /** Engines attempt table writes in several ways, and show the response to their users. */
@@ -75,34 +75,34 @@ final class Replies {
                 && !request.method().equals(HttpMethod.HEAD);
     }
 
-    private static void refuseWrite(RoutingContext context) {
+    private static void rejectWrite(RoutingContext context) {
         context.response().putHeader("Allow", "GET, HEAD");
-        refuseEarly(
+        rejectEarly(
                 context,
                 new Problem(
                         ProblemCode.METHOD_NOT_ALLOWED,
                         "Tables are read-only. To add rows, produce to the topic. To add columns, evolve its schema."
                                 + " To enable a table, run: millrace topic alter NAME -c table.enable=true. To drop a table,"
                                 + " run: millrace table drop NAME."),
-                dialectOf(context.request()));
+                errorFormatOf(context.request()));
     }
 
     static void notFound(RoutingContext context) {
         if (isWriteToTable(context.request())) {
-            refuseWrite(context);
+            rejectWrite(context);
             return;
         }
-        refuseEarly(
+        rejectEarly(
                 context,
                 new Problem(
                         ProblemCode.NO_SUCH_ROUTE,
                         "No route matches " + context.request().path()
                                 + ". See /openapi.json for the available routes."),
-                dialectOf(context.request()));
+                errorFormatOf(context.request()));
     }
 
     /** Without a route, only the body can identify a Strimzi bridge client. */
-    private static ErrorFormat dialectOf(HttpServerRequest request) {
+    private static ErrorFormat errorFormatOf(HttpServerRequest request) {
         String body = request.getHeader("Content-Type");
         return ErrorFormat.ofPath(request.path())
                 .orElseGet(() ->

@@ -17,7 +17,7 @@ import java.util.List;
  * response ends.
  */
 final class RequestBodyReader {
-    private static final long PATIENCE_MS = 30_000;
+    private static final long TIMEOUT_MS = 30_000;
     private static final int MIN_CHUNK_BYTES = 1 << 10;
 
     /** Until it is answered, a request also holds its parsed body and the record batches made of it. */
@@ -32,7 +32,7 @@ final class RequestBodyReader {
     /** Concatenated at the end, because a growing buffer could use twice the memory accounted for. */
     private final List<Buffer> chunks = new ArrayList<>();
 
-    private int takenBytes;
+    private int reservedBytes;
     private long decodedBytes;
 
     RequestBodyReader(Vertx vertx, HttpServerRequest request, HttpMemory memory, int maxBytes) {
@@ -48,11 +48,11 @@ final class RequestBodyReader {
      */
     Future<Buffer> read() {
         long timer = vertx.setTimer(
-                PATIENCE_MS,
-                expired -> refuse(
+                TIMEOUT_MS,
+                expired -> reject(
                         ProblemCode.BODY_TOO_SLOW,
-                        "The complete request body was not received within " + PATIENCE_MS / 1000 + " s."));
-        request.exceptionHandler(broken -> refuse(
+                        "The complete request body was not received within " + TIMEOUT_MS / 1000 + " s."));
+        request.exceptionHandler(broken -> reject(
                         ProblemCode.BAD_REQUEST,
                         "The request body is truncated or has invalid HTTP framing: " + broken.getMessage()))
                 .endHandler(end -> read.tryComplete(join()))
@@ -64,18 +64,18 @@ final class RequestBodyReader {
         if (read.future().isComplete()) {
             return; // Already rejected, so the rest is discarded.
         }
-        if (takenBytes + chunk.length() > maxBytes) {
-            refuse(
+        if (reservedBytes + chunk.length() > maxBytes) {
+            reject(
                     ProblemCode.BODY_TOO_LARGE,
                     "The request body is larger than http.max.body.bytes (" + maxBytes
                             + "). Split it into several requests, or send it as NDJSON.");
-        } else if (takenBytes + chunk.length() <= HttpMemory.SMALL_BYTES
-                ? memory.takeSmall(chunk.length())
-                : memory.take(chunk.length())) {
-            takenBytes += chunk.length();
+        } else if (reservedBytes + chunk.length() <= HttpMemory.SMALL_BYTES
+                ? memory.tryReserveSmall(chunk.length())
+                : memory.tryReserve(chunk.length())) {
+            reservedBytes += chunk.length();
             keep(chunk);
         } else {
-            refuse(
+            reject(
                     ProblemCode.OUT_OF_MEMORY,
                     "In-flight requests have reached the http.max.buffered.bytes limit. Retry shortly.");
         }
@@ -97,20 +97,20 @@ final class RequestBodyReader {
         chunks.clear();
         if (body.length() > HttpMemory.SMALL_BYTES) {
             decodedBytes = (long) DECODED_FACTOR * body.length();
-            memory.hold(decodedBytes);
+            memory.forceReserve(decodedBytes);
         }
         return body;
     }
 
-    private void refuse(ProblemCode code, String detail) {
+    private void reject(ProblemCode code, String detail) {
         chunks.clear();
         read.tryFail(new RequestRejectedException(code, detail));
     }
 
     /** Releases the reserved memory. */
     void release() {
-        memory.giveBack(takenBytes + decodedBytes);
+        memory.release(reservedBytes + decodedBytes);
         decodedBytes = 0;
-        takenBytes = 0;
+        reservedBytes = 0;
     }
 }

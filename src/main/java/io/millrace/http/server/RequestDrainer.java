@@ -43,7 +43,7 @@ final class RequestDrainer {
     static void after(Vertx vertx, HttpServerRequest request, Bounds bounds) {
         Context loop = vertx.getOrCreateContext();
         request.response().bodyEndHandler(answered -> {
-            if (!request.isEnded() || ClosingResponse.is(request.response())) {
+            if (!request.isEnded() || ClosingResponse.isMarked(request.response())) {
                 loop.runOnContext(later -> new RequestDrainer(vertx, request, bounds).begin());
             }
         });
@@ -55,30 +55,30 @@ final class RequestDrainer {
             return;
         }
         boolean readable = !request.decoderResult().isFailure();
-        timer = vertx.setTimer(readable ? bounds.ms() : UNREADABLE_MS, late -> breakOff());
+        timer = vertx.setTimer(readable ? bounds.ms() : UNREADABLE_MS, late -> abort());
         request.exceptionHandler(broken -> vertx.cancelTimer(timer))
                 .endHandler(complete -> end())
-                .handler(this::throwAway)
+                .handler(this::discard)
                 .resume(); // The handler may have paused the request and abandoned it.
     }
 
-    private void throwAway(Buffer rest) {
+    private void discard(Buffer rest) {
         restBytes += rest.length();
         if (restBytes > bounds.bytes()) {
-            breakOff();
+            abort();
         }
     }
 
     private void end() {
         vertx.cancelTimer(timer);
-        if (ClosingResponse.is(response)) {
+        if (ClosingResponse.isMarked(response)) {
             request.connection().close();
         }
     }
 
-    private void breakOff() {
+    private void abort() {
         vertx.cancelTimer(timer);
-        if (ClosingResponse.hasStream(response)) {
+        if (ClosingResponse.isMultiplexed(response)) {
             response.reset(NO_ERROR);
         } else {
             request.connection().close();

@@ -29,8 +29,8 @@ final class ResponseDeliveryTracker {
         if (route.undelivered().isEmpty()) {
             return request;
         }
-        ApiRequest named = request.named(UUID.randomUUID().toString());
-        undelivered = () -> tell(route.undelivered().get(), named);
+        ApiRequest named = request.withRequestId(UUID.randomUUID().toString());
+        undelivered = () -> notifyUndelivered(route.undelivered().get(), named);
         response.closeHandler(gone -> {
             if (!response.ended()) {
                 undelivered.run();
@@ -39,7 +39,7 @@ final class ResponseDeliveryTracker {
         return named;
     }
 
-    private static void tell(ApiHandler told, ApiRequest request) {
+    private static void notifyUndelivered(ApiHandler told, ApiRequest request) {
         Future.succeededFuture(request)
                 .compose(told::handle)
                 .onFailure(unheard ->

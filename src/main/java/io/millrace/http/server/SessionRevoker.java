@@ -12,5 +12,5 @@ public interface SessionRevoker {
      * @param endMs the expiry time of that session
      * @param nowMs the current time, before which other sessions have expired anyway
      */
-    Future<Void> end(String owner, long endMs, long nowMs);
+    Future<Void> revoke(String owner, long endMs, long nowMs);
 }

@@ -63,13 +63,13 @@ final class SessionRoutes {
 
     void addTo(Router router) {
         router.route(HttpMethod.GET, PATH)
-                .handler(context -> tell(
+                .handler(context -> sendCurrentUser(
                         context,
                         new JsonObject()
                                 .put("login", true)
                                 .put(
                                         "user",
-                                        sessions.visitor(context.request())
+                                        sessions.authenticatedUser(context.request())
                                                 .map(AuthenticatedUser::user)
                                                 .orElse(null))
                                 .put("issuer", issuer.orElse(null))));
@@ -80,17 +80,17 @@ final class SessionRoutes {
     /** Adds the routes for a broker without authentication. */
     static void addOpenTo(Router router) {
         router.route(HttpMethod.GET, PATH)
-                .handler(context ->
-                        tell(context, new JsonObject().put("login", false).putNull("user")));
+                .handler(context -> sendCurrentUser(
+                        context, new JsonObject().put("login", false).putNull("user")));
     }
 
-    private static void tell(RoutingContext context, JsonObject who) {
+    private static void sendCurrentUser(RoutingContext context, JsonObject who) {
         send(context, ApiReply.json(who));
     }
 
     private void logIn(RoutingContext context) {
         HttpServerRequest request = context.request();
-        Optional<Problem> foreign = CrossSiteGuard.complaint(request);
+        Optional<Problem> foreign = CrossSiteGuard.rejection(request);
         if (foreign.isPresent()) {
             send(context, foreign.get().toReply());
             return;
@@ -110,7 +110,7 @@ final class SessionRoutes {
                 .accepts(request.remoteAddress().hostAddress(), user, Secret.of(login.getString("password", "")))
                 .compose(accepted -> accepted ? secret.get().map(true) : Future.succeededFuture(false))
                 .map(accepted -> {
-                    audit.login(request, user, "CONSOLE", accepted);
+                    audit.recordAuthentication(request, user, "CONSOLE", accepted);
                     if (!accepted || !sessions.begin(request, user)) {
                         throw new RequestRejectedException(ProblemCode.LOGIN_NEEDED, "Invalid username or password.");
                     }
@@ -144,13 +144,14 @@ final class SessionRoutes {
     }
 
     private void logOut(RoutingContext context) {
-        Optional<Problem> foreign = CrossSiteGuard.complaint(context.request());
+        Optional<Problem> foreign = CrossSiteGuard.rejection(context.request());
         if (foreign.isPresent()) {
             send(context, foreign.get().toReply());
             return;
         }
         HttpServerRequest request = context.request();
-        sessions.visitor(request).ifPresent(authenticatedUser -> audit.logout(request, authenticatedUser.user()));
+        sessions.authenticatedUser(request)
+                .ifPresent(authenticatedUser -> audit.recordLogout(request, authenticatedUser.user()));
         sessions.end(request)
                 .onSuccess(ended -> context.response().setStatusCode(NO_CONTENT).end())
                 .onFailure(failure -> {
@@ -160,7 +161,7 @@ final class SessionRoutes {
                     Problem problem = new Problem(
                             ProblemCode.NOT_READY,
                             "This browser is logged out, but the cluster could not revoke the session: "
-                                    + EmbeddedMessage.ended(failure.getMessage())
+                                    + EmbeddedMessage.asSentence(failure.getMessage())
                                     + " Any copy of the session cookie remains valid until it expires.");
                     send(context, problem.toReply());
                 });

@@ -28,15 +28,15 @@ import org.slf4j.LoggerFactory;
 final class SignInRoutes {
     private static final Logger log = LoggerFactory.getLogger(SignInRoutes.class);
     private static final String BEGIN = "/console/login/issuer";
-    private static final String BACK = "/console/login/issuer/back";
+    private static final String CALLBACK = "/console/login/issuer/back";
     private static final String PAGE = "/console/login?to=";
     private static final String HOW = "CONSOLE";
     private static final int SEE_OTHER = 303;
     /** The maximum length of the return URL stored in the cookie. */
-    private static final int MAX_WAY = 2_000;
+    private static final int MAX_RETURN_URL_LENGTH = 2_000;
 
     private final Context context;
-    private final OidcLoginFlow issuer;
+    private final OidcLoginFlow loginFlow;
     private final BrowserSessions sessions;
     private final Supplier<Future<Void>> secret;
     private final HttpAudit audit;
@@ -44,12 +44,12 @@ final class SignInRoutes {
     /** @param secret creates the shared cluster secret that signs sessions, if it does not exist yet */
     SignInRoutes(
             Context context,
-            OidcLoginFlow issuer,
+            OidcLoginFlow loginFlow,
             BrowserSessions sessions,
             Supplier<Future<Void>> secret,
             HttpAudit audit) {
         this.context = context;
-        this.issuer = issuer;
+        this.loginFlow = loginFlow;
         this.sessions = sessions;
         this.secret = secret;
         this.audit = audit;
@@ -57,34 +57,34 @@ final class SignInRoutes {
 
     void addTo(Router router) {
         router.route(HttpMethod.GET, BEGIN).handler(this::begin);
-        router.route(HttpMethod.GET, BACK).handler(this::back);
+        router.route(HttpMethod.GET, CALLBACK).handler(this::handleCallback);
     }
 
     private void begin(RoutingContext routing) {
         HttpServerRequest request = routing.request();
         LoginAttempt attempt = LoginAttempt.begin();
         String to = Optional.ofNullable(request.getParam("to"))
-                .filter(wanted -> wanted.length() <= MAX_WAY)
+                .filter(wanted -> wanted.length() <= MAX_RETURN_URL_LENGTH)
                 .orElse("/");
         secret.get()
-                .compose(shared -> issuer.page(attempt, address(request)))
+                .compose(shared -> loginFlow.authorizationUrl(attempt, redirectUri(request)))
                 .onSuccess(page -> {
                     sessions.attempt(request, attempt, to);
                     send(request, page);
                 })
-                .onFailure(failure -> fail(request, to, "away", SocketErrorMessages.of(failure)));
+                .onFailure(failure -> fail(request, to, "away", SocketErrorMessages.describe(failure)));
     }
 
-    private void back(RoutingContext routing) {
+    private void handleCallback(RoutingContext routing) {
         HttpServerRequest request = routing.request();
-        Optional<BrowserSessions.Attempt> begun = sessions.attempt(request);
+        Optional<BrowserSessions.PendingLogin> begun = sessions.attempt(request);
         String code = request.getParam("code");
         String state = request.getParam("state");
         if (begun.isEmpty() || !begun.get().attempt().state().equals(state)) {
             fail(request, "/", "late", "the login was not started in this browser, or has expired");
             return;
         }
-        String to = begun.get().to();
+        String to = begun.get().returnUrl();
         if (code == null) {
             fail(
                     request,
@@ -94,23 +94,24 @@ final class SignInRoutes {
                             + request.getParam("error_description"));
             return;
         }
-        issuer.owner(context, begun.get().attempt(), address(request), Secret.of(code))
-                .onSuccess(verdict -> settle(request, to, verdict))
-                .onFailure(failure -> fail(request, to, "away", SocketErrorMessages.of(failure)));
+        loginFlow
+                .exchangeCode(context, begun.get().attempt(), redirectUri(request), Secret.of(code))
+                .onSuccess(verdict -> completeLogin(request, to, verdict))
+                .onFailure(failure -> fail(request, to, "away", SocketErrorMessages.describe(failure)));
     }
 
-    private void settle(HttpServerRequest request, String to, TokenValidationResult verdict) {
-        if (verdict instanceof TokenValidationResult.Refused refused) {
-            audit.login(request, refused.user(), HOW, refused.reason());
+    private void completeLogin(HttpServerRequest request, String to, TokenValidationResult verdict) {
+        if (verdict instanceof TokenValidationResult.Rejected refused) {
+            audit.recordAuthentication(request, refused.user(), HOW, refused.reason());
             fail(request, to, "refused", "the token was rejected: " + refused.reason());
         } else if (verdict instanceof TokenValidationResult.Accepted accepted) {
-            letIn(request, to, accepted.owner());
+            startSession(request, to, accepted.owner());
         }
     }
 
-    private void letIn(HttpServerRequest request, String to, TokenOwner owner) {
-        audit.login(request, owner.name(), HOW, "");
-        if (sessions.begin(request, owner, issuer.sessionMs())) {
+    private void startSession(HttpServerRequest request, String to, TokenOwner owner) {
+        audit.recordAuthentication(request, owner.name(), HOW, "");
+        if (sessions.begin(request, owner, loginFlow.sessionMs())) {
             send(request, PAGE + encoded(to));
         } else {
             fail(
@@ -122,8 +123,8 @@ final class SignInRoutes {
     }
 
     /** Returns the redirect URI for the identity provider, which is always one of this broker's pages. */
-    private String address(HttpServerRequest request) {
-        return issuer.origin().orElseGet(() -> request.scheme() + "://" + request.authority()) + BACK;
+    private String redirectUri(HttpServerRequest request) {
+        return loginFlow.origin().orElseGet(() -> request.scheme() + "://" + request.authority()) + CALLBACK;
     }
 
     private static void fail(HttpServerRequest request, String to, String word, String reason) {

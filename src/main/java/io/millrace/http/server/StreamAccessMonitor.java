@@ -24,32 +24,32 @@ final class StreamAccessMonitor {
     private static final Logger log = LoggerFactory.getLogger(StreamAccessMonitor.class);
 
     /** How long a stream may outlive the ACL that authorized it. */
-    private static final long EVERY_MS = 1_000;
+    private static final long CHECK_INTERVAL_MS = 1_000;
 
     private static final int SWITCHED = 101;
 
     private final Vertx vertx;
     private final RoutingContext context;
-    private final Supplier<Optional<String>> obstacle;
+    private final Supplier<Optional<String>> denialReason;
 
-    private StreamAccessMonitor(Vertx vertx, RoutingContext context, Supplier<Optional<String>> obstacle) {
+    private StreamAccessMonitor(Vertx vertx, RoutingContext context, Supplier<Optional<String>> denialReason) {
         this.vertx = vertx;
         this.context = context;
-        this.obstacle = obstacle;
+        this.denialReason = denialReason;
     }
 
-    /** Starts monitoring a stream. {@code obstacle} returns why the client is no longer authorized. */
-    static void begin(Vertx vertx, RoutingContext context, Supplier<Optional<String>> obstacle) {
-        StreamAccessMonitor watch = new StreamAccessMonitor(vertx, context, obstacle);
-        vertx.setPeriodic(EVERY_MS, watch::look);
+    /** Starts monitoring a stream. {@code denialReason} returns why the client is no longer authorized. */
+    static void begin(Vertx vertx, RoutingContext context, Supplier<Optional<String>> denialReason) {
+        StreamAccessMonitor watch = new StreamAccessMonitor(vertx, context, denialReason);
+        vertx.setPeriodic(CHECK_INTERVAL_MS, watch::check);
     }
 
-    private void look(long timer) {
+    private void check(long timer) {
         if (isOver()) {
             vertx.cancelTimer(timer);
             return;
         }
-        obstacle.get().ifPresent(why -> {
+        denialReason.get().ifPresent(why -> {
             vertx.cancelTimer(timer);
             log.info(
                     "Closing stream {} {}: {}",

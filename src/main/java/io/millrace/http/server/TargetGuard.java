@@ -10,22 +10,23 @@ final class TargetGuard {
     private TargetGuard() {}
 
     /** Returns the error in a request's target, or empty if it is valid. */
-    static Optional<Problem> complaint(HttpServerRequest request) {
+    static Optional<Problem> rejection(HttpServerRequest request) {
         if (request.authority() == null) {
-            return refused("The request has no Host header, which HTTP/1.1 requires.");
+            return invalidTarget("The request has no Host header, which HTTP/1.1 requires.");
         }
         String path = request.path();
         if (path == null || !path.startsWith("/")) {
-            return refused("The request target '" + request.uri() + "' is not a path. It must start with a slash.");
+            return invalidTarget(
+                    "The request target '" + request.uri() + "' is not a path. It must start with a slash.");
         }
         return hasBrokenEscape(request.uri())
-                ? refused(
+                ? invalidTarget(
                         "The URI " + request.uri()
                                 + " contains a '%' that is not followed by two hexadecimal digits. Encode a percent sign as %25.")
                 : Optional.empty();
     }
 
-    private static Optional<Problem> refused(String detail) {
+    private static Optional<Problem> invalidTarget(String detail) {
         return Optional.of(new Problem(ProblemCode.BAD_REQUEST, detail));
     }
 

@@ -19,9 +19,9 @@ final class Backlog {
     }
 
     /** Counts bytes that are about to be written. Returns false if there is no memory for them. */
-    boolean take(long wantedBytes) {
+    boolean tryReserve(long wantedBytes) {
         if (bytes + wantedBytes > FREE_BYTES) {
-            if (!memory.takeForStream(wantedBytes)) {
+            if (!memory.tryReserveForStream(wantedBytes)) {
                 return false;
             }
             countedBytes += wantedBytes;
@@ -36,7 +36,7 @@ final class Backlog {
 
     /** Called when the client has read everything or disconnected. */
     void clear() {
-        memory.giveBackOutput(countedBytes);
+        memory.releaseOutput(countedBytes);
         bytes = 0;
         countedBytes = 0;
     }

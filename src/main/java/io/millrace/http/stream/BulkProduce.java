@@ -1,6 +1,5 @@
 package io.millrace.http.stream;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.text.UnreadableTextException;
 import io.millrace.common.text.Utf8Transcoder;
 import io.millrace.http.BodyCharset;
@@ -12,6 +11,7 @@ import io.millrace.http.RequestRejectedException;
 import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.http.records.RecordParser;
 import io.millrace.http.records.RecordProducer;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
@@ -36,10 +36,10 @@ final class BulkProduce {
     private final int maxLineBytes;
     private final LineSplitter splitter;
     private final Utf8Transcoder text;
-    private final ArrayDeque<LineGroup> underWay = new ArrayDeque<>();
-    private LineGroup gathering = new LineGroup();
+    private final ArrayDeque<LineGroup> inFlight = new ArrayDeque<>();
+    private LineGroup currentGroup = new LineGroup();
     /** Whether any line has produced a result. */
-    private boolean answerable;
+    private boolean hasResults;
 
     private boolean inputEnded;
     private boolean closed;
@@ -71,7 +71,7 @@ final class BulkProduce {
     /** Starts handling the request. The reserved memory is released when the stream ends. */
     void begin(int reservedBytes) {
         response.setChunked(true).putHeader("Content-Type", MediaTypes.NDJSON).putHeader("Cache-Control", "no-store");
-        response.drainHandler(drained -> pace());
+        response.drainHandler(drained -> applyBackpressure());
         response.exceptionHandler(broken -> closed = true);
         request.exceptionHandler(broken -> closed = true);
         request.handler(this::read).endHandler(end -> finish());
@@ -84,7 +84,7 @@ final class BulkProduce {
         closed = true;
         if (!released) {
             released = true;
-            memory.giveBack(reservedBytes);
+            memory.release(reservedBytes);
         }
     }
 
@@ -94,51 +94,49 @@ final class BulkProduce {
         }
         try {
             if (!splitter.feed(text.next(chunk.getBytes()), this::line)) {
-                giveUp(
+                abort(
                         ProblemCode.RECORD_TOO_LARGE,
                         "A line is longer than " + maxLineBytes + " bytes. The rest of the request body is ignored.");
                 return;
             }
         } catch (UnreadableTextException unreadable) {
-            giveUp(unreadable);
+            abort(unreadable);
             return;
         }
-        if (underWay.isEmpty()) {
+        if (inFlight.isEmpty()) {
             send(); // A client that awaits each result before its next line gets it promptly. Under load, groups grow
             // instead.
         }
-        pace();
+        applyBackpressure();
     }
 
     /** Stops accepting input because the client is no longer authorized to write. */
-    void forbid(String why) {
+    void abortUnauthorized(String why) {
         if (!inputEnded && !closed) {
-            giveUp(ProblemCode.NOT_ALLOWED, why);
+            abort(ProblemCode.NOT_ALLOWED, why);
         }
     }
 
-    private void giveUp(UnreadableTextException unreadable) {
-        giveUp(
-                ProblemCode.BAD_REQUEST,
-                "Failed to read the rest of the request body: " + unreadable.getMessage() + ".");
+    private void abort(UnreadableTextException unreadable) {
+        abort(ProblemCode.BAD_REQUEST, "Failed to read the rest of the request body: " + unreadable.getMessage() + ".");
     }
 
     /** Stops reading. Earlier lines are still produced and acknowledged. */
-    private void giveUp(ProblemCode code, String detail) {
-        answerable = true;
-        gathering.add(new Problem(code, detail));
+    private void abort(ProblemCode code, String detail) {
+        hasResults = true;
+        currentGroup.add(new Problem(code, detail));
         inputEnded = true;
         send();
     }
 
     private void line(byte[] bytes, int from, int length, long number) {
-        answerable = true;
+        hasResults = true;
         try {
-            gathering.add(RecordParser.line(bytes, from, length, format, number), length);
+            currentGroup.add(RecordParser.line(bytes, from, length, format, number), length);
         } catch (RequestRejectedException refused) {
-            gathering.add(refused.problem());
+            currentGroup.add(refused.problem());
         }
-        if (gathering.isFull()) {
+        if (currentGroup.isFull()) {
             send();
         }
     }
@@ -150,19 +148,19 @@ final class BulkProduce {
                 splitter.feed(text.end(), this::line);
                 splitter.end(this::line);
             } catch (UnreadableTextException unreadable) {
-                giveUp(unreadable);
+                abort(unreadable);
             }
         }
-        if (!answerable && gathering.isEmpty() && !closed) {
-            refuseNothing();
+        if (!hasResults && currentGroup.isEmpty() && !closed) {
+            rejectEmptyBody();
             return;
         }
         send();
-        answer();
+        writeResults();
     }
 
     /** A body without lines is a client error. No part of the response has been written yet. */
-    private void refuseNothing() {
+    private void rejectEmptyBody() {
         closed = true;
         Problem problem = new Problem(
                 ProblemCode.UNPROCESSABLE,
@@ -173,38 +171,38 @@ final class BulkProduce {
     }
 
     private void send() {
-        if (gathering.isEmpty() || closed) {
+        if (currentGroup.isEmpty() || closed) {
             return;
         }
-        LineGroup group = gathering;
-        gathering = new LineGroup();
-        underWay.add(group);
-        group.produceTo(producer, topic).onComplete(done -> answer());
+        LineGroup group = currentGroup;
+        currentGroup = new LineGroup();
+        inFlight.add(group);
+        group.produceTo(producer, topic).onComplete(done -> writeResults());
     }
 
     /** Writes the completed results in input order. */
-    private void answer() {
-        while (!underWay.isEmpty() && underWay.peek().isDone()) {
-            Buffer lines = underWay.remove().answers();
+    private void writeResults() {
+        while (!inFlight.isEmpty() && inFlight.peek().isDone()) {
+            Buffer lines = inFlight.remove().resultLines();
             if (!closed) {
                 response.write(lines);
             }
         }
-        if (underWay.isEmpty()) {
+        if (inFlight.isEmpty()) {
             send();
         }
-        if (underWay.isEmpty() && inputEnded && !closed) {
+        if (inFlight.isEmpty() && inputEnded && !closed) {
             closed = true;
             response.end();
         }
-        pace();
+        applyBackpressure();
     }
 
-    private void pace() {
+    private void applyBackpressure() {
         if (closed || inputEnded) {
             return;
         }
-        if (underWay.size() >= MAX_GROUPS || response.writeQueueFull()) {
+        if (inFlight.size() >= MAX_GROUPS || response.writeQueueFull()) {
             request.pause();
         } else {
             request.resume();

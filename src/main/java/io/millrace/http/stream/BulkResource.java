@@ -50,21 +50,21 @@ public final class BulkResource {
                             + embedded.mediaType() + ".");
         }
         int reservedBytes = BulkProduce.reservedBytes(maxLineBytes);
-        memory.requireTaken(reservedBytes);
+        memory.reserveOrReject(reservedBytes);
         HttpServerRequest request = context.request().pause();
         String name = context.pathParam("topic");
-        CallerPermissions callerPermissions = StreamRoute.rights(context);
+        CallerPermissions callerPermissions = StreamRoute.permissions(context);
         Future.succeededFuture()
-                .compose(read -> topics.find(name, () -> callerPermissions.requireCreation(name)))
+                .compose(read -> topics.findOrCreate(name, () -> callerPermissions.requireCreation(name)))
                 .map(Problems::valueOf)
                 .map(topic -> new BulkProduce(request, producer, topic, embedded, memory, maxLineBytes))
                 .onSuccess(stream -> {
-                    context.put(StreamRoute.END, (Consumer<String>) stream::forbid);
+                    context.put(StreamRoute.END, (Consumer<String>) stream::abortUnauthorized);
                     stream.begin(reservedBytes);
                     request.resume();
                 })
                 .onFailure(failure -> {
-                    memory.giveBack(reservedBytes);
+                    memory.release(reservedBytes);
                     context.fail(failure);
                 });
     }

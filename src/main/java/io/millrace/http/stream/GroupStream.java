@@ -34,9 +34,9 @@ final class GroupStream {
      * The keep-alive interval. It prevents the consumer from expiring as if its broker had failed, even while the
      * client is behind.
      */
-    private static final long TOUCH_MS = 10_000;
+    private static final long KEEP_ALIVE_MS = 10_000;
     /** Transient errors, after which the stream rejoins. */
-    private static final Set<Integer> PASSING = Set.of(
+    private static final Set<Integer> TRANSIENT_ERRORS = Set.of(
             ProblemCode.CONSUMER_NOT_FOUND.code(),
             ProblemCode.NO_COORDINATOR.code(),
             ProblemCode.NO_LEADER.code(),
@@ -57,10 +57,10 @@ final class GroupStream {
     /** The name of the current consumer, or empty until it has joined. */
     private String name = "";
     /** A previous consumer that must leave the group to free its partitions, or empty if there is none. */
-    private String former = "";
+    private String previousName = "";
 
     private final Backlog backlog;
-    private long touches = -1;
+    private long keepAliveTimer = -1;
     private boolean reading;
     private boolean ended;
 
@@ -88,10 +88,10 @@ final class GroupStream {
 
     void begin() {
         sink.onDrain(this::read);
-        touches = vertx.setPeriodic(TOUCH_MS, due -> {
+        keepAliveTimer = vertx.setPeriodic(KEEP_ALIVE_MS, due -> {
             if (!name.isEmpty()) {
                 consumers
-                        .touch(groupId, name)
+                        .keepAlive(groupId, name)
                         .onFailure(unheard ->
                                 log.debug("Failed to keep the consumer of a stream alive: {}", unheard.getMessage()));
             }
@@ -103,7 +103,7 @@ final class GroupStream {
     boolean end() {
         boolean first = !ended;
         ended = true;
-        vertx.cancelTimer(touches);
+        vertx.cancelTimer(keepAliveTimer);
         backlog.clear();
         if (first) {
             giveUp();
@@ -115,7 +115,7 @@ final class GroupStream {
 
     /** Uncommitted records are read again by the partitions' next owner. */
     private void giveUp() {
-        former = name.isEmpty() ? former : name;
+        previousName = name.isEmpty() ? previousName : name;
         name = "";
     }
 
@@ -124,16 +124,16 @@ final class GroupStream {
      * timeout.
      */
     private Future<Void> leave() {
-        if (former.isEmpty()) {
+        if (previousName.isEmpty()) {
             return Future.succeededFuture();
         }
-        String left = former;
-        return answered(consumers.delete(groupId, left))
+        String left = previousName;
+        return awaitReply(consumers.delete(groupId, left))
                 .recover(failure -> codeOf(failure) == ProblemCode.CONSUMER_NOT_FOUND.code()
                         ? Future.succeededFuture(ApiReply.noContent())
                         : Future.failedFuture(failure))
                 .map(gone -> {
-                    former = "";
+                    previousName = "";
                     return null;
                 });
     }
@@ -142,12 +142,12 @@ final class GroupStream {
         if (ended) {
             return;
         }
-        leave().compose(free -> answered(consumers.create(groupId, settings)))
+        leave().compose(free -> awaitReply(consumers.create(groupId, settings)))
                 .compose(created -> {
                     name = created.body().toJsonObject().getString("instance_id");
-                    return answered(consumers.subscribe(groupId, name, topic));
+                    return awaitReply(consumers.subscribe(groupId, name, topic));
                 })
-                .compose(subscribed -> answered(consumers.commit(
+                .compose(subscribed -> awaitReply(consumers.commit(
                         groupId, name))) // Commits the initial offsets, so that the next owner resumes there.
                 .onSuccess(joined -> {
                     if (ended) {
@@ -157,17 +157,17 @@ final class GroupStream {
                     }
                     read();
                 })
-                .onFailure(this::joinAgain);
+                .onFailure(this::rejoin);
     }
 
     /** Returns a successful response on this stream's event loop, because consumers respond on their own. */
-    private Future<ApiReply> answered(Future<ApiReply> asked) {
+    private Future<ApiReply> awaitReply(Future<ApiReply> asked) {
         Promise<ApiReply> here = Promise.promise();
         asked.onComplete(answer -> context.runOnContext(ignored -> here.handle(answer)));
-        return here.future().compose(GroupStream::good);
+        return here.future().compose(GroupStream::requireSuccess);
     }
 
-    private static Future<ApiReply> good(ApiReply reply) {
+    private static Future<ApiReply> requireSuccess(ApiReply reply) {
         if (reply.status() < 300) {
             return Future.succeededFuture(reply);
         }
@@ -181,12 +181,12 @@ final class GroupStream {
         return Future.failedFuture(new RequestRejectedException(ProblemCode.INTERNAL, problem.getString("detail")));
     }
 
-    private void joinAgain(Throwable failure) {
+    private void rejoin(Throwable failure) {
         reading = false;
         if (ended) {
             return;
         }
-        if (!PASSING.contains(codeOf(failure))) {
+        if (!TRANSIENT_ERRORS.contains(codeOf(failure))) {
             sink.fail(String.valueOf(failure.getMessage()));
             return;
         }
@@ -208,13 +208,13 @@ final class GroupStream {
         }
         backlog.clear();
         reading = true;
-        answered(consumers.records(groupId, name, WAIT_MS, READ_BYTES))
+        awaitReply(consumers.records(groupId, name, WAIT_MS, READ_BYTES))
                 .compose(found -> send(found.body()))
                 .onSuccess(sent -> {
                     reading = false;
                     read();
                 })
-                .onFailure(this::joinAgain);
+                .onFailure(this::rejoin);
     }
 
     private Future<?> send(Buffer found) {
@@ -226,7 +226,7 @@ final class GroupStream {
             sink.keepAlive();
             return Future.succeededFuture();
         }
-        if (!backlog.take(found.length())) {
+        if (!backlog.tryReserve(found.length())) {
             // None of it is committed, so the group reads it again.
             return Future.failedFuture(new RequestRejectedException(
                     ProblemCode.RETRIABLE, "Slow streams are using a fifth of http.max.buffered.bytes."));
@@ -236,6 +236,6 @@ final class GroupStream {
             JsonObject place = record.toJsonObject();
             sent = sink.send(place.getInteger("partition") + ":" + (place.getLong("offset") + 1), record);
         }
-        return sent.compose(last -> answered(consumers.commit(groupId, name))); // Undelivered records are read again.
+        return sent.compose(last -> awaitReply(consumers.commit(groupId, name))); // Undelivered records are read again.
     }
 }

@@ -1,13 +1,13 @@
 package io.millrace.http.stream;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.Outcome;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.records.IncomingRecord;
 import io.millrace.http.records.RecordProducer;
-import io.millrace.http.records.RecordProducer.Placed;
+import io.millrace.http.records.RecordProducer.RecordLocation;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
@@ -27,7 +27,7 @@ final class LineGroup {
 
     private List<IncomingRecord> records = new ArrayList<>();
     private int sizeBytes;
-    private Future<List<Outcome<Placed>>> placed = Future.succeededFuture(List.of());
+    private Future<List<Outcome<RecordLocation>>> placed = Future.succeededFuture(List.of());
 
     void add(IncomingRecord record, int lineBytes) {
         lines.add(Optional.empty());
@@ -49,7 +49,7 @@ final class LineGroup {
     }
 
     /** Appends the records. The future completes when the results are known. */
-    Future<List<Outcome<Placed>>> produceTo(RecordProducer producer, TopicRegistration topic) {
+    Future<List<Outcome<RecordLocation>>> produceTo(RecordProducer producer, TopicRegistration topic) {
         placed = records.isEmpty() ? Future.succeededFuture(List.of()) : producer.produce(topic, records);
         records = List.of(); // Their bytes have been copied into batches.
         return placed;
@@ -60,11 +60,11 @@ final class LineGroup {
     }
 
     /** Returns one result line per input line. */
-    Buffer answers() {
+    Buffer resultLines() {
         StringBuilder text = new StringBuilder(lines.size() * 40);
-        Iterator<Outcome<Placed>> outcomes = placed.succeeded()
+        Iterator<Outcome<RecordLocation>> outcomes = placed.succeeded()
                 ? placed.result().iterator()
-                : List.<Outcome<Placed>>of().iterator();
+                : List.<Outcome<RecordLocation>>of().iterator();
         for (Optional<Problem> line : lines) {
             if (line.isPresent()) {
                 append(text, line.get());
@@ -81,15 +81,15 @@ final class LineGroup {
         return Buffer.buffer(text.toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    private static void append(StringBuilder text, Outcome<Placed> outcome) {
-        if (outcome instanceof Outcome.Done<Placed> done) {
+    private static void append(StringBuilder text, Outcome<RecordLocation> outcome) {
+        if (outcome instanceof Outcome.Done<RecordLocation> done) {
             text.append("{\"partition\":")
                     .append(done.value().partition())
                     .append(",\"offset\":")
                     .append(done.value().offset())
                     .append("}\n");
         } else {
-            append(text, Problems.of(((Outcome.Refused<Placed>) outcome).refusal()));
+            append(text, Problems.of(((Outcome.Refused<RecordLocation>) outcome).error()));
         }
     }
 

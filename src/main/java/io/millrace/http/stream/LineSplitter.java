@@ -29,10 +29,10 @@ final class LineSplitter {
      * @return false if the partial line exceeds the maximum length
      */
     boolean feed(byte[] chunk, LineHandler handler) {
-        int start = rest.length == 0 ? 0 : endBegunLine(chunk, handler);
+        int start = rest.length == 0 ? 0 : completePartialLine(chunk, handler);
         for (int index = start; index < chunk.length; index++) {
             if (chunk[index] == '\n') {
-                hand(chunk, start, index, handler);
+                emit(chunk, start, index, handler);
                 start = index + 1;
             }
         }
@@ -43,7 +43,7 @@ final class LineSplitter {
     }
 
     /** Extends the partial line from earlier chunks, completing it if possible. Returns where the next line starts. */
-    private int endBegunLine(byte[] chunk, LineHandler handler) {
+    private int completePartialLine(byte[] chunk, LineHandler handler) {
         int end = 0;
         while (end < chunk.length && chunk[end] != '\n') {
             end++;
@@ -55,17 +55,17 @@ final class LineSplitter {
             return end;
         }
         rest = NOTHING;
-        hand(line, 0, line.length, handler);
+        emit(line, 0, line.length, handler);
         return end + 1;
     }
 
     /** Emits the last line if it is unterminated. */
     void end(LineHandler handler) {
-        hand(rest, 0, rest.length, handler);
+        emit(rest, 0, rest.length, handler);
         rest = NOTHING;
     }
 
-    private void hand(byte[] bytes, int start, int end, LineHandler handler) {
+    private void emit(byte[] bytes, int start, int end, LineHandler handler) {
         lines++;
         for (int index = start; index < end; index++) {
             if (bytes[index] != ' ' && bytes[index] != '\r' && bytes[index] != '\t') {

@@ -1,12 +1,12 @@
 package io.millrace.http.stream;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.QueryParameters;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.OffsetSelector;
 import io.millrace.http.cluster.RoutedOffsets;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.service.FetchIsolation;
 import io.millrace.partition.service.PartitionRef;
 import io.vertx.core.Future;
@@ -43,10 +43,10 @@ record StreamStart(Map<Integer, Long> resumed, List<Integer> partitions, OffsetS
     /** A bare number is an offset. The {@code timestamp} parameter is a separate way to give a time. */
     private static OffsetSelector from(MultiMap query) {
         if (query.contains("timestamp")) {
-            return OffsetSelector.read("timestamp", "timestamp:" + query.get("timestamp"));
+            return OffsetSelector.parse("timestamp", "timestamp:" + query.get("timestamp"));
         }
         String from = query.contains("from") ? query.get("from") : "latest";
-        return OffsetSelector.read("from", OFFSET.matcher(from).matches() ? "offset:" + from : from);
+        return OffsetSelector.parse("from", OFFSET.matcher(from).matches() ? "offset:" + from : from);
     }
 
     /** Formats an event ID: the comma-separated {@code partition:offset} of each partition's next record. */
@@ -89,6 +89,6 @@ record StreamStart(Map<Integer, Long> resumed, List<Integer> partitions, OffsetS
         if (behind != null) {
             return Future.succeededFuture(behind);
         }
-        return from.find(offsets, place, FetchIsolation.HIGH_WATERMARK).map(Problems::valueOf);
+        return from.resolve(offsets, place, FetchIsolation.HIGH_WATERMARK).map(Problems::valueOf);
     }
 }

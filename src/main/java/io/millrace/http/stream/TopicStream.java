@@ -1,6 +1,5 @@
 package io.millrace.http.stream;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.http.HttpMemory;
@@ -16,6 +15,7 @@ import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.http.records.FetchedRecordExtractor;
 import io.millrace.http.records.OutgoingRecord;
 import io.millrace.http.records.RecordWriter;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.FetchIsolation;
@@ -117,7 +117,7 @@ final class TopicStream {
         if (ended) {
             return;
         }
-        if (missingBytes > 0 && !backlog.take(missingBytes)) { // Reading the batch again now would not help.
+        if (missingBytes > 0 && !backlog.tryReserve(missingBytes)) { // Reading the batch again now would not help.
             vertx.setTimer(PAUSE_MS, again -> await());
             return;
         }
@@ -145,13 +145,13 @@ final class TopicStream {
         if (ended) {
             return;
         }
-        if (!memory.take(foundBytes)) {
+        if (!memory.tryReserve(foundBytes)) {
             reading = false;
             vertx.setTimer(PAUSE_MS, again -> read()); // Memory is temporarily exhausted.
             return;
         }
         reads.read(command)
-                .onComplete(done -> memory.giveBack(foundBytes))
+                .onComplete(done -> memory.release(foundBytes))
                 .onSuccess(outcomes -> {
                     reading = false;
                     take(command.reads(), outcomes);
@@ -176,7 +176,7 @@ final class TopicStream {
                     sent |= send(wanted.get(index), done.value());
                 } else {
                     refused = true;
-                    giveUpIfHopeless(outcomes.get(index));
+                    failIfNotRetriable(outcomes.get(index));
                 }
             }
         } catch (RequestRejectedException unreadable) {
@@ -213,7 +213,7 @@ final class TopicStream {
         positions.put(record.partition(), record.offset() + 1); // The caller corrects it if the record is not sent.
         String id = StreamStart.write(positions);
         long eventBytes = (long) text.length() + id.length() + EVENT_BYTES;
-        stopped = backlog.bytes() > MAX_BACKLOG_BYTES || !backlog.take(eventBytes);
+        stopped = backlog.bytes() > MAX_BACKLOG_BYTES || !backlog.tryReserve(eventBytes);
         if (stopped) {
             missingBytes = eventBytes;
             return false;
@@ -222,8 +222,8 @@ final class TopicStream {
         return true;
     }
 
-    private void giveUpIfHopeless(Outcome<InMemoryFetchResult> outcome) {
-        OperationError operationError = ((Outcome.Refused<InMemoryFetchResult>) outcome).refusal();
+    private void failIfNotRetriable(Outcome<InMemoryFetchResult> outcome) {
+        OperationError operationError = ((Outcome.Refused<InMemoryFetchResult>) outcome).error();
         Problem problem = Problems.of(operationError);
         if (operationError.reason() == OperationError.Reason.RECORDS_UNREADABLE
                 || problem.code() == ProblemCode.TOPIC_NOT_FOUND

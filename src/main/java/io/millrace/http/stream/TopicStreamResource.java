@@ -3,8 +3,7 @@ package io.millrace.http.stream;
 import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.READ;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.TopicRegistration;
+import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.ProblemCode;
@@ -19,7 +18,8 @@ import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.consumers.InternalConsumerClient;
 import io.millrace.http.decoding.RecordFormatConverter;
 import io.millrace.http.records.EmbeddedFormat;
-import io.millrace.feature.schemas.service.SchemaLookup;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
@@ -95,8 +95,8 @@ public final class TopicStreamResource {
     }
 
     private void open(RoutingContext context) {
-        TopicRegistration topic = topic(context.pathParam("topic"), StreamRoute.rights(context));
-        SchemaLookup seen = SubjectAccess.seen(schemas, StreamRoute.rights(context));
+        TopicRegistration topic = topic(context.pathParam("topic"), StreamRoute.permissions(context));
+        SchemaLookup seen = SubjectAccess.visibleSchemas(schemas, StreamRoute.permissions(context));
         String format = context.queryParams().get("format");
         EmbeddedFormat embedded = format == null ? EmbeddedFormat.TEXT : EmbeddedFormat.named(format);
         Optional<String> group = group(context.queryParams()::get);
@@ -112,11 +112,11 @@ public final class TopicStreamResource {
                     StreamStart.of(context.queryParams(), context.request().getHeader("Last-Event-ID"), topic);
             follow = sink -> follow(topic, start, sink, new RecordFormatConverter(seen, embedded), embedded, heapBytes);
         } else {
-            String from = beginning(context.queryParams());
+            String from = resetPolicy(context.queryParams());
             follow = sink -> share(
                     new GroupStream(
                             vertx,
-                            consumers.by(StreamRoute.rights(context)),
+                            consumers.withCaller(StreamRoute.permissions(context)),
                             sink,
                             group.get(),
                             topic.name(),
@@ -126,11 +126,11 @@ public final class TopicStreamResource {
                     sink,
                     heapBytes);
         }
-        if (!memory.state().admits(heapBytes)) {
+        if (!memory.clientStateHeap().admits(heapBytes)) {
             throw new RequestRejectedException(
-                    ProblemCode.OUT_OF_MEMORY, memory.state().reject("open a stream"));
+                    ProblemCode.OUT_OF_MEMORY, memory.clientStateHeap().reject("open a stream"));
         }
-        memory.state().add(heapBytes);
+        memory.clientStateHeap().add(heapBytes);
         if ("websocket".equalsIgnoreCase(context.request().getHeader("Upgrade"))) {
             context.request()
                     .toWebSocket()
@@ -139,7 +139,7 @@ public final class TopicStreamResource {
                         context.put(StreamRoute.SOCKET, end);
                         follow.accept(new WebSocketSink(socket, end));
                     })
-                    .onFailure(failure -> memory.state().add(-heapBytes));
+                    .onFailure(failure -> memory.clientStateHeap().add(-heapBytes));
         } else {
             follow.accept(new EventSink(context.response()));
         }
@@ -149,7 +149,7 @@ public final class TopicStreamResource {
      * Returns the reset policy for a group without committed offsets. A group stream cannot specify an offset, a
      * timestamp or partitions.
      */
-    private static String beginning(MultiMap query) {
+    private static String resetPolicy(MultiMap query) {
         for (String other : List.of("timestamp", "partition")) {
             if (query.contains(other)) {
                 throw new RequestRejectedException(
@@ -170,7 +170,7 @@ public final class TopicStreamResource {
     private void share(GroupStream stream, StreamSink sink, long heapBytes) {
         sink.onEnd(() -> {
             if (stream.end()) {
-                memory.state().add(-heapBytes);
+                memory.clientStateHeap().add(-heapBytes);
             }
         });
         stream.begin();
@@ -186,7 +186,7 @@ public final class TopicStreamResource {
         TopicStream stream = new TopicStream(vertx, topic, reads, sink, format, reading, memory);
         sink.onEnd(() -> {
             if (stream.end()) {
-                memory.state().add(-heapBytes);
+                memory.clientStateHeap().add(-heapBytes);
             }
         });
         start.positions(topic, offsets).onSuccess(stream::begin).onFailure(failure -> {
@@ -197,7 +197,7 @@ public final class TopicStreamResource {
 
     private TopicRegistration topic(String name, CallerPermissions callerPermissions) {
         return cluster.image()
-                .seenBy(callerPermissions.access())
+                .visibleTo(callerPermissions.access())
                 .topic(name)
                 .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.TOPIC_NOT_FOUND,

@@ -29,7 +29,7 @@ final class WebSocketSink implements StreamSink {
 
     @Override
     public void fail(String reason) {
-        end.close(WebSocketCloser.BROKEN, reason);
+        end.close(WebSocketCloser.INTERNAL_ERROR, reason);
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.millrace.http.user;
 
-import io.millrace.http.user.AclImpactChecks.Question;
+import io.millrace.http.user.AclImpactChecks.Check;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.AclSet;
@@ -19,19 +19,19 @@ import java.util.Set;
  * The permissions that an ACL change revokes, and from whom. Computed by evaluating the ACLs before and after the
  * change. Immutable.
  *
- * @param whole false if there were too many principals and patterns to evaluate them all
- * @param callerKeeps false if the caller loses the permission to change ACLs
- * @param someoneKeeps false if the last principal who could change ACLs loses that permission
+ * @param complete false if there were too many principals and patterns to evaluate them all
+ * @param callerKeepsAdmin false if the caller loses the permission to change ACLs
+ * @param anyAdminRemains false if the last principal who could change ACLs loses that permission
  */
-record AclChangeImpact(List<Loss> losses, boolean whole, boolean callerKeeps, boolean someoneKeeps) {
+record AclChangeImpact(List<Loss> losses, boolean complete, boolean callerKeepsAdmin, boolean anyAdminRemains) {
     private static final int MAX_SHOWN = 100;
 
-    private static final Comparator<Loss> BY_WHOM = Comparator.comparing(Loss::principal)
+    private static final Comparator<Loss> BY_PRINCIPAL = Comparator.comparing(Loss::principal)
             .thenComparing(loss -> loss.pattern().kind())
             .thenComparing(loss -> loss.pattern().name());
 
     /** A principal that matches no user. */
-    private static final Caller STRANGER = new Caller("User:", "");
+    private static final Caller UNKNOWN_PRINCIPAL = new Caller("User:", "");
 
     AclChangeImpact {
         losses = List.copyOf(losses);
@@ -59,32 +59,32 @@ record AclChangeImpact(List<Loss> losses, boolean whole, boolean callerKeeps, bo
             Collection<AclEntry> changed,
             Set<String> people,
             Caller caller) {
-        AclAuthorizer then = control.supposing(before);
-        AclAuthorizer later = control.supposing(after);
-        Set<Question> questions = new AclImpactChecks(before, after, people, caller)
-                .about(changed, pattern -> isOpen(then, pattern) && !isOpen(later, pattern));
+        AclAuthorizer then = control.withAcls(before);
+        AclAuthorizer later = control.withAcls(after);
+        Set<Check> questions = new AclImpactChecks(before, after, people, caller)
+                .checksFor(changed, pattern -> isOpen(then, pattern) && !isOpen(later, pattern));
         List<Loss> losses = questions.stream()
                 .limit(AclImpactChecks.MAX)
                 .flatMap(question -> loss(question, then, later).stream())
-                .sorted(BY_WHOM)
+                .sorted(BY_PRINCIPAL)
                 .toList();
         return new AclChangeImpact(
                 losses,
                 questions.size() <= AclImpactChecks.MAX,
-                mayRule(later, caller) || !mayRule(then, caller),
-                anybodyRules(later, people) || !anybodyRules(then, people));
+                isAdmin(later, caller) || !isAdmin(then, caller),
+                hasAnyAdmin(later, people) || !hasAnyAdmin(then, people));
     }
 
     /** Returns whether even a principal that no ACL names is allowed an operation. */
     private static boolean isOpen(AclAuthorizer control, ResourcePattern pattern) {
-        return control.of(STRANGER).operationsOn(pattern.kind(), pattern.name()) != 0;
+        return control.of(UNKNOWN_PRINCIPAL).authorizedOperations(pattern.kind(), pattern.name()) != 0;
     }
 
-    private static Optional<Loss> loss(Question question, AclAuthorizer before, AclAuthorizer after) {
-        Caller caller = question.who();
+    private static Optional<Loss> loss(Check question, AclAuthorizer before, AclAuthorizer after) {
+        Caller caller = question.caller();
         ResourcePattern pattern = question.pattern();
-        int gone = before.of(caller).operationsOn(pattern.kind(), pattern.name())
-                & ~after.of(caller).operationsOn(pattern.kind(), pattern.name());
+        int gone = before.of(caller).authorizedOperations(pattern.kind(), pattern.name())
+                & ~after.of(caller).authorizedOperations(pattern.kind(), pattern.name());
         if (gone == 0) {
             return Optional.empty(); // Fast path for most of the thousands of checks.
         }
@@ -95,11 +95,11 @@ record AclChangeImpact(List<Loss> losses, boolean whole, boolean callerKeeps, bo
     }
 
     /** Returns whether any of the principals may change users and ACLs. */
-    static boolean anybodyRules(AclAuthorizer control, Set<String> people) {
-        return people.stream().anyMatch(principal -> mayRule(control, new Caller(principal, "")));
+    static boolean hasAnyAdmin(AclAuthorizer control, Set<String> people) {
+        return people.stream().anyMatch(principal -> isAdmin(control, new Caller(principal, "")));
     }
 
-    static boolean mayRule(AclAuthorizer control, Caller caller) {
+    static boolean isAdmin(AclAuthorizer control, Caller caller) {
         return control.of(caller).allowsOnCluster(Operation.ALTER);
     }
 
@@ -109,8 +109,8 @@ record AclChangeImpact(List<Loss> losses, boolean whole, boolean callerKeeps, bo
         return new JsonObject()
                 .put("losses", shown)
                 .put("people", losses.stream().map(Loss::principal).distinct().count())
-                .put("complete", whole)
-                .put("locks_you_out", !callerKeeps)
-                .put("nobody_left", !someoneKeeps);
+                .put("complete", complete)
+                .put("locks_you_out", !callerKeepsAdmin)
+                .put("nobody_left", !anyAdminRemains);
     }
 }

@@ -27,23 +27,23 @@ final class AclImpactChecks {
 
     private final AclSet before;
     private final AclSet after;
-    private final Set<String> people;
+    private final Set<String> principals;
     private final Caller caller;
-    private final Set<Question> asked = new LinkedHashSet<>();
+    private final Set<Check> checks = new LinkedHashSet<>();
 
     /** A check of a principal's permissions on a resource pattern. */
-    record Question(Caller who, ResourcePattern pattern) {}
+    record Check(Caller caller, ResourcePattern pattern) {}
 
     /**
      * Creates an empty set of checks.
      *
-     * @param people all principals that a wildcard ACL may apply to
+     * @param principals all principals that a wildcard ACL may apply to
      * @param caller the principal that makes the change
      */
-    AclImpactChecks(AclSet before, AclSet after, Set<String> people, Caller caller) {
+    AclImpactChecks(AclSet before, AclSet after, Set<String> principals, Caller caller) {
         this.before = before;
         this.after = after;
-        this.people = people;
+        this.principals = principals;
         this.caller = caller;
     }
 
@@ -53,24 +53,24 @@ final class AclImpactChecks {
      * @param concernsAll whether even principals that no ACL names lose access to a pattern; a resource without ACLs
      *     may be open to everyone
      */
-    Set<Question> about(Collection<AclEntry> changed, Predicate<ResourcePattern> concernsAll) {
+    Set<Check> checksFor(Collection<AclEntry> changed, Predicate<ResourcePattern> concernsAll) {
         for (AclEntry rule : changed) {
-            if (asked.size() > MAX) {
-                return asked;
+            if (checks.size() > MAX) {
+                return checks;
             }
-            Set<String> named = concernsAll.test(rule.pattern()) ? people : named(rule.principal());
-            named.forEach(principal -> ask(principal, rule));
+            Set<String> named = concernsAll.test(rule.pattern()) ? principals : named(rule.principal());
+            named.forEach(principal -> addCheck(principal, rule));
             if (!rule.allows() && isWide(rule.pattern())) {
-                askAboutCovered(rule, named);
+                addCoveredChecks(rule, named);
             }
         }
-        return asked;
+        return checks;
     }
 
     /** Returns all principals that an ACL's principal matches. */
     private Set<String> named(String principal) {
-        if (principal.equals(AclEntry.EVERYBODY)) {
-            return people;
+        if (principal.equals(AclEntry.WILDCARD_PRINCIPAL)) {
+            return principals;
         }
         if (!Roles.isRole(principal)) {
             return Set.of(principal);
@@ -86,27 +86,27 @@ final class AclImpactChecks {
         return members;
     }
 
-    private void askAboutCovered(AclEntry denial, Set<String> denied) {
+    private void addCoveredChecks(AclEntry denial, Set<String> denied) {
         before.byPattern().forEach((pattern, rules) -> {
             if (covers(denial.pattern(), pattern)) {
                 rules.stream()
                         .filter(AclEntry::allows)
                         .forEach(rule -> named(rule.principal()).stream()
                                 .filter(denied::contains)
-                                .forEach(principal -> ask(principal, rule)));
+                                .forEach(principal -> addCheck(principal, rule)));
             }
         });
     }
 
-    private void ask(String principal, AclEntry rule) {
+    private void addCheck(String principal, AclEntry rule) {
         Caller who = principal.equals(caller.principal()) ? caller : new Caller(principal, someHost(rule));
-        if (asked.size() <= MAX) {
-            asked.add(new Question(who, rule.pattern()));
+        if (checks.size() <= MAX) {
+            checks.add(new Check(who, rule.pattern()));
         }
     }
 
     private static boolean isWide(ResourcePattern pattern) {
-        return pattern.prefixed() || pattern.name().equals(ResourcePattern.ANY);
+        return pattern.prefixed() || pattern.name().equals(ResourcePattern.WILDCARD);
     }
 
     private static boolean covers(ResourcePattern wide, ResourcePattern pattern) {

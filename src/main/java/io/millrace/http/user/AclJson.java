@@ -29,25 +29,25 @@ final class AclJson {
     static final String ALLOW = "ALLOW";
     static final String DENY = "DENY";
 
-    private static final BodySchema RULE = object().needs("principal", text())
-            .needs("operation", oneOf(names(Operation.values())))
-            .needs("resource_type", oneOf(names(ResourceKind.values())))
+    private static final BodySchema ACL = object().withRequired("principal", text())
+            .withRequired("operation", oneOf(names(Operation.values())))
+            .withRequired("resource_type", oneOf(names(ResourceKind.values())))
             .with("resource_name", text())
             .with("pattern_type", oneOf(LITERAL, PREFIXED))
             .with("host", text())
             .with("permission", oneOf(ALLOW, DENY));
 
     /** The body of a request that creates ACLs. */
-    static final BodySchema RULES = object().needs("acls", BodySchema.listOf(RULE));
+    static final BodySchema ACLS = object().withRequired("acls", BodySchema.listOf(ACL));
 
     private AclJson() {}
 
-    static JsonObject json(AclEntry rule) {
-        return json(rule.pattern())
-                .put("principal", rule.principal())
-                .put("host", rule.host())
-                .put("operation", rule.operation().name())
-                .put("permission", rule.allows() ? ALLOW : DENY);
+    static JsonObject json(AclEntry parseAcl) {
+        return json(parseAcl.pattern())
+                .put("principal", parseAcl.principal())
+                .put("host", parseAcl.host())
+                .put("operation", parseAcl.operation().name())
+                .put("permission", parseAcl.allows() ? ALLOW : DENY);
     }
 
     static JsonObject json(ResourcePattern pattern) {
@@ -58,20 +58,20 @@ final class AclJson {
     }
 
     /** Parses one ACL of a request. */
-    static AclEntry rule(JsonFields fields) {
+    static AclEntry parseAcl(JsonFields fields) {
         String who = principal(fields.requiredText("principal"));
-        Operation operation = one(Operation.values(), "operation", fields.requiredText("operation"));
-        ResourceKind kind = one(ResourceKind.values(), "resource_type", fields.requiredText("resource_type"));
+        Operation operation = parseEnum(Operation.values(), "operation", fields.requiredText("operation"));
+        ResourceKind kind = parseEnum(ResourceKind.values(), "resource_type", fields.requiredText("resource_type"));
         String name = kind == ResourceKind.CLUSTER
                 ? fields.text("resource_name").orElse(ResourcePattern.CLUSTER_NAME)
                 : fields.requiredText("resource_name");
-        String pattern = word("pattern_type", fields.text("pattern_type").orElse(LITERAL), LITERAL, PREFIXED);
+        String pattern = parseChoice("pattern_type", fields.text("pattern_type").orElse(LITERAL), LITERAL, PREFIXED);
         String host = fields.text("host").orElse(AclEntry.ANY_HOST);
-        String permission = word("permission", fields.text("permission").orElse(ALLOW), ALLOW, DENY);
-        fields.end();
+        String permission = parseChoice("permission", fields.text("permission").orElse(ALLOW), ALLOW, DENY);
+        fields.rejectUnknownFields();
         check(kind, name, operation, host);
-        PrincipalParser.complaint(who).or(() -> Whitespace.complaint(name)).ifPresent(why -> {
-            throw wrong(why);
+        PrincipalParser.validate(who).or(() -> Whitespace.validationError(name)).ifPresent(why -> {
+            throw invalid(why);
         });
         AclEntry rule = new AclEntry(
                 new ResourcePattern(kind, name, pattern.equals(PREFIXED)),
@@ -79,25 +79,26 @@ final class AclJson {
                 host,
                 operation,
                 permission.equals(ALLOW));
-        RoleMember.complaint(rule).ifPresent(why -> {
-            throw wrong(why);
+        RoleMember.validate(rule).ifPresent(why -> {
+            throw invalid(why);
         });
         return rule;
     }
 
     private static void check(ResourceKind kind, String name, Operation operation, String host) {
         if (name.isEmpty()) {
-            throw wrong("resource_name must not be empty. Use * to match all names.");
+            throw invalid("resource_name must not be empty. Use * to match all names.");
         }
         if (kind == ResourceKind.CLUSTER && !name.equals(ResourcePattern.CLUSTER_NAME)) {
-            throw wrong("The cluster resource name must be " + ResourcePattern.CLUSTER_NAME + ", not '" + name + "'.");
+            throw invalid(
+                    "The cluster resource name must be " + ResourcePattern.CLUSTER_NAME + ", not '" + name + "'.");
         }
         if (operation != Operation.ALL && (kind.operations() & operation.bit()) == 0) {
-            throw wrong("Operation " + operation + " does not apply to resource type " + kind + ". Valid operations: "
+            throw invalid("Operation " + operation + " does not apply to resource type " + kind + ". Valid operations: "
                     + operationsOf(kind) + ", ALL.");
         }
         if (host.isBlank() || (host.contains("/") && !AddressRange.isValid(host))) {
-            throw wrong("Invalid host '" + host
+            throw invalid("Invalid host '" + host
                     + "'. Use an IP address, a CIDR range such as 10.0.0.0/8, or * for all hosts.");
         }
     }
@@ -117,15 +118,15 @@ final class AclJson {
     static String principal(String who) {
         int colon = who.indexOf(':');
         if (who.isBlank() || colon == 0) {
-            throw wrong(
+            throw invalid(
                     "Invalid principal '" + who + "'. Use a name such as ann, or a type and a name such as User:ann.");
         }
-        return PrincipalParser.read(who);
+        return PrincipalParser.parse(who);
     }
 
     /** Parses an enum constant. */
-    static <E extends Enum<E>> E one(E[] values, String field, String word) {
-        String name = word(field, word, names(values));
+    static <E extends Enum<E>> E parseEnum(E[] values, String field, String parseChoice) {
+        String name = parseChoice(field, parseChoice, names(values));
         return Arrays.stream(values)
                 .filter(value -> value.name().equals(name))
                 .findFirst()
@@ -133,10 +134,10 @@ final class AclJson {
     }
 
     /** Matches one of the known values, ignoring case. */
-    static String word(String field, String given, String... known) {
+    static String parseChoice(String field, String given, String... known) {
         String name = given.strip().replace('-', '_').toUpperCase(Locale.ROOT);
         if (!List.of(known).contains(name)) {
-            throw wrong("Unknown " + field + " '" + given + "'. Valid values: " + String.join(", ", known) + ".");
+            throw invalid("Unknown " + field + " '" + given + "'. Valid values: " + String.join(", ", known) + ".");
         }
         return name;
     }
@@ -145,7 +146,7 @@ final class AclJson {
         return Arrays.stream(values).map(Enum::name).toArray(String[]::new);
     }
 
-    static RequestRejectedException wrong(String sentence) {
+    static RequestRejectedException invalid(String sentence) {
         return new RequestRejectedException(ProblemCode.UNPROCESSABLE, sentence);
     }
 }

@@ -34,13 +34,13 @@ record AclQueryFilter(List<Predicate<AclEntry>> parts) implements Predicate<AclE
         request.queryParameter("host")
                 .ifPresent(host -> parts.add(rule -> rule.host().equals(host)));
         request.queryParameter("operation")
-                .map(word -> AclJson.one(Operation.values(), "operation", word))
+                .map(word -> AclJson.parseEnum(Operation.values(), "operation", word))
                 .ifPresent(operation -> parts.add(rule -> rule.operation() == operation));
         request.queryParameter("permission")
-                .map(word -> AclJson.word("permission", word, AclJson.ALLOW, AclJson.DENY))
+                .map(word -> AclJson.parseChoice("permission", word, AclJson.ALLOW, AclJson.DENY))
                 .ifPresent(word -> parts.add(rule -> rule.allows() == word.equals(AclJson.ALLOW)));
         request.queryParameter("resource_type")
-                .map(word -> AclJson.one(ResourceKind.values(), "resource_type", word))
+                .map(word -> AclJson.parseEnum(ResourceKind.values(), "resource_type", word))
                 .ifPresent(kind -> parts.add(rule -> rule.pattern().kind() == kind));
         ofPattern(request).ifPresent(parts::add);
         request.queryParameter("search")
@@ -55,11 +55,11 @@ record AclQueryFilter(List<Predicate<AclEntry>> parts) implements Predicate<AclE
 
     private static Optional<Predicate<AclEntry>> ofPattern(ApiRequest request) {
         String type = request.queryParameter("pattern_type")
-                .map(word -> AclJson.word("pattern_type", word, AclJson.LITERAL, AclJson.PREFIXED, MATCH, ANY))
+                .map(word -> AclJson.parseChoice("pattern_type", word, AclJson.LITERAL, AclJson.PREFIXED, MATCH, ANY))
                 .orElse(ANY);
         Optional<String> name = request.queryParameter("resource_name");
         if (type.equals(MATCH)) {
-            return name.map(it -> rule -> isAbout(rule.pattern(), it));
+            return name.map(it -> rule -> matchesName(rule.pattern(), it));
         }
         if (type.equals(ANY)) {
             return name.map(it -> rule -> rule.pattern().name().equals(it));
@@ -70,10 +70,10 @@ record AclQueryFilter(List<Predicate<AclEntry>> parts) implements Predicate<AclE
     }
 
     /** Returns whether a pattern matches a name. */
-    private static boolean isAbout(ResourcePattern pattern, String name) {
+    private static boolean matchesName(ResourcePattern pattern, String name) {
         return pattern.prefixed()
                 ? name.startsWith(pattern.name())
-                : pattern.name().equals(name) || pattern.name().equals(ResourcePattern.ANY);
+                : pattern.name().equals(name) || pattern.name().equals(ResourcePattern.WILDCARD);
     }
 
     @Override
@@ -81,7 +81,7 @@ record AclQueryFilter(List<Predicate<AclEntry>> parts) implements Predicate<AclE
         return parts.stream().allMatch(part -> part.test(rule));
     }
 
-    boolean takesEverything() {
+    boolean matchesAll() {
         return parts.isEmpty();
     }
 }

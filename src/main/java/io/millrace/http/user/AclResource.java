@@ -14,11 +14,11 @@ import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.access.CallerHeaders;
+import io.millrace.metadata.access.AccessService;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.AclSet;
 import io.millrace.security.access.RoleMember;
-import io.millrace.metadata.access.AccessService;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -32,9 +32,9 @@ import java.util.stream.Stream;
 
 /** Serves ACLs. Thread-safe because it has no state of its own. */
 final class AclResource {
-    private static final int MAX_RULES = 10_000;
+    private static final int MAX_ACLS = 10_000;
 
-    private static final Comparator<AclEntry> BY_WHOM = Comparator.comparing(AclEntry::principal)
+    private static final Comparator<AclEntry> BY_PRINCIPAL = Comparator.comparing(AclEntry::principal)
             .thenComparing(rule -> rule.pattern().kind())
             .thenComparing(rule -> rule.pattern().name())
             .thenComparing(rule -> rule.pattern().prefixed())
@@ -43,7 +43,7 @@ final class AclResource {
             .thenComparing(AclEntry::allows);
 
     private final AccessService access;
-    private final AclAuthorizer control;
+    private final AclAuthorizer authorizer;
     private final KnownPrincipals knownPrincipals;
 
     /**
@@ -51,9 +51,9 @@ final class AclResource {
      *
      * @param access rejects changes if the broker's HTTP API is read-only
      */
-    AclResource(AccessService access, AclAuthorizer control, KnownPrincipals knownPrincipals) {
+    AclResource(AccessService access, AclAuthorizer authorizer, KnownPrincipals knownPrincipals) {
         this.access = access;
-        this.control = control;
+        this.authorizer = authorizer;
         this.knownPrincipals = knownPrincipals;
     }
 
@@ -65,7 +65,7 @@ final class AclResource {
                         Stream.concat(Stream.of("page", "page_size"), Stream.of(AclQueryFilter.PARAMETERS))
                                 .toArray(String[]::new))
                 .post("/admin/acls", onCluster(ALTER), this::add, "dry_run")
-                .takes(AclJson.RULES)
+                .body(AclJson.ACLS)
                 .delete(
                         "/admin/acls",
                         onCluster(ALTER),
@@ -75,11 +75,11 @@ final class AclResource {
     }
 
     private Future<ApiReply> list(ApiRequest request) {
-        refuseWithoutControl();
+        requireAclsEnabled();
         AclQueryFilter filter = AclQueryFilter.of(request);
         Page page = Page.of(request);
-        List<AclEntry> found = access.rules().stream().filter(filter).toList();
-        List<AclEntry> first = TopN.of(found.stream(), page.end(), BY_WHOM);
+        List<AclEntry> found = access.acls().stream().filter(filter).toList();
+        List<AclEntry> first = TopN.of(found.stream(), page.end(), BY_PRINCIPAL);
         return Future.succeededFuture(
                 ApiReply.json(page.json("acls", first, AclJson::json).put("total", found.size())));
     }
@@ -89,17 +89,17 @@ final class AclResource {
      * "resource_name": "orders"}]}}.
      */
     private Future<ApiReply> add(ApiRequest request) {
-        refuseWithoutControl();
+        requireAclsEnabled();
         JsonFields body = request.json();
         List<AclEntry> wanted =
-                body.objects("acls").stream().map(AclJson::rule).distinct().toList();
-        body.end();
-        if (wanted.isEmpty() || wanted.size() > MAX_RULES) {
+                body.objects("acls").stream().map(AclJson::parseAcl).distinct().toList();
+        body.rejectUnknownFields();
+        if (wanted.isEmpty() || wanted.size() > MAX_ACLS) {
             throw new RequestRejectedException(
                     ProblemCode.UNPROCESSABLE,
-                    "A request can create 1 to " + MAX_RULES + " ACLs, but 'acls' contains " + wanted.size() + ".");
+                    "A request can create 1 to " + MAX_ACLS + " ACLs, but 'acls' contains " + wanted.size() + ".");
         }
-        List<AclEntry> before = access.rules();
+        List<AclEntry> before = access.acls();
         Set<AclEntry> known = new HashSet<>(before);
         List<AclEntry> added =
                 wanted.stream().filter(rule -> !known.contains(rule)).toList();
@@ -109,7 +109,7 @@ final class AclResource {
                 .put("added", json(added))
                 .put("existing", json(wanted.stream().filter(known::contains).toList()))
                 .put("effects", effects(before, after, added, request).json());
-        return request.querySwitch("dry_run")
+        return request.queryFlag("dry_run")
                 ? Future.succeededFuture(ApiReply.json(reply))
                 : access.add(wanted).map(outcome -> {
                     Problems.valueOf(outcome);
@@ -118,20 +118,21 @@ final class AclResource {
     }
 
     private Future<ApiReply> remove(ApiRequest request) {
-        refuseWithoutControl();
+        requireAclsEnabled();
         AclQueryFilter filter = AclQueryFilter.of(request);
-        if (filter.takesEverything()) {
+        if (filter.matchesAll()) {
             throw new RequestRejectedException(
                     ProblemCode.BAD_PARAMETER,
                     "This request would delete all ACLs. Specify a filter, such as principal=ann or"
                             + " resource_name=orders.");
         }
-        List<AclEntry> before = access.rules();
-        List<AclEntry> removed = before.stream().filter(filter).sorted(BY_WHOM).toList();
+        List<AclEntry> before = access.acls();
+        List<AclEntry> removed =
+                before.stream().filter(filter).sorted(BY_PRINCIPAL).toList();
         JsonObject effects = effects(
                         before, before.stream().filter(filter.negate()).toList(), removed, request)
                 .json();
-        return request.querySwitch("dry_run")
+        return request.queryFlag("dry_run")
                 ? Future.succeededFuture(removal(removed, effects))
                 : access.remove(List.of(
                                 rule -> filter.test(rule) && RoleMember.of(rule).isEmpty()))
@@ -146,7 +147,7 @@ final class AclResource {
             Collection<AclEntry> before, Collection<AclEntry> after, Collection<AclEntry> changed, ApiRequest request) {
         AclSet then = index(before);
         return AclChangeImpact.of(
-                control, then, index(after), changed, knownPrincipals.principals(then), CallerHeaders.read(request));
+                authorizer, then, index(after), changed, knownPrincipals.principals(then), CallerHeaders.read(request));
     }
 
     private AclSet index(Collection<AclEntry> rules) {
@@ -159,13 +160,13 @@ final class AclResource {
         return array;
     }
 
-    private void refuseWithoutControl() {
-        if (!access.isOn()) {
-            throw withoutControl();
+    private void requireAclsEnabled() {
+        if (!access.isEnabled()) {
+            throw aclsDisabledError();
         }
     }
 
-    static RequestRejectedException withoutControl() {
+    static RequestRejectedException aclsDisabledError() {
         return new RequestRejectedException(
                 ProblemCode.NO_ACCESS_CONTROL,
                 "No authorizer is configured on this broker, so all operations are allowed. To enable ACLs,"

@@ -8,13 +8,13 @@ import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
+import io.millrace.metadata.access.AccessService;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.AuthorizationDecision;
 import io.millrace.security.access.Caller;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
 import io.millrace.security.access.ResourcePattern;
-import io.millrace.metadata.access.AccessService;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -51,15 +51,18 @@ final class ExplainResource {
 
     /** Explains one operation or, if none is given, every operation of the resource type. */
     private Future<ApiReply> explain(ApiRequest request) {
-        if (!access.isOn()) {
-            throw AclResource.withoutControl();
+        if (!access.isEnabled()) {
+            throw AclResource.aclsDisabledError();
         }
         Caller caller = new Caller(
-                AclJson.principal(needed(request, "principal")),
+                AclJson.principal(requiredParameter(request, "principal")),
                 request.queryParameter("host").orElse("127.0.0.1"),
                 groups(request));
-        ResourceKind kind = AclJson.one(ResourceKind.values(), "resource_type", needed(request, "resource_type"));
-        String name = kind == ResourceKind.CLUSTER ? ResourcePattern.CLUSTER_NAME : needed(request, "resource_name");
+        ResourceKind kind =
+                AclJson.parseEnum(ResourceKind.values(), "resource_type", requiredParameter(request, "resource_type"));
+        String name = kind == ResourceKind.CLUSTER
+                ? ResourcePattern.CLUSTER_NAME
+                : requiredParameter(request, "resource_name");
         JsonObject reply = new JsonObject()
                 .put("principal", caller.principal())
                 .put("resource_type", kind.name())
@@ -67,7 +70,7 @@ final class ExplainResource {
                 .put("host", caller.host());
         Function<Operation, JsonObject> decision = operation -> decision(caller, operation, kind, name);
         return Future.succeededFuture(ApiReply.json(request.queryParameter("operation")
-                .map(word -> reply.mergeIn(decision.apply(AclJson.one(Operation.values(), "operation", word))))
+                .map(word -> reply.mergeIn(decision.apply(AclJson.parseEnum(Operation.values(), "operation", word))))
                 .orElseGet(() -> reply.put(
                         "decisions",
                         new JsonArray(
@@ -83,25 +86,25 @@ final class ExplainResource {
 
     private JsonObject decision(Caller caller, Operation operation, ResourceKind kind, String name) {
         AuthorizationDecision authorizationDecision =
-                access.explain(caller, operation, kind, name).orElseThrow(AclResource::withoutControl);
+                access.explain(caller, operation, kind, name).orElseThrow(AclResource::aclsDisabledError);
         JsonArray reasons = new JsonArray();
-        authorizationDecision.rules().stream().limit(MAX_REASONS).forEach(rule -> reasons.add(reason(rule, caller)));
+        authorizationDecision.acls().stream().limit(MAX_REASONS).forEach(rule -> reasons.add(reason(rule, caller)));
         return new JsonObject()
                 .put("operation", operation.name())
                 .put("allowed", authorizationDecision.allowed())
                 .put("reason", authorizationDecision.reason().name())
                 .put("acls", reasons)
-                .put("acls_total", authorizationDecision.rules().size());
+                .put("acls_total", authorizationDecision.acls().size());
     }
 
     /** Renders an ACL. For a role's ACL, adds the user or group {@code through} which the caller has the role. */
     private JsonObject reason(AclEntry rule, Caller caller) {
         JsonObject reason = AclJson.json(rule);
-        access.roles().through(rule.principal(), caller).ifPresent(member -> reason.put("through", member));
+        access.roles().grantedVia(rule.principal(), caller).ifPresent(member -> reason.put("through", member));
         return reason;
     }
 
-    private static String needed(ApiRequest request, String name) {
+    private static String requiredParameter(ApiRequest request, String name) {
         return request.queryParameter(name)
                 .filter(value -> !value.isEmpty())
                 .orElseThrow(

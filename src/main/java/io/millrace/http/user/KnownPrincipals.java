@@ -33,7 +33,7 @@ record KnownPrincipals(Supplier<Users> users, List<String> open, Optional<String
         Set<String> principals = new TreeSet<>();
         users.get().credentials().keySet().forEach(user -> principals.add(principal(user)));
         rules.byPattern().values().forEach(same -> same.forEach(rule -> principals.add(rule.principal())));
-        principals.remove(AclEntry.EVERYBODY);
+        principals.remove(AclEntry.WILDCARD_PRINCIPAL);
         principals.removeIf(Roles::isRole);
         rules.roles().members().values().forEach(principals::addAll);
         if (!open.isEmpty()) {

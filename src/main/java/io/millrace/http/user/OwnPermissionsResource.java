@@ -1,6 +1,6 @@
 package io.millrace.http.user;
 
-import static io.millrace.http.RequiredPermissions.NOTHING;
+import static io.millrace.http.RequiredPermissions.NONE;
 
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
@@ -18,23 +18,23 @@ final class OwnPermissionsResource {
     private OwnPermissionsResource() {}
 
     static void addTo(RouteTable.Builder routes) {
-        routes.get("/admin/rights", NOTHING, OwnPermissionsResource::tell, "topic", "group", "transaction");
+        routes.get("/admin/rights", NONE, OwnPermissionsResource::listPermissions, "topic", "group", "transaction");
     }
 
     /**
      * Lists the allowed operations on the cluster and on the named topic, group and transactional ID, which need not
      * exist.
      */
-    private static Future<ApiReply> tell(ApiRequest request) {
-        Access access = request.rights().access();
+    private static Future<ApiReply> listPermissions(ApiRequest request) {
+        Access access = request.permissions().access();
         JsonObject reply = new JsonObject()
-                .put("principal", request.rights().caller().principal())
+                .put("principal", request.permissions().caller().principal())
                 .put("cluster", allowed(access, ResourceKind.CLUSTER, ResourcePattern.CLUSTER_NAME))
                 .put(
                         "create_topics",
                         access.allowsOnCluster(Operation.CREATE)
-                                || access.allowsSomewhere(Operation.CREATE, ResourceKind.TOPIC))
-                .put("write_topics", access.allowsSomewhere(Operation.WRITE, ResourceKind.TOPIC));
+                                || access.allowsByResourceType(Operation.CREATE, ResourceKind.TOPIC))
+                .put("write_topics", access.allowsByResourceType(Operation.WRITE, ResourceKind.TOPIC));
         request.queryParameter("topic")
                 .ifPresent(name -> reply.put("topic", allowed(access, ResourceKind.TOPIC, name)));
         request.queryParameter("group")

@@ -18,12 +18,12 @@ import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.access.CallerHeaders;
+import io.millrace.metadata.access.AccessService;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.AclSet;
 import io.millrace.security.access.RoleMember;
 import io.millrace.security.access.Roles;
-import io.millrace.metadata.access.AccessService;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -42,7 +42,7 @@ final class RoleResource {
     private static final int CREATED = 201;
 
     private final AccessService access;
-    private final AclAuthorizer control;
+    private final AclAuthorizer authorizer;
     private final KnownPrincipals knownPrincipals;
 
     /**
@@ -50,27 +50,27 @@ final class RoleResource {
      *
      * @param access rejects changes if the broker's HTTP API is read-only
      */
-    RoleResource(AccessService access, AclAuthorizer control, KnownPrincipals knownPrincipals) {
+    RoleResource(AccessService access, AclAuthorizer authorizer, KnownPrincipals knownPrincipals) {
         this.access = access;
-        this.control = control;
+        this.authorizer = authorizer;
         this.knownPrincipals = knownPrincipals;
     }
 
     void addTo(RouteTable.Builder routes) {
         routes.get("/admin/roles", onCluster(DESCRIBE), this::list, "page", "page_size", "search")
                 .post("/admin/roles", onCluster(ALTER), this::create, "dry_run")
-                .takes(object().needs("name", text()).needs("members", listOf(text())))
+                .body(object().withRequired("name", text()).withRequired("members", listOf(text())))
                 .patch("/admin/roles/{role}", onCluster(ALTER), this::change, "dry_run")
-                .takes(object().with("add", listOf(text())).with("remove", listOf(text())))
+                .body(object().with("add", listOf(text())).with("remove", listOf(text())))
                 .delete("/admin/roles/{role}", onCluster(ALTER), this::delete, "dry_run");
     }
 
     private Future<ApiReply> list(ApiRequest request) {
-        refuseWithoutControl();
+        requireAclsEnabled();
         Page page = Page.of(request);
         AclSet now = access.index();
         Map<String, Long> rules = now.all().stream().collect(groupingBy(AclEntry::principal, counting()));
-        List<String> found = now.roleNames().stream().filter(page::finds).toList();
+        List<String> found = now.roleNames().stream().filter(page::matches).toList();
         return Future.succeededFuture(page.reply(
                 "roles",
                 found,
@@ -86,14 +86,14 @@ final class RoleResource {
 
     /** Expects a body such as {@code {"name": "analyst", "members": ["ann", "group:ops"]}}. */
     private Future<ApiReply> create(ApiRequest request) {
-        refuseWithoutControl();
+        requireAclsEnabled();
         JsonFields body = request.json();
         String role = body.requiredText("name");
         List<String> members = members(role, body, "members");
-        body.end();
-        refuseBlanks(role, members);
+        body.rejectUnknownFields();
+        rejectBlankNames(role, members);
         if (members.isEmpty()) {
-            throw AclJson.wrong("Specify at least one member. A role consists of its members and the ACLs for "
+            throw AclJson.invalid("Specify at least one member. A role consists of its members and the ACLs for "
                     + Roles.principal(role) + ".");
         }
         if (!access.roles().of(role).isEmpty()) {
@@ -102,37 +102,37 @@ final class RoleResource {
         }
         return alter(request, role, members, List.of())
                 .map(reply ->
-                        ApiReply.of(request.querySwitch("dry_run") ? 200 : CREATED, ApiReply.JSON, reply.toBuffer()));
+                        ApiReply.of(request.queryFlag("dry_run") ? 200 : CREATED, ApiReply.JSON, reply.toBuffer()));
     }
 
     private Future<ApiReply> change(ApiRequest request) {
-        String role = known(request);
+        String role = existingRole(request);
         JsonFields body = request.json();
         List<String> gets = members(role, body, "add");
         List<String> loses = members(role, body, "remove");
-        body.end();
-        refuseBlanks(role, gets);
+        body.rejectUnknownFields();
+        rejectBlankNames(role, gets);
         return alter(request, role, gets, loses).map(ApiReply::json);
     }
 
     private static List<String> members(String role, JsonFields body, String field) {
-        return (body.isGiven(field) ? body.texts(field) : List.<String>of())
+        return (body.isNonNull(field) ? body.texts(field) : List.<String>of())
                 .stream().map(who -> member(role, who)).distinct().toList();
     }
 
-    private static void refuseBlanks(String role, List<String> gets) {
+    private static void rejectBlankNames(String role, List<String> gets) {
         gets.stream()
-                .flatMap(member -> new RoleMember(role, member).complaintOfGrant().stream())
+                .flatMap(member -> new RoleMember(role, member).validateGrant().stream())
                 .findFirst()
                 .ifPresent(why -> {
-                    throw AclJson.wrong(why);
+                    throw AclJson.invalid(why);
                 });
     }
 
     private static String member(String role, String who) {
         RoleMember member = new RoleMember(role, AclJson.principal(who));
-        member.complaint().ifPresent(why -> {
-            throw AclJson.wrong(why);
+        member.validate().ifPresent(why -> {
+            throw AclJson.invalid(why);
         });
         return member.member();
     }
@@ -144,7 +144,7 @@ final class RoleResource {
         loses.forEach(members::remove);
         int rules = before.forRole(role).size();
         JsonObject effects = effects(before, before.with(before.roles().with(role, members)), role, request);
-        return request.querySwitch("dry_run")
+        return request.queryFlag("dry_run")
                 ? Future.succeededFuture(json(role, members, rules).put("effects", effects))
                 : access.alterRole(role, gets, loses)
                         .map(outcome ->
@@ -152,7 +152,7 @@ final class RoleResource {
     }
 
     private Future<ApiReply> delete(ApiRequest request) {
-        String role = known(request);
+        String role = existingRole(request);
         AclSet before = access.index();
         List<AclEntry> rules = before.forRole(role);
         List<AclEntry> others =
@@ -161,7 +161,7 @@ final class RoleResource {
         JsonObject reply = json(role, before.roles().of(role), rules.size())
                 .put("acls", AclResource.json(rules))
                 .put("effects", effects(before, after, role, request));
-        return request.querySwitch("dry_run")
+        return request.queryFlag("dry_run")
                 ? Future.succeededFuture(ApiReply.json(reply))
                 : access.deleteRole(role)
                         .map(outcome -> ApiReply.json(reply.put("acls", AclResource.json(Problems.valueOf(outcome)))));
@@ -169,7 +169,7 @@ final class RoleResource {
 
     private JsonObject effects(AclSet before, AclSet after, String role, ApiRequest request) {
         return AclChangeImpact.of(
-                        control,
+                        authorizer,
                         before,
                         after,
                         before.forRole(role),
@@ -178,8 +178,8 @@ final class RoleResource {
                 .json();
     }
 
-    private String known(ApiRequest request) {
-        refuseWithoutControl();
+    private String existingRole(ApiRequest request) {
+        requireAclsEnabled();
         String role = request.pathParameter("role");
         AclSet now = access.index();
         if (now.roles().of(role).isEmpty() && now.forRole(role).isEmpty()) {
@@ -190,9 +190,9 @@ final class RoleResource {
         return role;
     }
 
-    private void refuseWithoutControl() {
-        if (!access.isOn()) {
-            throw AclResource.withoutControl();
+    private void requireAclsEnabled() {
+        if (!access.isEnabled()) {
+            throw AclResource.aclsDisabledError();
         }
     }
 }

@@ -8,16 +8,16 @@ import java.util.Set;
 
 /** Checks whether a request's connection is safe for secrets. Stateless. */
 final class SecureTransportCheck {
-    private static final Set<String> OWN_MACHINE = Set.of("::1", "0:0:0:0:0:0:0:1");
+    private static final Set<String> LOOPBACK_HOSTS = Set.of("::1", "0:0:0:0:0:0:0:1");
 
     private SecureTransportCheck() {}
 
     /**
      * Returns why a password must not be sent over the request's connection, or empty if it is safe from eavesdropping.
      */
-    static Optional<Problem> complaint(ApiRequest request) {
+    static Optional<Problem> rejection(ApiRequest request) {
         String host = request.header("client");
-        boolean isOwnMachine = host.startsWith("127.") || OWN_MACHINE.contains(host);
+        boolean isOwnMachine = host.startsWith("127.") || LOOPBACK_HOSTS.contains(host);
         return isOwnMachine || request.header("scheme").equals("https")
                 ? Optional.empty()
                 : Optional.of(new Problem(

@@ -1,9 +1,9 @@
 package io.millrace.http.user;
 
 import io.millrace.http.RouteTable;
-import io.millrace.security.access.AclAuthorizer;
 import io.millrace.metadata.access.AccessService;
 import io.millrace.metadata.service.UserService;
+import io.millrace.security.access.AclAuthorizer;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +11,7 @@ import java.util.Optional;
 /** Assembles the routes for users, roles and ACLs. Confined to broker startup. */
 public final class SecurityRoutes {
     private final UserResource users;
-    private final AclResource rules;
+    private final AclResource acls;
     private final RoleResource roles;
     private final ExplainResource explanations;
 
@@ -30,14 +30,14 @@ public final class SecurityRoutes {
             Optional<String> protocol) {
         KnownPrincipals knownPrincipals = new KnownPrincipals(users::users, open, protocol);
         this.users = new UserResource(vertx, users, access, control, knownPrincipals);
-        this.rules = new AclResource(access, control, knownPrincipals);
+        this.acls = new AclResource(access, control, knownPrincipals);
         this.roles = new RoleResource(access, control, knownPrincipals);
         this.explanations = new ExplainResource(access);
     }
 
     public void addTo(RouteTable.Builder routes) {
         users.addTo(routes);
-        rules.addTo(routes);
+        acls.addTo(routes);
         roles.addTo(routes);
         explanations.addTo(routes);
         OwnPermissionsResource.addTo(routes);

@@ -6,7 +6,6 @@ import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
-import io.millrace.metadata.controller.UserChange;
 import io.millrace.common.Secret;
 import io.millrace.common.text.Whitespace;
 import io.millrace.http.ApiReply;
@@ -19,13 +18,14 @@ import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.access.CallerHeaders;
+import io.millrace.metadata.access.AccessService;
+import io.millrace.metadata.controller.UserChange;
+import io.millrace.metadata.service.UserService;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.AclSet;
 import io.millrace.security.login.PasswordGenerator;
 import io.millrace.security.login.ScramCredential;
-import io.millrace.metadata.access.AccessService;
-import io.millrace.metadata.service.UserService;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -49,7 +49,7 @@ final class UserResource {
     private final Vertx vertx;
     private final UserService users;
     private final AccessService access;
-    private final AclAuthorizer control;
+    private final AclAuthorizer authorizer;
     private final KnownPrincipals knownPrincipals;
 
     /**
@@ -61,31 +61,31 @@ final class UserResource {
             Vertx vertx,
             UserService users,
             AccessService access,
-            AclAuthorizer control,
+            AclAuthorizer authorizer,
             KnownPrincipals knownPrincipals) {
         this.vertx = vertx;
         this.users = users;
         this.access = access;
-        this.control = control;
+        this.authorizer = authorizer;
         this.knownPrincipals = knownPrincipals;
     }
 
     void addTo(RouteTable.Builder routes) {
         routes.get("/admin/users", onCluster(DESCRIBE), this::list, "page", "page_size", "search")
                 .post("/admin/users", onCluster(ALTER), this::create, "dry_run")
-                .takes(object().needs("name", text()).with("password", text()))
+                .body(object().withRequired("name", text()).with("password", text()))
                 .post("/admin/users/{user}/password", onCluster(ALTER), this::changePassword)
-                .takes(object().with("password", text()))
+                .body(object().with("password", text()))
                 .delete("/admin/users/{user}", onCluster(ALTER), this::delete, "dry_run", "acls");
     }
 
     private Future<ApiReply> list(ApiRequest request) {
         Page page = Page.of(request);
         Map<String, Long> rules =
-                access.rules().stream().collect(Collectors.groupingBy(AclEntry::principal, Collectors.counting()));
+                access.acls().stream().collect(Collectors.groupingBy(AclEntry::principal, Collectors.counting()));
         Map<String, List<ScramCredential>> known = users.users().credentials();
         List<String> found =
-                known.keySet().stream().filter(page::finds).sorted().toList();
+                known.keySet().stream().filter(page::matches).sorted().toList();
         JsonObject reply = page.json(
                 "users",
                 found,
@@ -98,7 +98,7 @@ final class UserResource {
                 .put("protocol", knownPrincipals.protocol().orElse(null))
                 .put(
                         "no_passwords",
-                        SecureTransportCheck.complaint(request)
+                        SecureTransportCheck.rejection(request)
                                 .map(Problem::detail)
                                 .orElse(null))));
     }
@@ -113,7 +113,7 @@ final class UserResource {
 
     private static JsonArray mechanisms(List<ScramCredential> credentials) {
         return new JsonArray(credentials.stream()
-                .map(credential -> credential.mechanism().title())
+                .map(credential -> credential.mechanism().mechanismName())
                 .sorted()
                 .toList());
     }
@@ -127,18 +127,18 @@ final class UserResource {
      * this response.
      */
     private Future<ApiReply> create(ApiRequest request) {
-        refuseOpenWay(request);
+        requireSecureTransport(request);
         JsonFields body = request.json();
         String name = body.requiredText("name");
         Optional<Secret> given = givenPassword(body);
-        body.end();
+        body.rejectUnknownFields();
         if (name.isBlank() || name.length() > MAX_NAME || name.chars().anyMatch(Character::isISOControl)) {
             throw new RequestRejectedException(
                     ProblemCode.UNPROCESSABLE,
                     "A username must be 1 to " + MAX_NAME
                             + " characters long and must not contain non-printable characters.");
         }
-        Whitespace.complaint(name).ifPresent(why -> {
+        Whitespace.validationError(name).ifPresent(why -> {
             throw new RequestRejectedException(ProblemCode.UNPROCESSABLE, why);
         });
         if (!users.users().of(name).isEmpty()) {
@@ -147,17 +147,17 @@ final class UserResource {
                     "User '" + name
                             + "' already exists. You can change the password without affecting the user's ACLs.");
         }
-        return request.querySwitch("dry_run")
+        return request.queryFlag("dry_run")
                 ? Future.succeededFuture(ApiReply.json(new JsonObject().put("name", name)))
                 : setPassword(name, given).map(reply -> ApiReply.of(CREATED, ApiReply.JSON, reply.toBuffer()));
     }
 
     private Future<ApiReply> changePassword(ApiRequest request) {
-        refuseOpenWay(request);
-        String user = known(request);
+        requireSecureTransport(request);
+        String user = existingUser(request);
         JsonFields body = request.json();
         Optional<Secret> given = givenPassword(body);
-        body.end();
+        body.rejectUnknownFields();
         return setPassword(user, given).map(ApiReply::json);
     }
 
@@ -171,19 +171,19 @@ final class UserResource {
         return password.map(Secret::of);
     }
 
-    private static void refuseOpenWay(ApiRequest request) {
-        SecureTransportCheck.complaint(request).ifPresent(problem -> {
+    private static void requireSecureTransport(ApiRequest request) {
+        SecureTransportCheck.rejection(request).ifPresent(problem -> {
             throw new RequestRejectedException(problem);
         });
     }
 
     private Future<JsonObject> setPassword(String user, Optional<Secret> given) {
-        Secret password = given.orElseGet(PasswordGenerator::make);
+        Secret password = given.orElseGet(PasswordGenerator::generate);
         JsonObject reply = new JsonObject().put("name", user);
         if (given.isEmpty()) {
             reply.put("password", password.reveal());
         }
-        return vertx.executeBlocking(() -> UserService.password(user, password), false)
+        return vertx.executeBlocking(() -> UserService.passwordChanges(user, password), false)
                 .compose(users::alter)
                 .map(outcome -> {
                     Problems.valueOf(outcome);
@@ -196,9 +196,9 @@ final class UserResource {
      * to it.
      */
     private Future<ApiReply> delete(ApiRequest request) {
-        String user = known(request);
-        boolean withRules = request.querySwitch("acls");
-        List<AclEntry> rules = access.rules().stream()
+        String user = existingUser(request);
+        boolean withRules = request.queryFlag("acls");
+        List<AclEntry> rules = access.acls().stream()
                 .filter(rule -> rule.principal().equals(KnownPrincipals.principal(user)))
                 .toList();
         JsonArray shown = new JsonArray();
@@ -208,8 +208,8 @@ final class UserResource {
                 .put("acls", shown)
                 .put("roles", new JsonArray(access.roles().ofMember(KnownPrincipals.principal(user))))
                 .put("you", isCaller(user, request))
-                .put("nobody_left", isLast(user));
-        if (request.querySwitch("dry_run")) {
+                .put("nobody_left", isLastAdmin(user));
+        if (request.queryFlag("dry_run")) {
             return Future.succeededFuture(ApiReply.json(reply));
         }
         List<UserChange> changes = users.users().of(user).stream()
@@ -217,11 +217,11 @@ final class UserResource {
                 .toList();
         return users.alter(changes).compose(outcome -> {
             Problems.valueOf(outcome);
-            return withRules ? removeRules(user, reply) : Future.succeededFuture(ApiReply.json(reply));
+            return withRules ? removeAcls(user, reply) : Future.succeededFuture(ApiReply.json(reply));
         });
     }
 
-    private Future<ApiReply> removeRules(String user, JsonObject reply) {
+    private Future<ApiReply> removeAcls(String user, JsonObject reply) {
         return access.remove(List.of(rule -> rule.principal().equals(KnownPrincipals.principal(user))))
                 .map(outcome -> {
                     Problems.valueOf(outcome);
@@ -230,15 +230,15 @@ final class UserResource {
     }
 
     /** Returns whether this is the last user who may change users and ACLs. */
-    private boolean isLast(String user) {
+    private boolean isLastAdmin(String user) {
         AclSet rules = access.index();
         Set<String> before = knownPrincipals.principals(rules);
         Set<String> after = new HashSet<>(before);
         after.remove(KnownPrincipals.principal(user));
-        return AclChangeImpact.anybodyRules(control, before) && !AclChangeImpact.anybodyRules(control, after);
+        return AclChangeImpact.hasAnyAdmin(authorizer, before) && !AclChangeImpact.hasAnyAdmin(authorizer, after);
     }
 
-    private String known(ApiRequest request) {
+    private String existingUser(ApiRequest request) {
         String user = request.pathParameter("user");
         if (users.users().of(user).isEmpty()) {
             throw new RequestRejectedException(

@@ -20,33 +20,33 @@ import org.apache.kafka.common.protocol.ApiMessage;
  */
 public final class ApiTable {
     private final Map<ApiKeys, Entry> entries;
-    private final AclAuthorizer access;
-    private final RequestObserver watch;
+    private final AclAuthorizer authorizer;
+    private final RequestObserver observer;
 
-    private ApiTable(Map<ApiKeys, Entry> entries, AclAuthorizer access, RequestObserver watch) {
+    private ApiTable(Map<ApiKeys, Entry> entries, AclAuthorizer authorizer, RequestObserver observer) {
         this.entries = entries;
-        this.access = access;
-        this.watch = watch;
+        this.authorizer = authorizer;
+        this.observer = observer;
     }
 
     /** Returns a copy of this table that authorizes requests with {@code control}. */
-    public ApiTable controlledBy(AclAuthorizer control) {
-        return new ApiTable(entries, control, watch);
+    public ApiTable withAuthorizer(AclAuthorizer control) {
+        return new ApiTable(entries, control, observer);
     }
 
     /** Returns a copy of this table with an observer of all requests. */
-    public ApiTable watched(RequestObserver watch) {
-        return new ApiTable(entries, access, watch);
+    public ApiTable withObserver(RequestObserver observer) {
+        return new ApiTable(entries, authorizer, observer);
     }
 
     /** Returns the request observer. */
-    public RequestObserver watch() {
-        return watch;
+    public RequestObserver observer() {
+        return observer;
     }
 
     /** Returns the authorizer. */
-    public AclAuthorizer access() {
-        return access;
+    public AclAuthorizer authorizer() {
+        return authorizer;
     }
 
     /** Starts an empty table. */
@@ -56,12 +56,12 @@ public final class ApiTable {
 
     /** Returns the entry for a key; empty if this broker does not serve it. */
     public Optional<Entry> find(ApiKeys key) {
-        return Optional.ofNullable(entries.get(key)).filter(Entry::isOffered);
+        return Optional.ofNullable(entries.get(key)).filter(Entry::isAdvertised);
     }
 
     /** All entries, by ascending key. */
     public List<Entry> entries() {
-        return entries.values().stream().filter(Entry::isOffered).toList();
+        return entries.values().stream().filter(Entry::isAdvertised).toList();
     }
 
     /** One API with its versions and handler. Immutable. */
@@ -71,7 +71,7 @@ public final class ApiTable {
         private final short maxVersion;
         private final ApiHandler<ApiMessage, ? extends ApiMessage> handler;
         private final RequiredPermission<ApiMessage> requiredPermission;
-        private final BooleanSupplier offered;
+        private final BooleanSupplier advertised;
 
         private Entry(
                 ApiKeys key,
@@ -79,8 +79,8 @@ public final class ApiTable {
                 int maxVersion,
                 RequiredPermission<ApiMessage> requiredPermission,
                 ApiHandler<ApiMessage, ? extends ApiMessage> handler,
-                BooleanSupplier offered) {
-            this.offered = offered;
+                BooleanSupplier advertised) {
+            this.advertised = advertised;
             this.requiredPermission = requiredPermission;
             this.key = key;
             this.minVersion = (short) minVersion;
@@ -101,8 +101,8 @@ public final class ApiTable {
         }
 
         /** Returns whether the API is available, which requires that every broker in the cluster supports it. */
-        private boolean isOffered() {
-            return offered.getAsBoolean();
+        private boolean isAdvertised() {
+            return advertised.getAsBoolean();
         }
 
         /** Returns whether this version is supported. */
@@ -112,8 +112,8 @@ public final class ApiTable {
 
         /** Authorizes a decoded request and passes it to the handler. */
         public Future<? extends ApiMessage> handle(RequestContext context, ApiMessage request) {
-            if (context.access() != Access.EVERYTHING) {
-                Optional<RequestDeniedException> missing = requiredPermission.missing(context, request);
+            if (context.access() != Access.ALLOW_ALL) {
+                Optional<RequestDeniedException> missing = requiredPermission.authorizationError(context, request);
                 if (missing.isPresent()) {
                     return Future.failedFuture(missing.get());
                 }
@@ -152,7 +152,7 @@ public final class ApiTable {
          *
          * @param offered whether it is currently advertised; evaluated for each request
          */
-        public <Q extends ApiMessage, R extends ApiMessage> Builder addWhile(
+        public <Q extends ApiMessage, R extends ApiMessage> Builder addConditional(
                 BooleanSupplier offered,
                 ApiKeys key,
                 int minVersion,
@@ -180,7 +180,8 @@ public final class ApiTable {
                     maxVersion);
             entries.put(
                     key,
-                    new Entry(key, minVersion, maxVersion, eraseNeed(requiredPermission), erase(handler), offered));
+                    new Entry(
+                            key, minVersion, maxVersion, erasePermission(requiredPermission), erase(handler), offered));
             return this;
         }
 
@@ -194,17 +195,17 @@ public final class ApiTable {
                     key,
                     minVersion,
                     maxVersion,
-                    RequiredPermission.nothing(),
-                    handlerOf.apply(new ApiTable(entries, AclAuthorizer.OFF, RequestObserver.NONE)));
+                    RequiredPermission.none(),
+                    handlerOf.apply(new ApiTable(entries, AclAuthorizer.DISABLED, RequestObserver.NONE)));
         }
 
         /** Finishes the table; the builder must not be used afterwards. */
         public ApiTable build() {
-            return new ApiTable(entries, AclAuthorizer.OFF, RequestObserver.NONE);
+            return new ApiTable(entries, AclAuthorizer.DISABLED, RequestObserver.NONE);
         }
 
         @SuppressWarnings("unchecked")
-        private static RequiredPermission<ApiMessage> eraseNeed(
+        private static RequiredPermission<ApiMessage> erasePermission(
                 RequiredPermission<? extends ApiMessage> requiredPermission) {
             return (RequiredPermission<ApiMessage>) requiredPermission;
         }

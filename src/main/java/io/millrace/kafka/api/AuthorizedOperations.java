@@ -8,13 +8,13 @@ import io.millrace.security.access.ResourcePattern;
 /** Computes the authorized-operations bit fields of responses. */
 public final class AuthorizedOperations {
     /** The client did not request them. */
-    public static final int NOT_ASKED = Integer.MIN_VALUE;
+    public static final int OMITTED = Integer.MIN_VALUE;
 
     private AuthorizedOperations() {}
 
     /** Returns the caller's authorized operations on a resource. */
     public static int of(Access access, ResourceKind kind, String name) {
-        return access.operationsOn(kind, name) & kind.operations();
+        return access.authorizedOperations(kind, name) & kind.operations();
     }
 
     /** Returns the caller's authorized operations on the cluster; none if it may not describe the cluster. */

@@ -12,7 +12,7 @@ public final class ErrorCodes {
     /** Returns the error of an outcome; NONE on success. */
     public static Errors of(Outcome<?> outcome) {
         return outcome instanceof Outcome.Refused<?> refused
-                ? of(refused.refusal().reason())
+                ? of(refused.error().reason())
                 : Errors.NONE;
     }
 

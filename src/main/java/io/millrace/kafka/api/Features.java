@@ -8,12 +8,12 @@ public final class Features {
     /** The metadata feature level that all brokers support. The cluster raises it automatically. */
     public static final String METADATA_LEVEL = "millrace.metadata.level";
 
-    private static final short EPOCH_FOR_EACH_TRANSACTION = 2;
+    private static final short TRANSACTION_V2 = 2;
 
     private Features() {}
 
     /** Returns a feature's level; zero if it is disabled or unknown to this broker. */
     public static short level(String feature) {
-        return feature.equals(TRANSACTION_VERSION) ? EPOCH_FOR_EACH_TRANSACTION : 0;
+        return feature.equals(TRANSACTION_VERSION) ? TRANSACTION_V2 : 0;
     }
 }

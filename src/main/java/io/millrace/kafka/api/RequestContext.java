@@ -46,7 +46,7 @@ public interface RequestContext {
     }
 
     /** Whether the client authenticated by a means other than a delegation token. */
-    default boolean provedItself() {
+    default boolean isNonTokenAuthenticated() {
         return false;
     }
 
@@ -56,7 +56,7 @@ public interface RequestContext {
     }
 
     /** Records the software that the client reports. */
-    default void isRunning(ClientSoftware software) {}
+    default void setSoftware(ClientSoftware software) {}
 
     /** Whether the connection uses TLS. */
     default boolean isEncrypted() {
@@ -77,13 +77,13 @@ public interface RequestContext {
     Access access();
 
     /** Whether the client is authorized for an operation on the named resource. */
-    default boolean may(Operation operation, ResourceKind kind, String name) {
+    default boolean isAuthorized(Operation operation, ResourceKind kind, String name) {
         return access().allows(operation, kind, name);
     }
 
     /** Returns the reason for denying a request for this single resource, if any. */
-    default Optional<RequestDeniedException> missing(Operation operation, ResourceKind kind, String name) {
-        return may(operation, kind, name)
+    default Optional<RequestDeniedException> authorizationError(Operation operation, ResourceKind kind, String name) {
+        return isAuthorized(operation, kind, name)
                 ? Optional.empty()
                 : Optional.of(RequestDeniedException.of(this, operation, kind, name));
     }
@@ -95,12 +95,12 @@ public interface RequestContext {
      *     throttled
      * @return whether the request may proceed
      */
-    default boolean mayChange(int partitions, boolean refuses) {
+    default boolean tryRecordMutations(int partitions, boolean refuses) {
         return true;
     }
 
     /** Throttles the client after this response, regardless of its quotas. */
-    default void slowDown(long waitMs) {}
+    default void throttle(long waitMs) {}
 
     /** Sends no response to this request (produce with acks=0). */
     void suppressResponse();
@@ -110,7 +110,7 @@ public interface RequestContext {
      *
      * @param about the action's key: a later action with an equal key replaces it
      */
-    default void whenClosed(Object about, Runnable action) {}
+    default void onClose(Object about, Runnable action) {}
 
     /** Closes the connection after earlier responses are sent, and logs the reason. */
     void closeConnection(String reason);

@@ -18,11 +18,11 @@ public final class RequestDeniedException extends RuntimeException {
 
     /** Creates the failure for a denied operation. */
     static RequestDeniedException of(RequestContext context, Operation operation, ResourceKind kind, String name) {
-        return new RequestDeniedException(error(kind), complaint(context, operation, kind, name));
+        return new RequestDeniedException(error(kind), denialMessage(context, operation, kind, name));
     }
 
     /** Returns a message that names the principal and the denied operation. */
-    public static String complaint(RequestContext context, Operation operation, ResourceKind kind, String name) {
+    public static String denialMessage(RequestContext context, Operation operation, ResourceKind kind, String name) {
         return context.principal() + " is not authorized to " + operation + " " + new ResourcePattern(kind, name, false)
                 + ".";
     }

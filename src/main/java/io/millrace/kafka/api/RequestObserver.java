@@ -13,25 +13,25 @@ public interface RequestObserver {
     /** An observer that does nothing. */
     RequestObserver NONE = new RequestObserver() {
         @Override
-        public Optional<RequestDeniedException> obstacle(ApiKeys key) {
+        public Optional<RequestDeniedException> rejection(ApiKeys key) {
             return Optional.empty();
         }
 
         @Override
-        public void answered(RequestContext context, ApiKeys key, ApiMessage request, ApiMessage answer) {}
+        public void onResponse(RequestContext context, ApiKeys key, ApiMessage request, ApiMessage answer) {}
 
         @Override
-        public void login(AuditedCaller who, String mechanism, String complaint) {}
+        public void onAuthentication(AuditedCaller who, String mechanism, String complaint) {}
     };
 
     /** Returns the reason why requests of an API are currently rejected, if any. */
-    Optional<RequestDeniedException> obstacle(ApiKeys key);
+    Optional<RequestDeniedException> rejection(ApiKeys key);
 
     /**
      * Called when a request has completed or been rejected. The request's records are already released, and the
      * response's must not be touched.
      */
-    void answered(RequestContext context, ApiKeys key, ApiMessage request, ApiMessage answer);
+    void onResponse(RequestContext context, ApiKeys key, ApiMessage request, ApiMessage answer);
 
     /**
      * Called after an authentication attempt.
@@ -39,5 +39,5 @@ public interface RequestObserver {
      * @param who the caller, with the name that it presented
      * @param complaint the failure reason, without any client-supplied data; empty on success
      */
-    void login(AuditedCaller who, String mechanism, String complaint);
+    void onAuthentication(AuditedCaller who, String mechanism, String complaint);
 }

@@ -3,10 +3,10 @@ package io.millrace.kafka.api;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
-import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.security.access.Operation;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * whether or not it exists, and its ID is reported as unknown. Immutable.
  */
 public record RequestTopicResolver(ClusterImage image, RequestContext context) {
-    private static final Outcome<TopicRegistration> REFUSED = Outcome.refused(
+    private static final Outcome<TopicRegistration> UNAUTHORIZED = Outcome.refused(
             Reason.TOPIC_NOT_ALLOWED, "The client is not authorized to perform this operation on the topic.");
     private static final Outcome<TopicRegistration> UNKNOWN =
             Outcome.refused(Reason.UNKNOWN_TOPIC_OR_PARTITION, "The topic does not exist.");
@@ -26,32 +26,33 @@ public record RequestTopicResolver(ClusterImage image, RequestContext context) {
             Outcome.refused(Reason.UNKNOWN_TOPIC_ID, "The topic ID does not exist.");
 
     /** Resolves a topic by name and authorizes the operation. */
-    public Outcome<TopicRegistration> named(Operation operation, String name) {
-        if (!context.may(operation, TOPIC, name)) {
-            return REFUSED;
+    public Outcome<TopicRegistration> resolveByName(Operation operation, String authorizeName) {
+        if (!context.isAuthorized(operation, TOPIC, authorizeName)) {
+            return UNAUTHORIZED;
         }
-        return image.topic(name).map(Outcome::done).orElse(UNKNOWN);
+        return image.topic(authorizeName).map(Outcome::done).orElse(UNKNOWN);
     }
 
     /** Resolves a topic by ID and authorizes the operation. */
-    public Outcome<TopicRegistration> of(Operation operation, Uuid id) {
+    public Outcome<TopicRegistration> resolveById(Operation operation, Uuid id) {
         Optional<TopicRegistration> topic = image.topic(TopicIds.of(id));
-        if (topic.isEmpty() || !context.may(DESCRIBE, TOPIC, topic.get().name())) {
+        if (topic.isEmpty()
+                || !context.isAuthorized(DESCRIBE, TOPIC, topic.get().name())) {
             return UNKNOWN_ID;
         }
-        return context.may(operation, TOPIC, topic.get().name()) ? Outcome.done(topic.get()) : REFUSED;
+        return context.isAuthorized(operation, TOPIC, topic.get().name()) ? Outcome.done(topic.get()) : UNAUTHORIZED;
     }
 
     /** Returns whether an ID belongs to a topic that the caller may not describe. */
-    public boolean hides(Uuid id) {
+    public boolean isHidden(Uuid id) {
         return image.topic(TopicIds.of(id))
-                .filter(topic -> !context.may(DESCRIBE, TOPIC, topic.name()))
+                .filter(topic -> !context.isAuthorized(DESCRIBE, TOPIC, topic.name()))
                 .isPresent();
     }
 
     /** Returns the authorization error for a topic that the caller knows about. */
-    public static Outcome<TopicRegistration> refused() {
-        return REFUSED;
+    public static Outcome<TopicRegistration> unauthorized() {
+        return UNAUTHORIZED;
     }
 
     /**
@@ -59,19 +60,21 @@ public record RequestTopicResolver(ClusterImage image, RequestContext context) {
      *
      * @param byId whether this request version uses IDs instead of names
      */
-    public Outcome<TopicRegistration> find(Operation operation, boolean byId, @Nullable String name, Uuid id) {
-        return byId ? of(operation, id) : named(operation, name == null ? "" : name);
+    public Outcome<TopicRegistration> find(Operation operation, boolean byId, @Nullable String authorizeName, Uuid id) {
+        return byId ? resolveById(operation, id) : resolveByName(operation, authorizeName == null ? "" : authorizeName);
     }
 
     /** Returns the topic ID for a response; zero if the topic does not exist or is hidden from the caller. */
-    public Uuid idOf(String name) {
-        return named(DESCRIBE, name) instanceof Outcome.Done<TopicRegistration> known
-                ? TopicIds.wire(known.value().id())
+    public Uuid idOf(String authorizeName) {
+        return resolveByName(DESCRIBE, authorizeName) instanceof Outcome.Done<TopicRegistration> known
+                ? TopicIds.toUuid(known.value().id())
                 : Uuid.ZERO_UUID;
     }
 
     /** Authorizes an operation on a topic name, whether or not the topic exists. */
-    public Outcome<String> name(Operation operation, String name) {
-        return context.may(operation, TOPIC, name) ? Outcome.done(name) : REFUSED.map(TopicRegistration::name);
+    public Outcome<String> authorizeName(Operation operation, String authorizeName) {
+        return context.isAuthorized(operation, TOPIC, authorizeName)
+                ? Outcome.done(authorizeName)
+                : UNAUTHORIZED.map(TopicRegistration::name);
     }
 }

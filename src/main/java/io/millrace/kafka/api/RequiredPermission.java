@@ -12,17 +12,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * The permissions that a request requires, checked before its handler runs and registered with the handler in the
  * table. If a request names several resources, the handler authorizes each as it reads it ({@link RequestTopicResolver}, {@link
- * RequestContext#may}). Stateless.
+ * RequestContext#isAuthorized}). Stateless.
  *
  * @param <Q> generated request message
  */
 @FunctionalInterface
 public interface RequiredPermission<Q extends ApiMessage> {
     /** Returns the reason for denying the whole request, if any. */
-    Optional<RequestDeniedException> missing(RequestContext context, Q request);
+    Optional<RequestDeniedException> authorizationError(RequestContext context, Q request);
 
     /** Requires no permission up front; the handler does any authorization. */
-    static <Q extends ApiMessage> RequiredPermission<Q> nothing() {
+    static <Q extends ApiMessage> RequiredPermission<Q> none() {
         return (context, request) -> Optional.empty();
     }
 
@@ -42,7 +42,7 @@ public interface RequiredPermission<Q extends ApiMessage> {
     /** Requires an operation on the single resource that a request names. */
     static <Q extends ApiMessage> RequiredPermission<Q> on(
             Operation operation, ResourceKind kind, Function<Q, String> name) {
-        return (context, request) -> context.missing(operation, kind, name.apply(request));
+        return (context, request) -> context.authorizationError(operation, kind, name.apply(request));
     }
 
     /** Requires an operation on every resource that a request names; null means none. */
@@ -53,13 +53,14 @@ public interface RequiredPermission<Q extends ApiMessage> {
             return all == null
                     ? Optional.empty()
                     : all.stream()
-                            .flatMap(name -> context.missing(operation, kind, name).stream())
+                            .flatMap(name -> context.authorizationError(operation, kind, name).stream())
                             .findFirst();
         };
     }
 
     /** Requires both this and {@code other}. */
     default RequiredPermission<Q> and(RequiredPermission<Q> other) {
-        return (context, request) -> missing(context, request).or(() -> other.missing(context, request));
+        return (context, request) ->
+                authorizationError(context, request).or(() -> other.authorizationError(context, request));
     }
 }

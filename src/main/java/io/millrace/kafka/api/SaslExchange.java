@@ -12,7 +12,7 @@ public interface SaslExchange {
     /** For listeners without SASL: rejects SASL requests as being in the wrong state, as Kafka does. */
     SaslExchange NONE = new SaslExchange() {
         @Override
-        public boolean isUnderWay() {
+        public boolean isInProgress() {
             return false;
         }
 
@@ -34,7 +34,7 @@ public interface SaslExchange {
     };
 
     /** Returns whether the client has chosen a mechanism and has yet to complete it. */
-    boolean isUnderWay();
+    boolean isInProgress();
 
     /** Handles the client's choice of mechanism. */
     Future<SaslHandshakeResponseData> handshake(RequestContext context, SaslHandshakeRequestData request);

@@ -15,7 +15,7 @@ public final class TopicIds {
     }
 
     /** The inverse of {@link #of}. */
-    public static Uuid wire(TopicId id) {
+    public static Uuid toUuid(TopicId id) {
         return id.equals(TopicId.ZERO) ? Uuid.ZERO_UUID : new Uuid(id.mostSignificantBits(), id.leastSignificantBits());
     }
 }

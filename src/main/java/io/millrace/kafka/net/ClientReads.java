@@ -22,7 +22,7 @@ import io.netty.util.UncheckedBooleanSupplier;
  */
 @SuppressWarnings("deprecation") // Handle is how Netty declares it.
 final class ClientReads extends ChannelOutboundHandlerAdapter implements RecvByteBufAllocator {
-    private static final int TLS_READS_PER_TURN = 16;
+    private static final int MAX_TLS_READS_PER_LOOP = 16;
 
     private final Channel channel;
     private final RequestIntake intake;
@@ -56,7 +56,7 @@ final class ClientReads extends ChannelOutboundHandlerAdapter implements RecvByt
         }
         paused = pause;
         if (stale && !pause) {
-            registerAgain();
+            reregister();
         } else if (!registering) {
             channel.config().setAutoRead(!pause);
         }
@@ -64,7 +64,7 @@ final class ClientReads extends ChannelOutboundHandlerAdapter implements RecvByt
 
     /** Netty removes a paused socket from epoll when the client closes its side, and then fails to resume it. */
     @SuppressWarnings("FutureReturnValueIgnored") // A registration that fails closes the socket.
-    private void registerAgain() {
+    private void reregister() {
         if (registering || !channel.isOpen()) {
             return;
         }
@@ -91,7 +91,7 @@ final class ClientReads extends ChannelOutboundHandlerAdapter implements RecvByt
     @Override
     public Handle newHandle() {
         RecvByteBufAllocator buffers = encrypted
-                ? new AdaptiveRecvByteBufAllocator().maxMessagesPerRead(TLS_READS_PER_TURN)
+                ? new AdaptiveRecvByteBufAllocator().maxMessagesPerRead(MAX_TLS_READS_PER_LOOP)
                 : new FrameReads(intake::window);
         return new PausableHandle((ExtendedHandle) buffers.newHandle());
     }

@@ -32,7 +32,7 @@ final class ConnectionAdmission {
     }
 
     /** Counts a new connection, or returns the reason for rejecting it. */
-    Optional<String> enter(String host) {
+    Optional<String> tryAdmit(String host) {
         ConnectionConfig inForce = settings.get().connections();
         int maxConnections = inForce.maxCount();
         int maxConnectionsPerIp = inForce.maxCountPerIp();
@@ -41,14 +41,14 @@ final class ConnectionAdmission {
             return Optional.of("the broker has reached max.connections=" + maxConnections);
         }
         if (byHost.merge(host, 1, Integer::sum) > maxConnectionsPerIp) {
-            leave(host);
+            release(host);
             return Optional.of("the broker has reached max.connections.per.ip=" + maxConnectionsPerIp + " for " + host);
         }
         return Optional.empty();
     }
 
     /** Releases the slot of an admitted connection. */
-    void leave(String host) {
+    void release(String host) {
         total.decrementAndGet();
         byHost.computeIfPresent(host, (ignored, count) -> count > 1 ? count - 1 : null);
     }

@@ -3,10 +3,10 @@ package io.millrace.kafka.net;
 import io.millrace.kafka.api.ClientSoftware;
 import io.millrace.kafka.api.RequestObserver;
 import io.millrace.kafka.api.SaslExchange;
-import io.millrace.security.audit.AuditedCaller;
 import io.millrace.security.access.Access;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.access.Caller;
+import io.millrace.security.audit.AuditedCaller;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.Future;
 import java.util.Optional;
@@ -24,9 +24,9 @@ class ConnectionAuthenticator {
     /** The caller's permissions at its last request; null before the first. */
     private @Nullable Access access;
 
-    private boolean proven;
-    private boolean greeted;
-    private RequestObserver watch = RequestObserver.NONE;
+    private boolean authenticated;
+    private boolean tlsHandshakeDone;
+    private RequestObserver observer = RequestObserver.NONE;
     private String clientId = "";
     private ClientSoftware software = ClientSoftware.UNKNOWN;
 
@@ -69,59 +69,60 @@ class ConnectionAuthenticator {
         return software;
     }
 
-    final void isRunning(ClientSoftware known) {
+    final void setSoftware(ClientSoftware known) {
         software = known;
     }
 
     /** Sets the observer that is notified of authentication attempts. */
-    final void seenBy(RequestObserver watch) {
-        this.watch = watch;
+    final void setObserver(RequestObserver observer) {
+        this.observer = observer;
     }
 
     /** Records the client ID. */
-    final void isCalled(String id) {
+    final void setClientId(String id) {
         clientId = id;
     }
 
     /**
      * Reports the outcome of an authentication attempt.
      *
-     * @param complaint the failure reason; empty on success
+     * @param rejectionReason the failure reason; empty on success
      */
-    final void tell(String user, Set<String> groups, String mechanism, String complaint) {
+    final void reportAuthentication(String user, Set<String> groups, String mechanism, String rejectionReason) {
         Caller who = new Caller("User:" + user, peer.clientHost(), groups);
-        watch.login(new AuditedCaller(who, peer.listener(), encrypted, clientId), mechanism, complaint);
+        observer.onAuthentication(
+                new AuditedCaller(who, peer.listener(), encrypted, clientId), mechanism, rejectionReason);
     }
 
     /** Returns whether the connection is ready for requests. */
-    boolean isIn() {
-        return greeted;
+    boolean isReady() {
+        return tlsHandshakeDone;
     }
 
     /** Whether the listener uses TLS and the handshake has not completed yet. */
     final boolean awaitsTlsHandshake() {
-        return encrypted && !greeted;
+        return encrypted && !tlsHandshakeDone;
     }
 
     /** Records that the TLS handshake has completed. */
-    final void greeted() {
-        greeted = true;
+    final void tlsHandshakeDone() {
+        tlsHandshakeDone = true;
     }
 
     /** Records that the client has authenticated as this user, with these groups. */
-    final void is(String user, Set<String> groups) {
+    final void setAuthenticated(String user, Set<String> groups) {
         caller = new Caller("User:" + user, peer.clientHost(), groups);
         access = null;
-        proven = true;
+        authenticated = true;
     }
 
     /** Returns whether the client has authenticated by some means other than a delegation token. */
-    boolean provedItself() {
-        return proven;
+    boolean isNonTokenAuthenticated() {
+        return authenticated;
     }
 
     /** Returns the reason for rejecting a request, or empty if it is accepted. The frame starts with the API key. */
-    Optional<String> complaint(ByteBuf frame) {
+    Optional<String> rejectionReason(ByteBuf frame) {
         return Optional.empty();
     }
 
@@ -131,21 +132,21 @@ class ConnectionAuthenticator {
     }
 
     /** Returns the reason why all further requests are rejected, or empty while the authentication is valid. */
-    Optional<String> end() {
+    Optional<String> invalidationReason() {
         return Optional.empty();
     }
 
     /** Returns whether the next frame is a raw SASL token from an old client rather than a request. */
-    boolean takesBareMessages() {
+    boolean expectsRawSaslToken() {
         return false;
     }
 
     /** Returns the response to a raw SASL token, or empty if the connection must be closed instead. */
-    Future<Optional<String>> answerBare(byte[] message) {
+    Future<Optional<String>> handleRawSaslToken(byte[] message) {
         return Future.succeededFuture(Optional.empty());
     }
 
-    SaslExchange dialog() {
+    SaslExchange saslExchange() {
         return SaslExchange.NONE;
     }
 }

@@ -20,21 +20,21 @@ final class ConnectionBudget {
         this.maxDecodedBytes = nodeDecodedBytes / DECODED_DIVISOR;
     }
 
-    /** Counts a request until {@link #answered}. */
+    /** Counts a request until {@link #onRequestCompleted}. */
     void admit(int costBytes, boolean produce) {
         inFlightBytes += costBytes;
         decodedBytes += produce ? 0 : costBytes;
     }
 
-    void answered(int costBytes, boolean produce) {
+    void onRequestCompleted(int costBytes, boolean produce) {
         admit(-costBytes, produce);
     }
 
-    void sending(long bytes) {
+    void onSendStarted(long bytes) {
         unsentBytes += bytes;
     }
 
-    void sent(long bytes) {
+    void onSendCompleted(long bytes) {
         unsentBytes -= bytes;
     }
 
@@ -52,13 +52,13 @@ final class ConnectionBudget {
     }
 
     /** Whether another response may be encoded. */
-    boolean mayAnswer() {
+    boolean mayRespond() {
         return unsentBytes <= limits.maxUnsentBytes();
     }
 
     /** Whether a socket that is being read must stop. */
     boolean mustPause() {
-        return inFlightBytes > limits.maxInFlightBytes() || decodedBytes > maxDecodedBytes || !mayAnswer();
+        return inFlightBytes > limits.maxInFlightBytes() || decodedBytes > maxDecodedBytes || !mayRespond();
     }
 
     /** Whether a socket that {@link #mustPause} stopped may be read again. */

@@ -16,14 +16,14 @@ final class ConnectionCloseHooks {
     static final int MAX_ACTIONS = 256;
 
     private final Map<Object, Runnable> actions = new LinkedHashMap<>();
-    private boolean ended;
+    private boolean closed;
 
     /**
      * Registers a hook, replacing any earlier one with the same key. Runs it immediately if the connection is already
      * closed.
      */
     void add(Object about, Runnable action) {
-        if (ended) {
+        if (closed) {
             action.run();
         } else {
             actions.remove(about); // Remove first, so that the entry becomes the newest.
@@ -39,7 +39,7 @@ final class ConnectionCloseHooks {
 
     /** Runs the hooks after the connection has closed. */
     void run() {
-        ended = true;
+        closed = true;
         actions.values().forEach(Runnable::run);
         actions.clear();
     }

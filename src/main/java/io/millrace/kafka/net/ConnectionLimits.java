@@ -13,7 +13,7 @@ import io.millrace.common.config.ConnectionConfig;
  * @param maxUnsentBytes the limit on responses that the client has not read, above which the socket is not read and no
  *     more responses are encoded
  * @param idleTimeoutMs the time after which an idle connection is closed ({@code connections.max.idle.ms}); 0 for never
- * @param loginTimeoutMs the time allowed for the TLS handshake and authentication, if the listener uses them
+ * @param authenticationTimeoutMs the time allowed for the TLS handshake and authentication, if the listener uses them
  * @param acceptBacklog the number of connections that the kernel queues until they are accepted
  * @param sendBufferBytes {@code socket.send.buffer.bytes}, or less than 1 for the OS default; a small buffer keeps
  *     in-flight data in the CPU cache
@@ -24,7 +24,7 @@ public record ConnectionLimits(
         long maxInFlightBytes,
         long maxUnsentBytes,
         long idleTimeoutMs,
-        int loginTimeoutMs,
+        int authenticationTimeoutMs,
         int acceptBacklog,
         int sendBufferBytes,
         int receiveBufferBytes) {
@@ -45,7 +45,7 @@ public record ConnectionLimits(
                 connections.maxQueuedBytes(),
                 MAX_UNSENT_BYTES,
                 Math.max(0, connections.maxIdleMs()),
-                connections.loginTimeoutMs(),
+                connections.authenticationTimeoutMs(),
                 connections.listenBacklog(),
                 connections.sendBufferBytes(),
                 connections.receiveBufferBytes());

@@ -23,7 +23,7 @@ import org.apache.kafka.common.protocol.ObjectSerializationCache;
  */
 final class ConnectionQuotas {
     /** The maximum throttle time for the request time quota. */
-    private static final long MOST_FOR_TIME_MS = 1_000;
+    private static final long MAX_REQUEST_THROTTLE_MS = 1_000;
 
     /** A longer client ID is looked up for each request, so that idle connections do not keep it. */
     private static final int MAX_KEPT_ID_CHARS = 256;
@@ -32,7 +32,7 @@ final class ConnectionQuotas {
     private final Clock clock;
 
     /** The quotas and client for which the limits below are cached. */
-    private ClientQuotas known = ClientQuotas.NONE;
+    private ClientQuotas cachedQuotas = ClientQuotas.NONE;
 
     private String principal = "";
     private String clientId = "";
@@ -44,32 +44,32 @@ final class ConnectionQuotas {
     }
 
     /** Returns whether any quotas apply. */
-    boolean apply() {
+    boolean hasQuotas() {
         return !meters.quotas().isEmpty();
     }
 
     /** Runs the handler and records the time that it takes on this thread. */
-    void begin(Exchange exchange, Runnable handle) {
+    void runTimed(Exchange exchange, Runnable handle) {
         limitFetch(exchange);
-        exchange.limitedBy(this);
+        exchange.setQuotas(this);
         long beganNanos = clock.nowNanos();
         handle.run();
-        exchange.worked(clock.nowNanos() - beganNanos);
+        exchange.addProcessingTime(clock.nowNanos() - beganNanos);
     }
 
     /** Caps the size of a fetch at the client's maximum burst. */
     private void limitFetch(Exchange exchange) {
         ApiMessage request = exchange.request().body().data();
         if (request instanceof FetchRequestData fetch) {
-            most(exchange).ifPresent(most -> fetch.setMaxBytes(Math.min(fetch.maxBytes(), most)));
+            maxFetchBytes(exchange).ifPresent(most -> fetch.setMaxBytes(Math.min(fetch.maxBytes(), most)));
         } else if (request instanceof ShareFetchRequestData fetch) {
-            most(exchange).ifPresent(most -> fetch.setMaxBytes(Math.min(fetch.maxBytes(), most)));
+            maxFetchBytes(exchange).ifPresent(most -> fetch.setMaxBytes(Math.min(fetch.maxBytes(), most)));
         }
     }
 
-    private Optional<Integer> most(Exchange exchange) {
+    private Optional<Integer> maxFetchBytes(Exchange exchange) {
         return limit(exchange, QuotaKind.FETCHED_BYTES).map(limit ->
-                (int) Math.min(Integer.MAX_VALUE, Math.max(1, meters.most(limit))));
+                (int) Math.min(Integer.MAX_VALUE, Math.max(1, meters.maxBurst(limit))));
     }
 
     /**
@@ -79,26 +79,31 @@ final class ConnectionQuotas {
      */
     long charge(Exchange exchange) {
         ApiKeys key = exchange.request().key();
-        long waitMs = use(exchange, QuotaKind.REQUEST_TIME, exchange.workedNanos() / percent());
-        waitMs = Math.max(exchange.waitMs(), Math.min(waitMs, MOST_FOR_TIME_MS));
+        long waitMs = recordUsage(exchange, QuotaKind.REQUEST_TIME, exchange.processingNanos() / nanosPerPercent());
+        waitMs = Math.max(exchange.throttleTimeMs(), Math.min(waitMs, MAX_REQUEST_THROTTLE_MS));
         if (key == ApiKeys.PRODUCE) {
             waitMs = Math.max(
                     waitMs,
-                    use(exchange, QuotaKind.PRODUCED_BYTES, exchange.request().bodyBytes()));
+                    recordUsage(
+                            exchange,
+                            QuotaKind.PRODUCED_BYTES,
+                            exchange.request().bodyBytes()));
         }
-        Optional<ApiMessage> answer = exchange.answer();
+        Optional<ApiMessage> answer = exchange.response();
         if ((key == ApiKeys.FETCH || key == ApiKeys.SHARE_FETCH)
                 && answer.isPresent()
                 && limit(exchange, QuotaKind.FETCHED_BYTES).isPresent()) {
-            waitMs = Math.max(waitMs, use(exchange, QuotaKind.FETCHED_BYTES, bytes(exchange, answer.get())));
+            waitMs = Math.max(
+                    waitMs, recordUsage(exchange, QuotaKind.FETCHED_BYTES, responseBytes(exchange, answer.get())));
         }
-        return tell(exchange, waitMs);
+        return setThrottleTime(exchange, waitMs);
     }
 
     /** Sets the response's throttle time, if any, and returns it. */
-    static long tell(Exchange exchange, long waitMs) {
+    static long setThrottleTime(Exchange exchange, long waitMs) {
         if (waitMs > 0) {
-            exchange.answer().ifPresent(answer -> ThrottleTime.set(answer, (int) Math.min(Integer.MAX_VALUE, waitMs)));
+            exchange.response()
+                    .ifPresent(answer -> ThrottleTime.set(answer, (int) Math.min(Integer.MAX_VALUE, waitMs)));
         }
         return waitMs;
     }
@@ -108,26 +113,26 @@ final class ConnectionQuotas {
      *
      * @return the throttle time; empty if the client is within its quota
      */
-    Optional<Long> change(Exchange exchange, int partitions, boolean refuses) {
+    Optional<Long> recordMutations(Exchange exchange, int partitions, boolean refuses) {
         Optional<Limit> limit = limit(exchange, QuotaKind.MUTATIONS);
         return refuses
-                ? limit.flatMap(one -> meters.refusedMs(one, partitions))
-                : limit.map(one -> meters.use(one, partitions)).filter(waitMs -> waitMs > 0);
+                ? limit.flatMap(one -> meters.recordOrThrottleMs(one, partitions))
+                : limit.map(one -> meters.record(one, partitions)).filter(waitMs -> waitMs > 0);
     }
 
     /** Returns the nanoseconds in one percent of a thread-second. */
-    private static double percent() {
+    private static double nanosPerPercent() {
         return TimeUnit.SECONDS.toNanos(1) / 100.0;
     }
 
     /** Returns the size of the whole response, including its length prefix, as Kafka counts it. */
-    private static double bytes(Exchange exchange, ApiMessage answer) {
+    private static double responseBytes(Exchange exchange, ApiMessage answer) {
         return Integer.BYTES
                 + answer.size(new ObjectSerializationCache(), exchange.request().version());
     }
 
-    private long use(Exchange exchange, QuotaKind kind, double amount) {
-        return limit(exchange, kind).map(limit -> meters.use(limit, amount)).orElse(0L);
+    private long recordUsage(Exchange exchange, QuotaKind kind, double amount) {
+        return limit(exchange, kind).map(limit -> meters.record(limit, amount)).orElse(0L);
     }
 
     @SuppressWarnings(
@@ -137,10 +142,10 @@ final class ConnectionQuotas {
         if (exchange.clientId().length() > MAX_KEPT_ID_CHARS) {
             return now.of(kind, user(exchange.principal()), exchange.clientId());
         }
-        if (now != known
+        if (now != cachedQuotas
                 || !exchange.clientId().equals(clientId)
                 || !exchange.principal().equals(principal)) {
-            known = now;
+            cachedQuotas = now;
             clientId = exchange.clientId();
             principal = exchange.principal();
             limits.clear();

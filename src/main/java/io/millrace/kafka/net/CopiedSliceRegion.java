@@ -17,17 +17,17 @@ final class CopiedSliceRegion extends AbstractReferenceCounted implements FileRe
             ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(64 << 10));
 
     private final RecordSlice slice;
-    private final Consumer<IOException> lost;
+    private final Consumer<IOException> onReadFailure;
     private long transferred;
 
     /**
      * Wraps a slice.
      *
-     * @param lost called if the records cannot be read, so that the rest of the response cannot be sent
+     * @param onReadFailure called if the records cannot be read, so that the rest of the response cannot be sent
      */
-    CopiedSliceRegion(RecordSlice slice, Consumer<IOException> lost) {
+    CopiedSliceRegion(RecordSlice slice, Consumer<IOException> onReadFailure) {
         this.slice = slice;
-        this.lost = lost;
+        this.onReadFailure = onReadFailure;
     }
 
     @Override
@@ -36,7 +36,7 @@ final class CopiedSliceRegion extends AbstractReferenceCounted implements FileRe
         try {
             slice.read(chunk, (int) sliceOffset);
         } catch (IOException unreadable) {
-            lost.accept(unreadable);
+            onReadFailure.accept(unreadable);
             throw unreadable;
         }
         int written = target.write(chunk.flip());

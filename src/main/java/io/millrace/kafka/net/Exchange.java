@@ -1,9 +1,9 @@
 package io.millrace.kafka.net;
 
+import io.millrace.common.Invariants;
 import io.millrace.kafka.api.ClientSoftware;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.kafka.api.SaslExchange;
-import io.millrace.common.Invariants;
 import io.millrace.kafka.net.memory.MemoryPool;
 import io.millrace.kafka.protocol.DecodedRequest;
 import io.millrace.kafka.protocol.ResponseEncoder;
@@ -44,15 +44,15 @@ final class Exchange implements RequestContext {
 
     private long appendsBytes;
 
-    private long workedNanos;
+    private long processingNanos;
     /** Null while there are no quotas. */
     private @Nullable ConnectionQuotas quotas;
 
-    private long waitMs;
-    private Access access = Access.EVERYTHING;
+    private long throttleTimeMs;
+    private Access access = Access.ALLOW_ALL;
     private boolean finished;
     private boolean suppressed;
-    private @Nullable ApiMessage answer;
+    private @Nullable ApiMessage response;
     private @Nullable String closeReason;
 
     /** Takes ownership of the frame. */
@@ -92,7 +92,7 @@ final class Exchange implements RequestContext {
     }
 
     /** Takes over the reservation under which the request was read. */
-    void reserved(MemoryPool pool, long bytes) {
+    void adoptReservation(MemoryPool pool, long bytes) {
         this.pool = pool;
         this.reservedBytes = bytes;
     }
@@ -121,40 +121,40 @@ final class Exchange implements RequestContext {
     /** Drops the response, so that the request can be handled again. Only for requests that change nothing. */
     void reset() {
         finished = false;
-        answer = null;
+        response = null;
     }
 
     /** Returns the request's processing time on this thread. Measured only while quotas are configured. */
-    long workedNanos() {
-        return workedNanos;
+    long processingNanos() {
+        return processingNanos;
     }
 
-    void worked(long nanos) {
-        workedNanos = nanos;
+    void addProcessingTime(long nanos) {
+        processingNanos = nanos;
     }
 
-    void limitedBy(ConnectionQuotas quotas) {
+    void setQuotas(ConnectionQuotas quotas) {
         this.quotas = quotas;
     }
 
     /** Returns the throttle time caused by the client's actual or attempted mutations, or by low disk space. */
-    long waitMs() {
-        return waitMs;
+    long throttleTimeMs() {
+        return throttleTimeMs;
     }
 
     @Override
-    public boolean mayChange(int partitions, boolean refuses) {
+    public boolean tryRecordMutations(int partitions, boolean refuses) {
         if (quotas == null) {
             return true;
         }
-        Optional<Long> refused = quotas.change(this, partitions, refuses);
-        waitMs = Math.max(waitMs, refused.orElse(0L));
+        Optional<Long> refused = quotas.recordMutations(this, partitions, refuses);
+        throttleTimeMs = Math.max(throttleTimeMs, refused.orElse(0L));
         return refused.isEmpty() || !refuses;
     }
 
     @Override
-    public void slowDown(long waitMs) {
-        this.waitMs = Math.max(this.waitMs, waitMs);
+    public void throttle(long throttleTimeMs) {
+        this.throttleTimeMs = Math.max(this.throttleTimeMs, throttleTimeMs);
     }
 
     boolean isFinished() {
@@ -167,13 +167,13 @@ final class Exchange implements RequestContext {
     }
 
     /** Completes the request with a response. */
-    void finish(ApiMessage answer) {
+    void finish(ApiMessage response) {
         finish();
-        this.answer = answer;
+        this.response = response;
     }
 
     /** Completes the request without a response. */
-    void finishWithoutAnswer() {
+    void finishWithoutResponse() {
         finish();
         suppressed = true;
     }
@@ -197,8 +197,8 @@ final class Exchange implements RequestContext {
     }
 
     /** Returns the response to write, or empty if none is expected. */
-    Optional<ApiMessage> answer() {
-        return suppressed ? Optional.empty() : Optional.ofNullable(answer);
+    Optional<ApiMessage> response() {
+        return suppressed ? Optional.empty() : Optional.ofNullable(response);
     }
 
     /** Describes the request for logging. */
@@ -208,14 +208,14 @@ final class Exchange implements RequestContext {
     }
 
     /** Releases a response that will not be written. */
-    void discardAnswer() {
-        if (answer != null) {
-            ResponseEncoder.discard(answer);
+    void discardResponse() {
+        if (response != null) {
+            ResponseEncoder.discard(response);
         }
     }
 
     @Override
-    public void whenClosed(Object about, Runnable action) {
+    public void onClose(Object about, Runnable action) {
         connectionCloseHooks.add(about, action);
     }
 
@@ -266,8 +266,8 @@ final class Exchange implements RequestContext {
     }
 
     @Override
-    public boolean provedItself() {
-        return connectionAuthenticator.provedItself();
+    public boolean isNonTokenAuthenticated() {
+        return connectionAuthenticator.isNonTokenAuthenticated();
     }
 
     @Override
@@ -276,8 +276,8 @@ final class Exchange implements RequestContext {
     }
 
     @Override
-    public void isRunning(ClientSoftware software) {
-        connectionAuthenticator.isRunning(software);
+    public void setSoftware(ClientSoftware software) {
+        connectionAuthenticator.setSoftware(software);
     }
 
     @Override
@@ -292,7 +292,7 @@ final class Exchange implements RequestContext {
 
     @Override
     public SaslExchange sasl() {
-        return connectionAuthenticator.dialog();
+        return connectionAuthenticator.saslExchange();
     }
 
     @Override
@@ -301,7 +301,7 @@ final class Exchange implements RequestContext {
     }
 
     /** Sets the authorizer for this request. Must be called before a handler sees the request. */
-    void askedOf(AclAuthorizer control) {
+    void setAuthorizer(AclAuthorizer control) {
         access = connectionAuthenticator.access(control);
     }
 

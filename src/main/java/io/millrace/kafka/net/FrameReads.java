@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 /** Lets a socket read directly into its frame assembler's buffer. Confined to the connection's event loop. */
 public final class FrameReads extends DefaultMaxMessagesRecvByteBufAllocator {
     /** The maximum number of reads from one connection before the event loop serves the others. */
-    private static final int READS_PER_TURN = 8;
+    private static final int MAX_READS_PER_LOOP = 8;
 
     private final Supplier<ByteBuf> windows;
 
@@ -18,7 +18,7 @@ public final class FrameReads extends DefaultMaxMessagesRecvByteBufAllocator {
     }
 
     FrameReads(Supplier<ByteBuf> windows) {
-        super(READS_PER_TURN);
+        super(MAX_READS_PER_LOOP);
         this.windows = windows;
     }
 

@@ -27,8 +27,8 @@ public class GuardedTransport implements Transport {
     private static final Logger log = LoggerFactory.getLogger(GuardedTransport.class);
 
     private final boolean epoll = Epoll.isAvailable();
-    private final HttpOutputGuard.Shared httpOutput =
-            new HttpOutputGuard.Shared(PlatformDependent.maxDirectMemory() / 4);
+    private final HttpOutputGuard.SharedBudget httpOutput =
+            new HttpOutputGuard.SharedBudget(PlatformDependent.maxDirectMemory() / 4);
     private final ConnectionCapacity capacity;
 
     /** Creates a transport for a process that is not a broker. */
@@ -71,7 +71,7 @@ public class GuardedTransport implements Transport {
 
     @Override
     public final io.vertx.core.spi.transport.Transport implementation() {
-        return epoll ? new Native() : new Portable();
+        return epoll ? new GuardedEpoll() : new GuardedNio();
     }
 
     /** Configures the bootstrap for this broker's outbound sockets. */
@@ -82,7 +82,7 @@ public class GuardedTransport implements Transport {
 
     /** Configures a server socket and the connections that it will accept. */
     protected void prepare(TcpConfig options, ServerBootstrap server) {
-        HttpsAcceptor.guard(options, server, capacity, httpOutput);
+        HttpsAcceptor.installGuards(options, server, capacity, httpOutput);
     }
 
     private ChannelFactory<Channel> prepared(ChannelFactory<? extends Channel> channels) {
@@ -93,10 +93,10 @@ public class GuardedTransport implements Transport {
         };
     }
 
-    private final class Native extends EpollTransport {
+    private final class GuardedEpoll extends EpollTransport {
         @Override
         public void configure(TcpConfig options, boolean domainSocket, Bootstrap client) {
-            super.configure(forSystem(options), domainSocket, client);
+            super.configure(withKernelDefaults(options), domainSocket, client);
             prepare(options, client);
         }
 
@@ -107,7 +107,7 @@ public class GuardedTransport implements Transport {
 
         @Override
         public void configure(TcpConfig options, boolean domainSocket, ServerBootstrap server) {
-            super.configure(forSystem(options), domainSocket, server);
+            super.configure(withKernelDefaults(options), domainSocket, server);
             prepare(options, server);
         }
 
@@ -115,7 +115,7 @@ public class GuardedTransport implements Transport {
          * Removes the pseudo-timeout (see {@link SocketPurpose}), and the Vert.x defaults for options that are better left
          * to the kernel.
          */
-        private static TcpConfig forSystem(TcpConfig options) {
+        private static TcpConfig withKernelDefaults(TcpConfig options) {
             return new TcpConfig(options)
                     .setOption(TcpOption.USER_TIMEOUT, null)
                     .setOption(TcpOption.QUICKACK, null)
@@ -123,7 +123,7 @@ public class GuardedTransport implements Transport {
         }
     }
 
-    private final class Portable extends NioTransport {
+    private final class GuardedNio extends NioTransport {
         @Override
         public void configure(TcpConfig options, boolean domainSocket, Bootstrap client) {
             super.configure(options, domainSocket, client);

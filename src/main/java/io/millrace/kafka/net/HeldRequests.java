@@ -26,7 +26,7 @@ final class HeldRequests {
             EnumSet.of(ApiKeys.METADATA, ApiKeys.DESCRIBE_TOPIC_PARTITIONS, ApiKeys.FIND_COORDINATOR);
 
     private final Predicate<Exchange> admitted;
-    private final Deque<Held> held = new ArrayDeque<>(1);
+    private final Deque<HeldRequest> held = new ArrayDeque<>(1);
     /** The produce requests, starting at the oldest unfinished one. */
     private final Deque<Exchange> produces = new ArrayDeque<>(1);
     /** The most recently started fetch or SASL request. */
@@ -37,7 +37,7 @@ final class HeldRequests {
      *
      * @param produce the last preceding produce request, if this request must wait for that one and all before it
      */
-    private record Held(Exchange exchange, @Nullable Exchange produce) {}
+    private record HeldRequest(Exchange exchange, @Nullable Exchange produce) {}
 
     /**
      * Starts empty.
@@ -50,25 +50,25 @@ final class HeldRequests {
     }
 
     /** Returns whether the newly received exchange starts now. If not, {@link #next} returns it once it may start. */
-    boolean begins(Exchange exchange) {
+    boolean startOrHold(Exchange exchange) {
         ApiKeys key = exchange.request().key();
-        forgetFinished();
+        removeFinished();
         if (key == ApiKeys.PRODUCE) {
             produces.add(exchange);
             return true;
         }
         Exchange before = FOR_LEADERS.contains(key) ? produces.peekLast() : null;
         if (!held.isEmpty() || isFetching() || before != null || !admitted.test(exchange)) {
-            held.add(new Held(exchange, before));
+            held.add(new HeldRequest(exchange, before));
             return false;
         }
-        if (holds(key)) {
+        if (blocksLaterRequests(key)) {
             fetch = exchange;
         }
         return true;
     }
 
-    private void forgetFinished() {
+    private void removeFinished() {
         while (!produces.isEmpty() && produces.element().isFinished()) {
             produces.remove();
         }
@@ -78,7 +78,7 @@ final class HeldRequests {
     }
 
     /** SASL requests block later requests as a fetch does, because they determine the principal of those requests. */
-    private static boolean holds(ApiKeys key) {
+    private static boolean blocksLaterRequests(ApiKeys key) {
         return key == ApiKeys.FETCH || key == ApiKeys.SASL_AUTHENTICATE || key == ApiKeys.SASL_HANDSHAKE;
     }
 
@@ -89,8 +89,8 @@ final class HeldRequests {
     /** Removes and returns the oldest request that may start now, or null if there is none. */
     @Nullable
     Exchange next() {
-        forgetFinished();
-        Held first = isFetching() ? null : held.peek();
+        removeFinished();
+        HeldRequest first = isFetching() ? null : held.peek();
         if (first == null || (first.produce() != null && produces.contains(first.produce()))) {
             return null;
         }
@@ -98,15 +98,15 @@ final class HeldRequests {
             return null;
         }
         held.remove();
-        if (holds(first.exchange().request().key())) {
+        if (blocksLaterRequests(first.exchange().request().key())) {
             fetch = first.exchange();
         }
         return first.exchange();
     }
 
     /** Makes a request that was reset the next to begin. */
-    void repeat(Exchange exchange) {
-        held.addFirst(new Held(exchange, null));
+    void requeueFirst(Exchange exchange) {
+        held.addFirst(new HeldRequest(exchange, null));
     }
 
     boolean isEmpty() {
@@ -115,8 +115,8 @@ final class HeldRequests {
 
     /** Completes all held requests without a response, because the connection has closed. */
     void abandon() {
-        for (Held left = held.poll(); left != null; left = held.poll()) {
-            left.exchange().finishWithoutAnswer();
+        for (HeldRequest left = held.poll(); left != null; left = held.poll()) {
+            left.exchange().finishWithoutResponse();
         }
     }
 }

@@ -25,7 +25,7 @@ final class HttpOutputGuard extends ChannelDuplexHandler {
 
     private static final long MIN_BYTES_PER_MS = 1_000;
 
-    private final Shared node;
+    private final SharedBudget sharedBudget;
     private long queuedBytes;
     private long blockedMs;
     private boolean checkScheduled;
@@ -36,14 +36,14 @@ final class HttpOutputGuard extends ChannelDuplexHandler {
      * @param maxBytes above a quarter of this limit, clients that do not read are closed; above the limit, any client
      *     that adds to the queue is closed
      */
-    record Shared(long maxBytes, AtomicLong queuedBytes) {
-        Shared(long maxBytes) {
+    record SharedBudget(long maxBytes, AtomicLong queuedBytes) {
+        SharedBudget(long maxBytes) {
             this(maxBytes, new AtomicLong());
         }
     }
 
-    HttpOutputGuard(Shared node) {
-        this.node = node;
+    HttpOutputGuard(SharedBudget sharedBudget) {
+        this.sharedBudget = sharedBudget;
     }
 
     @Override
@@ -64,8 +64,8 @@ final class HttpOutputGuard extends ChannelDuplexHandler {
             return;
         }
         // A single response may exceed the limit, so that a lone client can still receive it.
-        long othersBytes = node.queuedBytes().get() - queuedBytes;
-        if (earlierBytes > node.maxBytes() * 2 || othersBytes > node.maxBytes()) {
+        long othersBytes = sharedBudget.queuedBytes().get() - queuedBytes;
+        if (earlierBytes > sharedBudget.maxBytes() * 2 || othersBytes > sharedBudget.maxBytes()) {
             close(context);
         } else if (!checkScheduled) {
             scheduleCheck(context);
@@ -89,7 +89,7 @@ final class HttpOutputGuard extends ChannelDuplexHandler {
     private void count(Channel channel) {
         long nowBytes = channel.isWritable() || !channel.isActive() ? 0 : channel.bytesBeforeWritable();
         if (nowBytes != queuedBytes) {
-            node.queuedBytes().addAndGet(nowBytes - queuedBytes);
+            sharedBudget.queuedBytes().addAndGet(nowBytes - queuedBytes);
             queuedBytes = nowBytes;
         }
         if (nowBytes == 0) {
@@ -109,7 +109,7 @@ final class HttpOutputGuard extends ChannelDuplexHandler {
             return;
         }
         blockedMs += CHECK_MS;
-        boolean low = node.queuedBytes().get() - queuedBytes > node.maxBytes() / 4;
+        boolean low = sharedBudget.queuedBytes().get() - queuedBytes > sharedBudget.maxBytes() / 4;
         if (low && blockedMs > GRACE_MS + queuedBytes / MIN_BYTES_PER_MS) {
             close(context);
         } else {
@@ -123,7 +123,7 @@ final class HttpOutputGuard extends ChannelDuplexHandler {
                         + " occupy {} bytes of direct memory (-XX:MaxDirectMemorySize)",
                 Peer.of(context.channel(), "HTTP").clientAddress(),
                 queuedBytes,
-                node.queuedBytes().get());
+                sharedBudget.queuedBytes().get());
         context.close();
         count(context.channel());
     }

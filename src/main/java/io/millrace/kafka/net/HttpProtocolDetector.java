@@ -20,7 +20,7 @@ final class HttpProtocolDetector extends ChannelInboundHandlerAdapter {
     private static final int TLS_HANDSHAKE = 0x16;
 
     private final ConnectionCapacity capacity;
-    private boolean refused;
+    private boolean rejected;
 
     HttpProtocolDetector(ConnectionCapacity capacity) {
         this.capacity = capacity;
@@ -28,14 +28,14 @@ final class HttpProtocolDetector extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext channel, Object message) {
-        if (refused) {
+        if (rejected) {
             ReferenceCountUtil.release(message);
             return;
         }
         ByteBuf bytes = (ByteBuf) message;
         int first = bytes.isReadable() ? bytes.getUnsignedByte(bytes.readerIndex()) : -1;
         if (first == 0 || first == TLS_HANDSHAKE) {
-            refused = true;
+            rejected = true;
             ReferenceCountUtil.release(message);
             log.warn(
                     "{}: closing the connection: the client uses {}",

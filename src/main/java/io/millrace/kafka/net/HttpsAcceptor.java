@@ -37,10 +37,10 @@ public final class HttpsAcceptor extends ChannelInboundHandlerAdapter {
     /** The time allowed for the client to read the response before the rest of its input is rejected. */
     private static final long LINGER_MS = 1_000;
 
-    private static final String ANSWER_BODY =
+    private static final String RESPONSE_BODY =
             "This port speaks HTTPS. Retry the request with https:// instead of http://.\n";
-    private static final byte[] ANSWER = ("HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain\r\nContent-Length: "
-                    + ANSWER_BODY.length() + "\r\nConnection: close\r\n\r\n" + ANSWER_BODY)
+    private static final byte[] RESPONSE = ("HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain\r\nContent-Length: "
+                    + RESPONSE_BODY.length() + "\r\nConnection: close\r\n\r\n" + RESPONSE_BODY)
             .getBytes(US_ASCII);
 
     /** What a connection may queue before {@link HttpOutputGuard} counts it. */
@@ -50,33 +50,33 @@ public final class HttpsAcceptor extends ChannelInboundHandlerAdapter {
     private static final long MAX_UNSENT_IN_KERNEL_BYTES = 128 << 10;
 
     private final ConnectionCapacity capacity;
-    private boolean refused;
+    private boolean rejected;
 
     private HttpsAcceptor(ConnectionCapacity capacity) {
         this.capacity = capacity;
     }
 
     /** Returns whether sockets with these options have the given purpose. */
-    public static boolean isFor(SocketPurpose use, TcpConfig options) {
+    public static boolean hasPurpose(SocketPurpose use, TcpConfig options) {
         return Integer.valueOf(use.userTimeout()).equals(options.getOption(TcpOption.USER_TIMEOUT));
     }
 
     /** Installs the guards for every connection of a port, if it is an HTTPS or HTTP port. */
-    static void guard(
-            TcpConfig port, ServerBootstrap server, ConnectionCapacity capacity, HttpOutputGuard.Shared output) {
-        boolean encrypted = isFor(SocketPurpose.HTTPS, port);
-        if (encrypted || isFor(SocketPurpose.HTTP, port)) {
+    static void installGuards(
+            TcpConfig port, ServerBootstrap server, ConnectionCapacity capacity, HttpOutputGuard.SharedBudget output) {
+        boolean encrypted = hasPurpose(SocketPurpose.HTTPS, port);
+        if (encrypted || hasPurpose(SocketPurpose.HTTP, port)) {
             server.handler(new ChannelInboundHandlerAdapter() {
                 @Override
                 public void channelRead(ChannelHandlerContext listening, Object accepted) {
                     Channel channel = (Channel) accepted;
                     Kind kind = encrypted ? Kind.HTTPS : Kind.HTTP;
-                    if (!capacity.enter(kind, String.valueOf(channel.remoteAddress()))) {
+                    if (!capacity.tryAcquire(kind, String.valueOf(channel.remoteAddress()))) {
                         channel.unsafe().closeForcibly(); // The channel has no event loop yet.
                         return;
                     }
                     channel.pipeline()
-                            .addLast(new Counted(capacity, kind))
+                            .addLast(new ConnectionCounter(capacity, kind))
                             .addLast(new HttpOutputGuard(output))
                             .addLast(
                                     "door",
@@ -90,14 +90,16 @@ public final class HttpsAcceptor extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext channel, Object message) {
         ByteBuf bytes = (ByteBuf) message;
-        if (refused || !bytes.isReadable()) {
+        if (rejected || !bytes.isReadable()) {
             ReferenceCountUtil.release(message);
             return;
         }
         int first = bytes.getUnsignedByte(bytes.readerIndex());
         if (first == TLS_HANDSHAKE) {
             String tls = channel.pipeline().context(SslHandler.class).name();
-            channel.pipeline().addAfter(tls, "greeting", new Greeting()).remove(this);
+            channel.pipeline()
+                    .addAfter(tls, "greeting", new HandshakeFailureLogger())
+                    .remove(this);
             channel.fireChannelRead(message);
             return;
         }
@@ -109,13 +111,13 @@ public final class HttpsAcceptor extends ChannelInboundHandlerAdapter {
                 first == 0
                         ? HttpProtocolDetector.ofKafka("HTTPS")
                         : (isHttp ? "plain HTTP" : "neither TLS nor HTTP") + ", but this port expects HTTPS");
-        refuse(channel, isHttp);
+        reject(channel, isHttp);
     }
 
-    private void refuse(ChannelHandlerContext channel, boolean isHttp) {
-        refused = true;
+    private void reject(ChannelHandlerContext channel, boolean isHttp) {
+        rejected = true;
         if (isHttp) {
-            channel.writeAndFlush(Unpooled.wrappedBuffer(ANSWER))
+            channel.writeAndFlush(Unpooled.wrappedBuffer(RESPONSE))
                     .addListener(sent -> ((DuplexChannel) channel.channel()).shutdownOutput());
             channel.executor().schedule((Runnable) channel::close, LINGER_MS, TimeUnit.MILLISECONDS);
         } else {
@@ -128,11 +130,11 @@ public final class HttpsAcceptor extends ChannelInboundHandlerAdapter {
     }
 
     /** Releases a connection's slot when it closes. */
-    private static final class Counted extends ChannelInitializer<Channel> {
+    private static final class ConnectionCounter extends ChannelInitializer<Channel> {
         private final ConnectionCapacity capacity;
         private final Kind kind;
 
-        Counted(ConnectionCapacity capacity, Kind kind) {
+        ConnectionCounter(ConnectionCapacity capacity, Kind kind) {
             this.capacity = capacity;
             this.kind = kind;
         }
@@ -141,18 +143,18 @@ public final class HttpsAcceptor extends ChannelInboundHandlerAdapter {
         protected void initChannel(Channel channel) {
             channel.config().setWriteBufferWaterMark(WRITE_BUFFER);
             channel.config().setOption(EpollChannelOption.TCP_NOTSENT_LOWAT, MAX_UNSENT_IN_KERNEL_BYTES);
-            channel.closeFuture().addListener(closed -> capacity.leave(kind));
+            channel.closeFuture().addListener(closed -> capacity.release(kind));
         }
     }
 
     /** Logs why a handshake failed. Vert.x reports the failure without the client's address. */
-    private final class Greeting extends ChannelInboundHandlerAdapter {
+    private final class HandshakeFailureLogger extends ChannelInboundHandlerAdapter {
         @Override
         public void userEventTriggered(ChannelHandlerContext channel, Object event) {
             if (event instanceof SslHandshakeCompletionEvent handshake) {
                 if (!handshake.isSuccess() && !(handshake.cause() instanceof SSLException)) {
                     log.info("{}: disconnected during the TLS handshake on the HTTPS port", address(channel));
-                } else if (!handshake.isSuccess() && !TlsFailure.isToldAlready(handshake.cause())) {
+                } else if (!handshake.isSuccess() && !TlsFailure.isAlreadyLogged(handshake.cause())) {
                     log.warn(
                             "{}: TLS handshake failed on the HTTPS port: {}",
                             address(channel),

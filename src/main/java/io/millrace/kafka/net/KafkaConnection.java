@@ -50,7 +50,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
      * How long an idle producer has to send a request and receive the rejection. Kafka clients disconnect after nine
      * minutes.
      */
-    private static final long MAX_ENDING_MINUTES = 10;
+    private static final long AUTH_GRACE_MINUTES = 10;
 
     private final ContextInternal context;
     private final Peer peer;
@@ -73,13 +73,13 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
     /** Whether the connection has exceeded its budget. It accepts no requests until its usage falls to half. */
     private boolean overBudget;
     /** The number of throttled responses whose throttle time has not elapsed. */
-    private int waits;
+    private int activeThrottles;
     /** Once set, no more requests are accepted and no more responses are encoded. */
     private boolean closing;
     /** Whether the socket is closed. */
-    private boolean dead;
+    private boolean socketClosed;
     /** Whether the authentication is no longer valid. Requests are rejected until a transactional one arrives. */
-    private boolean ending;
+    private boolean authInvalidated;
     /** Whether a drain of {@link #responses} is scheduled in this event loop iteration. */
     private boolean drainScheduled;
 
@@ -101,15 +101,14 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
         this.intake = new RequestIntake(
                 memory, endpoint.allocator(), endpoint.limits().maxFrameBytes(), budget, socket.eventLoop(), this);
         this.reads = ClientReads.install(socket, intake, connectionAuthenticator.isEncrypted());
-        this.admission =
-                new ResponseAdmission(memory, responses, socket.eventLoop(), this::waitsForMemory, this::drain);
+        this.admission = new ResponseAdmission(memory, responses, socket.eventLoop(), this::onMemoryWait, this::drain);
         this.held = new HeldRequests(admission::mayBegin);
         this.writer = new ResponseWriter(
                 new SliceWriter(!connectionAuthenticator.isEncrypted(), memory.responses()),
                 budget,
                 admission,
                 memory.requests(),
-                this::recordsLost,
+                this::onRecordReadFailure,
                 this::responseSent);
     }
 
@@ -130,7 +129,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
             return;
         }
         intake.received((ByteBuf) message);
-        takeFrames();
+        processFrames();
     }
 
     @Override
@@ -139,7 +138,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
     }
 
     /** Dispatches what has arrived, as far as the limits allow, and decides whether to read more. */
-    private void takeFrames() {
+    private void processFrames() {
         ContextInternal previous = context.beginDispatch();
         try {
             for (ByteBuf frame = nextFrame(); frame != null; frame = nextFrame()) {
@@ -156,28 +155,28 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
      * A closing connection is still read, because unread bytes would reset it before the client has its last response.
      */
     private void pauseOrResume() {
-        if (!dead) {
-            reads.setPaused(!closing && (!takesRequests() || intake.isWaiting()));
+        if (!socketClosed) {
+            reads.setPaused(!closing && (!acceptsRequests() || intake.isWaiting()));
         }
     }
 
     private @Nullable ByteBuf nextFrame() {
-        return takesRequests() || (!closing && intake.holdsReservation()) ? intake.next() : null;
+        return acceptsRequests() || (!closing && intake.holdsReservation()) ? intake.next() : null;
     }
 
-    private boolean takesRequests() {
-        return !closing && !overBudget && waits == 0;
+    private boolean acceptsRequests() {
+        return !closing && !overBudget && activeThrottles == 0;
     }
 
     @Override
-    public void waitsForMemory() {
+    public void onMemoryWait() {
         endpoint.slowClients().start();
     }
 
     @Override
-    public void mayContinue() {
+    public void onResume() {
         try {
-            takeFrames();
+            processFrames();
             intake.trim();
         } catch (RuntimeException
                 | OutOfMemoryError failure) { // This runs outside the pipeline, which would otherwise make this call.
@@ -192,7 +191,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
 
     /** Reclaims memory from a slow client when other connections are waiting for it. */
     void yieldIfSlow() {
-        if (!dead) {
+        if (!socketClosed) {
             intake.yieldIfSlow();
             admission.yieldIfSlow();
             pauseOrResume();
@@ -208,11 +207,11 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
     }
 
     private void dispatch(ByteBuf frame) {
-        if (connectionAuthenticator.takesBareMessages()) {
-            answerBare(frame);
+        if (connectionAuthenticator.expectsRawSaslToken()) {
+            handleRawSaslToken(frame);
             return;
         }
-        Optional<String> complaint = connectionAuthenticator.complaint(frame);
+        Optional<String> complaint = connectionAuthenticator.rejectionReason(frame);
         if (complaint.isPresent()) {
             frame.release();
             reject(complaint.get());
@@ -222,14 +221,14 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
             frame = onHeap(frame);
         }
         DecodedRequest decoded = dispatch.decode(frame);
-        if (decoded instanceof DecodedRequest.Refused refused) {
+        if (decoded instanceof DecodedRequest.Rejected refused) {
             frame.release();
             reject(refused.reason());
             return;
         }
         DecodedRequest.Request request = (DecodedRequest.Request) decoded;
-        boolean transactional = transactions.note(request);
-        look();
+        boolean transactional = transactions.inspect(request);
+        checkAuthentication();
         if (closing) {
             frame.release();
             return;
@@ -237,12 +236,12 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
         int costBytes = RequestCost.of(request.key().id, frame.readableBytes());
         Exchange exchange = new Exchange(connectionAuthenticator, request, frame, costBytes, connectionCloseHooks);
         budget.admit(costBytes, request.key() == ApiKeys.PRODUCE);
-        intake.charge(exchange);
+        intake.transferReservation(exchange);
         exchange.countAppends(endpoint.memory().requests().appends());
-        responses.open(exchange);
-        if (ending) {
-            refuse(exchange, transactional);
-        } else if (held.begins(exchange)) {
+        responses.enqueue(exchange);
+        if (authInvalidated) {
+            rejectUnauthenticated(exchange, transactional);
+        } else if (held.startOrHold(exchange)) {
             begin(exchange);
         }
     }
@@ -258,8 +257,8 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
      * Rejects a request whose authentication is no longer valid. A transactional producer receives the error before the
      * connection closes.
      */
-    private void refuse(Exchange exchange, boolean transactional) {
-        dispatch.refuse(exchange, new RequestDeniedException(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, ENDED));
+    private void rejectUnauthenticated(Exchange exchange, boolean transactional) {
+        dispatch.reject(exchange, new RequestDeniedException(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, ENDED));
         if (transactional) {
             exchange.closeConnection(ENDED);
         }
@@ -267,12 +266,12 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
     }
 
     /** Old clients authenticate without request headers: both sides send raw, length-prefixed SASL tokens. */
-    private void answerBare(ByteBuf frame) {
+    private void handleRawSaslToken(ByteBuf frame) {
         byte[] message = ByteBufUtil.getBytes(frame);
         frame.release();
-        intake.discharge();
+        intake.releaseReservation();
         connectionAuthenticator
-                .answerBare(message)
+                .handleRawSaslToken(message)
                 .onComplete(answer -> onEventLoop(() -> {
                     if (answer.failed() || answer.result().isEmpty()) {
                         close();
@@ -289,8 +288,8 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
     }
 
     private void begin(Exchange exchange) {
-        if (quotas.apply()) {
-            quotas.begin(exchange, () -> dispatch.handle(exchange, this::onEventLoop, this::finished));
+        if (quotas.hasQuotas()) {
+            quotas.runTimed(exchange, () -> dispatch.handle(exchange, this::onEventLoop, this::finished));
         } else {
             dispatch.handle(exchange, this::onEventLoop, this::finished);
         }
@@ -305,10 +304,10 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
     }
 
     private void finished(Exchange exchange) {
-        if (dead) {
-            settle(exchange);
+        if (socketClosed) {
+            releaseWhenFinished(exchange);
         } else {
-            admission.finished(exchange);
+            admission.onHandlerFinished(exchange);
             scheduleDrain();
         }
     }
@@ -335,7 +334,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
     }
 
     private @Nullable Exchange nextResponse() {
-        Exchange oldest = responses.oldest();
+        Exchange oldest = responses.peek();
         return !closing && oldest != null && oldest.isFinished() && writer.mayWrite() ? oldest : null;
     }
 
@@ -357,8 +356,11 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
     private boolean write(Exchange exchange) {
         boolean wrote = false;
         boolean repeat = false;
-        waitFor(quotas.apply() ? quotas.charge(exchange) : ConnectionQuotas.tell(exchange, exchange.waitMs()));
-        responses.take();
+        muteFor(
+                quotas.hasQuotas()
+                        ? quotas.charge(exchange)
+                        : ConnectionQuotas.setThrottleTime(exchange, exchange.throttleTimeMs()));
+        responses.poll();
         try {
             Optional<EncodedResponse> encoded = dispatch.encode(exchange, admission.isLowOnMemory());
             wrote = encoded.isPresent() && writer.write(channel(), exchange, encoded.get());
@@ -373,12 +375,12 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
         }
         if (repeat) {
             exchange.reset();
-            responses.reopen(exchange);
-            held.repeat(exchange);
+            responses.requeueFirst(exchange);
+            held.requeueFirst(exchange);
         } else {
-            admission.answered(exchange);
+            admission.onRequestCompleted(exchange);
             release(exchange);
-            exchange.closeReason().ifPresent(this::closeAfterAnswers);
+            exchange.closeReason().ifPresent(this::closeAfterResponses);
         }
         if (!held.isEmpty()) {
             scheduleDrain();
@@ -393,15 +395,15 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
     }
 
     /** Mutes the socket for the throttle time. */
-    private void waitFor(long waitMs) {
+    private void muteFor(long waitMs) {
         if (waitMs > 0 && !closing) {
-            waits++;
+            activeThrottles++;
             reads.setPaused(true);
             channel()
                     .executor()
                     .schedule(
                             () -> {
-                                waits--;
+                                activeThrottles--;
                                 resumeIfFree();
                             },
                             waitMs,
@@ -411,19 +413,20 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
 
     private void resumeIfFree() {
         overBudget = overBudget ? !budget.mayResume() : budget.mustPause();
-        mayContinue();
+        onResume();
     }
 
     /** Closes the connection if its authentication is no longer valid. Must be called on the event loop. */
-    void look() {
-        Optional<String> end = closing || ending ? Optional.empty() : connectionAuthenticator.end();
+    void checkAuthentication() {
+        Optional<String> end =
+                closing || authInvalidated ? Optional.empty() : connectionAuthenticator.invalidationReason();
         if (end.isEmpty()) {
             return;
         }
-        if (transactions.seen()) {
-            ending = true;
+        if (transactions.sawTransactional()) {
+            authInvalidated = true;
             log.warn("{}: rejecting all further requests: {}", peer.clientAddress(), end.get());
-            channel().executor().schedule(this::close, MAX_ENDING_MINUTES, TimeUnit.MINUTES);
+            channel().executor().schedule(this::close, AUTH_GRACE_MINUTES, TimeUnit.MINUTES);
         } else {
             reject(end.get());
         }
@@ -435,7 +438,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
         close();
     }
 
-    private void recordsLost(IOException cause) {
+    private void onRecordReadFailure(IOException cause) {
         log.warn(
                 "{}: closing the connection: the records of a response can no longer be read: {}",
                 peer.clientAddress(),
@@ -443,7 +446,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
         close();
     }
 
-    private void closeAfterAnswers(String reason) {
+    private void closeAfterResponses(String reason) {
         log.info("{}: closing the connection: {}", peer.clientAddress(), reason);
         closing = true;
         channel().writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
@@ -456,29 +459,29 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
 
     @Override
     public void channelInactive(ChannelHandlerContext channel) {
-        dead = true;
+        socketClosed = true;
         closing = true;
         endpoint.slowClients().remove(channel.executor(), this);
         intake.close();
         admission.close();
         held.abandon();
         connectionCloseHooks.run();
-        for (Exchange left = responses.take(); left != null; left = responses.take()) {
+        for (Exchange left = responses.poll(); left != null; left = responses.poll()) {
             if (left.isFinished()) {
-                settle(left);
+                releaseWhenFinished(left);
             }
         }
         channel.fireChannelInactive();
     }
 
     /** Releases the resources of an exchange on a closed connection, once its handler has finished. */
-    private void settle(Exchange exchange) {
-        exchange.discardAnswer();
+    private void releaseWhenFinished(Exchange exchange) {
+        exchange.discardResponse();
         release(exchange);
     }
 
     private void release(Exchange exchange) {
-        budget.answered(exchange.admittedBytes(), exchange.request().key() == ApiKeys.PRODUCE);
+        budget.onRequestCompleted(exchange.admittedBytes(), exchange.request().key() == ApiKeys.PRODUCE);
         exchange.releaseMemory();
     }
 

@@ -1,11 +1,11 @@
 package io.millrace.kafka.net;
 
-import io.millrace.kafka.api.ApiTable;
-import io.millrace.kafka.api.RequestObserver;
 import io.millrace.common.Clock;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.Listener;
 import io.millrace.common.metrics.RequestMeters;
+import io.millrace.kafka.api.ApiTable;
+import io.millrace.kafka.api.RequestObserver;
 import io.millrace.kafka.net.memory.ConnectionCapacity;
 import io.millrace.kafka.net.memory.NetworkMemory;
 import io.millrace.kafka.protocol.ResponseEncoder;
@@ -22,11 +22,11 @@ import java.util.function.Supplier;
  */
 public final class KafkaEndpoint {
     private final List<Listener> listeners;
-    private final Map<String, ListenerSecurity> gates;
+    private final Map<String, ListenerSecurity> securityByListener;
     private final ConnectionLimits limits;
     private final ByteBufAllocator allocator;
     private final RequestDispatch dispatch;
-    private final RequestObserver watch;
+    private final RequestObserver observer;
     private final NetworkMemory memory;
     private final SlowClientMonitor slowClients;
     private final ConnectionCapacity capacity;
@@ -38,13 +38,13 @@ public final class KafkaEndpoint {
     /**
      * Creates an endpoint.
      *
-     * @param gates the security setup by listener name, for the listeners that have one
+     * @param securityByListener the security setup by listener name, for the listeners that have one
      * @param settings supplies the broker's current config, for dynamic configs
      * @param allocator allocates frames and responses; pooled and direct in production
      */
     KafkaEndpoint(
             List<Listener> listeners,
-            Map<String, ListenerSecurity> gates,
+            Map<String, ListenerSecurity> securityByListener,
             ApiTable apis,
             ConnectionLimits limits,
             NetworkMemory memory,
@@ -55,10 +55,10 @@ public final class KafkaEndpoint {
             QuotaMeters quotas,
             Clock clock) {
         this.listeners = List.copyOf(listeners);
-        this.gates = Map.copyOf(gates);
+        this.securityByListener = Map.copyOf(securityByListener);
         this.limits = limits;
         this.allocator = allocator;
-        this.watch = apis.watch();
+        this.observer = apis.observer();
         this.dispatch = new RequestDispatch(apis, new ResponseEncoder(allocator), requests, clock);
         this.requests = requests;
         this.quotas = quotas;
@@ -73,13 +73,13 @@ public final class KafkaEndpoint {
      * Creates the endpoint for a broker's configured listeners.
      *
      * @param config the config at startup
-     * @param gates the security setup by listener name, for the listeners that have one
+     * @param securityByListener the security setup by listener name, for the listeners that have one
      * @param settings supplies the current config
      * @param quotas the client quotas and their usage
      */
     public static KafkaEndpoint of(
             BrokerConfig config,
-            Map<String, ListenerSecurity> gates,
+            Map<String, ListenerSecurity> securityByListener,
             Supplier<BrokerConfig> settings,
             ApiTable apis,
             QuotaMeters quotas,
@@ -92,7 +92,7 @@ public final class KafkaEndpoint {
                 .toList());
         return new KafkaEndpoint(
                 config.listeners(),
-                gates,
+                securityByListener,
                 apis,
                 limits,
                 memory,
@@ -113,16 +113,16 @@ public final class KafkaEndpoint {
         return listeners;
     }
 
-    ListenerSecurity gate(Listener listener) {
-        return gates.getOrDefault(listener.name(), ListenerSecurity.OPEN);
+    ListenerSecurity security(Listener listener) {
+        return securityByListener.getOrDefault(listener.name(), ListenerSecurity.OPEN);
     }
 
     ConnectionLimits limits() {
         return limits;
     }
 
-    RequestObserver watch() {
-        return watch;
+    RequestObserver observer() {
+        return observer;
     }
 
     RequestDispatch dispatch() {

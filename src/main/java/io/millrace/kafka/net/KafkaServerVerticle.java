@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 public final class KafkaServerVerticle extends VerticleBase {
     private static final Logger log = LoggerFactory.getLogger(KafkaServerVerticle.class);
     private static final String VERTX_HANDLER = "handler";
-    private static final String EVERY_INTERFACE = "0.0.0.0";
+    private static final String WILDCARD_ADDRESS = "0.0.0.0";
 
     /**
      * Smaller than the smallest chunk of records, so that a TLS socket encrypts a chunk only after sending the previous
@@ -55,7 +55,7 @@ public final class KafkaServerVerticle extends VerticleBase {
             int port = listener.port() == 0 ? sharedRandomPort(bound.size()) : listener.port();
             NetServer server = vertx.createNetServer(options()).connectHandler(socket -> accept(socket, listener));
             servers.add(server);
-            bound.add(server.listen(port, listener.host().isEmpty() ? EVERY_INTERFACE : listener.host())
+            bound.add(server.listen(port, listener.host().isEmpty() ? WILDCARD_ADDRESS : listener.host())
                     .recover(cause -> Future.failedFuture(new ListenException(
                             listener.name() + "://" + listener.host() + ":" + listener.port(), "listeners=", cause))));
         }
@@ -97,7 +97,7 @@ public final class KafkaServerVerticle extends VerticleBase {
         NetSocketInternal socket = (NetSocketInternal) accepted;
         Channel channel = socket.channelHandlerContext().channel();
         Peer peer = Peer.of(channel, listener.name());
-        ListenerSecurity listenerSecurity = endpoint.gate(listener);
+        ListenerSecurity listenerSecurity = endpoint.security(listener);
         if (!admit(channel, peer, listenerSecurity.tls().isPresent() ? Kind.KAFKA_TLS : Kind.KAFKA)) {
             channel.close();
             return;
@@ -105,23 +105,24 @@ public final class KafkaServerVerticle extends VerticleBase {
         long waitMs = endpoint.quotas()
                 .quotas()
                 .ofAddress(peer.clientHost())
-                .flatMap(limit -> endpoint.quotas().refusedMs(limit, 1))
+                .flatMap(limit -> endpoint.quotas().recordOrThrottleMs(limit, 1))
                 .orElse(0L);
         if (waitMs > 0) {
             closeLater(channel, peer, waitMs);
             return;
         }
         ChannelPipeline pipeline = channel.pipeline();
-        ConnectionAuthenticator connectionAuthenticator = listenerSecurity.login(peer, vertx.getOrCreateContext());
-        connectionAuthenticator.seenBy(endpoint.watch());
+        ConnectionAuthenticator connectionAuthenticator =
+                listenerSecurity.newAuthenticator(peer, vertx.getOrCreateContext());
+        connectionAuthenticator.setObserver(endpoint.observer());
         if (!listenerSecurity.isOpen()) {
-            closeIfNotIn(channel, connectionAuthenticator);
+            scheduleAuthTimeout(channel, connectionAuthenticator);
         }
         listenerSecurity
                 .tls()
                 .ifPresent(port -> pipeline.addFirst(
-                                "greeting", new TlsHandshakeHandler(connectionAuthenticator, port.names()))
-                        .addFirst("door", port.door(peer)));
+                                "greeting", new TlsHandshakeHandler(connectionAuthenticator, port.principalMapping()))
+                        .addFirst("door", port.newDetector(peer)));
         if (listenerSecurity.tls().isPresent()) {
             channel.config().setWriteBufferWaterMark(ONE_CHUNK);
             if (pipeline.get(ChunkedWriteHandler.class) == null) {
@@ -131,22 +132,22 @@ public final class KafkaServerVerticle extends VerticleBase {
         KafkaConnection connection = new KafkaConnection(
                 (ContextInternal) vertx.getOrCreateContext(), channel, connectionAuthenticator, endpoint);
         pipeline.addBefore(VERTX_HANDLER, "kafka", connection);
-        listenerSecurity.policy().ifPresent(policy -> policy.watch(channel, connection::look));
+        listenerSecurity.policy().ifPresent(policy -> policy.addSessionCheck(channel, connection::checkAuthentication));
     }
 
     /** Counts a connection until it closes, unless a limit rejects it. */
     @SuppressWarnings("FutureReturnValueIgnored") // addListener returns the close future itself.
     private boolean admit(Channel channel, Peer peer, Kind kind) {
-        Optional<String> rejection = endpoint.admission().enter(peer.clientHost());
+        Optional<String> rejection = endpoint.admission().tryAdmit(peer.clientHost());
         if (rejection.isPresent()) {
-            endpoint.capacity().rejected(peer.clientAddress(), rejection.get());
+            endpoint.capacity().recordRejection(peer.clientAddress(), rejection.get());
             return false;
         }
-        channel.closeFuture().addListener(closed -> endpoint.admission().leave(peer.clientHost()));
-        if (!endpoint.capacity().enter(kind, peer.clientAddress())) {
+        channel.closeFuture().addListener(closed -> endpoint.admission().release(peer.clientHost()));
+        if (!endpoint.capacity().tryAcquire(kind, peer.clientAddress())) {
             return false;
         }
-        channel.closeFuture().addListener(closed -> endpoint.capacity().leave(kind));
+        channel.closeFuture().addListener(closed -> endpoint.capacity().release(kind));
         return true;
     }
 
@@ -160,7 +161,7 @@ public final class KafkaServerVerticle extends VerticleBase {
                 "{}: closing the connection in {} ms: this IP address has exceeded its {} quota",
                 peer.clientAddress(),
                 waitMs,
-                QuotaKind.CONNECTIONS.word());
+                QuotaKind.CONNECTIONS.kafkaName());
         channel.config().setAutoRead(false);
         channel.eventLoop().schedule(() -> channel.close(), waitMs, TimeUnit.MILLISECONDS);
     }
@@ -169,10 +170,10 @@ public final class KafkaServerVerticle extends VerticleBase {
      * Times out a client that stays silent or never completes its handshake, so that it cannot hold a socket forever.
      */
     @SuppressWarnings("FutureReturnValueIgnored") // The timer checks whether there is anything left to do.
-    private void closeIfNotIn(Channel channel, ConnectionAuthenticator connectionAuthenticator) {
-        int patienceMs = endpoint.limits().loginTimeoutMs();
+    private void scheduleAuthTimeout(Channel channel, ConnectionAuthenticator connectionAuthenticator) {
+        int patienceMs = endpoint.limits().authenticationTimeoutMs();
         Runnable look = () -> {
-            if (!connectionAuthenticator.isIn() && channel.isOpen()) {
+            if (!connectionAuthenticator.isReady() && channel.isOpen()) {
                 log.info(
                         "{}: closing the connection: {} did not complete within {} ms",
                         connectionAuthenticator.peer().clientAddress(),

@@ -17,7 +17,7 @@ public record ListenerSecurity(Optional<TlsPort> tls, Optional<SaslPolicy> polic
         this(tls, policy, Caller.ANONYMOUS);
     }
 
-    ConnectionAuthenticator login(Peer peer, Context context) {
+    ConnectionAuthenticator newAuthenticator(Peer peer, Context context) {
         return policy.<ConnectionAuthenticator>map(
                         logins -> new SaslAuthenticator(peer, tls.isPresent(), logins, context))
                 .orElseGet(() -> new ConnectionAuthenticator(peer, tls.isPresent(), anonymous));

@@ -1,9 +1,9 @@
 package io.millrace.kafka.net;
 
-import io.millrace.kafka.api.ApiTable;
-import io.millrace.kafka.api.RequestDeniedException;
 import io.millrace.common.Clock;
 import io.millrace.common.metrics.RequestMeters;
+import io.millrace.kafka.api.ApiTable;
+import io.millrace.kafka.api.RequestDeniedException;
 import io.millrace.kafka.protocol.DecodedRequest;
 import io.millrace.kafka.protocol.DecodedRequest.Request;
 import io.millrace.kafka.protocol.EncodedResponse;
@@ -63,13 +63,13 @@ final class RequestDispatch {
                     } else {
                         fail(exchange, outcome.cause());
                     }
-                    meters.answered(exchange.request().key().id, clock.nowNanos() - beganNanos, outcome.failed());
+                    meters.recordRequest(exchange.request().key().id, clock.nowNanos() - beganNanos, outcome.failed());
                     finished.accept(exchange);
                 }));
     }
 
     /** Completes the exchange with an error, without calling a handler. */
-    void refuse(Exchange exchange, RequestDeniedException why) {
+    void reject(Exchange exchange, RequestDeniedException why) {
         fail(exchange, why);
     }
 
@@ -77,18 +77,18 @@ final class RequestDispatch {
         exchange.finish(answer);
         Request request = exchange.request();
         if (!request.unknownVersion()) {
-            apis.watch().answered(exchange, request.key(), request.body().data(), answer);
+            apis.observer().onResponse(exchange, request.key(), request.body().data(), answer);
         }
     }
 
     private Future<? extends ApiMessage> invoke(Exchange exchange) {
         Request request = exchange.request();
         if (request.unknownVersion()) {
-            return Future.succeededFuture(chooseAgain());
+            return Future.succeededFuture(unsupportedVersionResponse());
         }
         try {
-            exchange.askedOf(apis.access());
-            Optional<RequestDeniedException> obstacle = apis.watch().obstacle(request.key());
+            exchange.setAuthorizer(apis.authorizer());
+            Optional<RequestDeniedException> obstacle = apis.observer().rejection(request.key());
             if (obstacle.isPresent()) {
                 return Future.failedFuture(obstacle.get());
             }
@@ -101,7 +101,7 @@ final class RequestDispatch {
     }
 
     /** Lists the supported ApiVersions versions for a client that sent an unsupported one (KIP-511). */
-    private ApiVersionsResponseData chooseAgain() {
+    private ApiVersionsResponseData unsupportedVersionResponse() {
         ApiVersionsResponseData answer = new ApiVersionsResponseData().setErrorCode(Errors.UNSUPPORTED_VERSION.code());
         apis.find(ApiKeys.API_VERSIONS)
                 .ifPresent(entry -> answer.apiKeys()
@@ -124,7 +124,7 @@ final class RequestDispatch {
         }
         Optional<AbstractResponse> error = errorResponse(exchange, told);
         if (error.isEmpty()) {
-            exchange.finishWithoutAnswer();
+            exchange.finishWithoutResponse();
             exchange.closeConnection("a request failed, and no error response can be sent");
         } else {
             finish(exchange, error.get().data());
@@ -151,7 +151,7 @@ final class RequestDispatch {
     /** Encodes the response, or returns empty if none is expected. */
     Optional<EncodedResponse> encode(Exchange exchange, boolean lowOnMemory) {
         Request request = exchange.request();
-        return exchange.answer()
+        return exchange.response()
                 .map(answer -> encoder.encode(
                         request.key(), request.version(), request.header().correlationId(), answer, lowOnMemory));
     }

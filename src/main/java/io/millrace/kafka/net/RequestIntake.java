@@ -31,10 +31,10 @@ final class RequestIntake {
     private static final int FREE_FRAME_BYTES = 512;
 
     /** The first bytes of a frame that must arrive before memory is reserved for it. A claimed length alone reserves nothing. */
-    private static final int EARNEST_BYTES = 1 << 10;
+    private static final int MIN_BYTES_TO_RESERVE = 1 << 10;
 
     private static final int HEAD_BYTES = Integer.BYTES + Short.BYTES;
-    private static final int PIECE_BYTES = 256 << 10;
+    private static final int CHUNK_BYTES = 256 << 10;
     private static final int MIN_TLS_READ_BYTES = 4 << 10;
 
     /** A frame is slow if less than this fraction of it arrives between two checks. */
@@ -51,7 +51,7 @@ final class RequestIntake {
     private final Executor eventLoop;
     private final Listener listener;
     private final Reservation reservation;
-    private final Reservation appendsTurn;
+    private final Reservation appendsReservation;
 
     /** The size of the current frame with its length field; 0 until its head has arrived. */
     private int frameBytes;
@@ -69,10 +69,10 @@ final class RequestIntake {
     /** The callbacks from the intake to its connection. */
     interface Listener {
         /** Called when a wait for memory begins. */
-        void waitsForMemory();
+        void onMemoryWait();
 
         /** Called when a wait for memory or for the disk ends. */
-        void mayContinue();
+        void onResume();
 
         /** Called when the stream cannot be read any further. */
         void reject(String reason);
@@ -94,8 +94,8 @@ final class RequestIntake {
         this.budget = budget;
         this.eventLoop = eventLoop;
         this.listener = listener;
-        this.reservation = new Reservation(eventLoop, listener::waitsForMemory, listener::mayContinue);
-        this.appendsTurn = new Reservation(eventLoop, listener::waitsForMemory, this::appendsFreed);
+        this.reservation = new Reservation(eventLoop, listener::onMemoryWait, listener::onResume);
+        this.appendsReservation = new Reservation(eventLoop, listener::onMemoryWait, this::appendsFreed);
         this.frames = new FrameAssembler(allocator, maxFrameBytes, this::mustSaveMemory);
     }
 
@@ -121,12 +121,12 @@ final class RequestIntake {
         frames.received(bytes);
     }
 
-    /** Whether the socket must not be read until {@link Listener#mayContinue}. */
+    /** Whether the socket must not be read until {@link Listener#onResume}. */
     boolean isWaiting() {
-        return reservation.isWaiting() || appendsTurn.isWaiting() || (spooled != null && spooled.isBusy());
+        return reservation.isWaiting() || appendsReservation.isWaiting() || (spooled != null && spooled.isBusy());
     }
 
-    /** The next frame without its length field, or null. The caller releases it, and calls {@link #charge} or {@link #discharge}. */
+    /** The next frame without its length field, or null. The caller releases it, and calls {@link #transferReservation} or {@link #releaseReservation}. */
     @Nullable
     ByteBuf next() {
         if (closed || isWaiting() || (frameBytes == 0 && !readHead())) {
@@ -136,7 +136,7 @@ final class RequestIntake {
     }
 
     private boolean readHead() {
-        Optional<String> violation = frames.violation();
+        Optional<String> violation = frames.lengthViolation();
         if (violation.isEmpty()) {
             if (frames.pendingBytes() < HEAD_BYTES && !frames.hasFrame()) {
                 return false;
@@ -168,7 +168,7 @@ final class RequestIntake {
 
     private @Nullable ByteBuf nextInMemory() {
         boolean complete = frames.hasFrame();
-        if (!complete && frames.pendingBytes() < EARNEST_BYTES) {
+        if (!complete && frames.pendingBytes() < MIN_BYTES_TO_RESERVE) {
             return null;
         }
         boolean free = frameBytes <= FREE_FRAME_BYTES && budget.isIdle();
@@ -194,7 +194,7 @@ final class RequestIntake {
         if (frame.missingBytes() > 0) {
             int pieceBytes = expectedBytes();
             if (frames.pendingBytes() >= pieceBytes) {
-                writePiece(frame, pieceBytes);
+                writeChunk(frame, pieceBytes);
             } else if (frames.pendingBytes() > 0 && reservation.reserve(requests.records(), pieceBytes)) {
                 frames.expect(pieceBytes);
             }
@@ -220,16 +220,16 @@ final class RequestIntake {
         if (!isProduce() || frameBytes <= WIDE_FRAME_BYTES || appends.usedBytes() < appends.limitBytes()) {
             return true;
         }
-        boolean free = appendsTurn.reserve(appends, 1);
+        boolean free = appendsReservation.reserve(appends, 1);
         if (free) {
-            appendsTurn.release();
+            appendsReservation.release();
         }
         return free;
     }
 
     private void appendsFreed() {
-        appendsTurn.release();
-        listener.mayContinue();
+        appendsReservation.release();
+        listener.onResume();
     }
 
     private ByteBuf taken(ByteBuf frame) {
@@ -239,15 +239,15 @@ final class RequestIntake {
     }
 
     /** Passes the reservation of the last frame to its request. */
-    void charge(Exchange exchange) {
+    void transferReservation(Exchange exchange) {
         if (reservation.isHeld()) {
             long bytes = reservation.heldBytes();
-            exchange.reserved(reservation.handOver(), bytes);
+            exchange.adoptReservation(reservation.detach(), bytes);
         }
     }
 
     /** Releases the reservation of the last frame, which was not a request. */
-    void discharge() {
+    void releaseReservation() {
         reservation.release();
     }
 
@@ -268,21 +268,21 @@ final class RequestIntake {
         } else if (spooled == null) {
             spool();
         } else {
-            writePiece(spooled, pendingBytes);
+            writeChunk(spooled, pendingBytes);
         }
     }
 
     private void spool() {
-        spooled = new SpooledFrame(memory, eventLoop, frameBytes, this::diskDone);
-        writePiece(spooled, frames.pendingBytes());
+        spooled = new SpooledFrame(memory, eventLoop, frameBytes, this::onSpoolComplete);
+        writeChunk(spooled, frames.pendingBytes());
     }
 
-    private void writePiece(SpooledFrame frame, int pieceBytes) {
+    private void writeChunk(SpooledFrame frame, int pieceBytes) {
         checkedBytes = -1;
         frame.append(frames.takePart(pieceBytes));
     }
 
-    private void diskDone(@Nullable IOException failure) {
+    private void onSpoolComplete(@Nullable IOException failure) {
         if (loaded == null) {
             reservation.release();
         }
@@ -290,13 +290,13 @@ final class RequestIntake {
             listener.reject("an incomplete request of " + frameBytes
                     + " bytes cannot be buffered while other clients are waiting for memory: " + failure.getMessage());
         } else {
-            listener.mayContinue();
+            listener.onResume();
         }
     }
 
     /** The bytes that the current reservation is for: the frame, or its next piece. */
     private int expectedBytes() {
-        return spooled == null ? frameBytes : Math.min(spooled.missingBytes(), PIECE_BYTES);
+        return spooled == null ? frameBytes : Math.min(spooled.missingBytes(), CHUNK_BYTES);
     }
 
     private boolean isProduce() {
@@ -322,7 +322,7 @@ final class RequestIntake {
         }
         int heldBytes = (int) Math.max(0, frames.directBytes() - reservation.heldBytes());
         if (heldBytes != bufferedBytes) {
-            requests.buffered(heldBytes - bufferedBytes);
+            requests.addBufferedBytes(heldBytes - bufferedBytes);
             bufferedBytes = heldBytes;
         }
     }
@@ -332,7 +332,7 @@ final class RequestIntake {
         closed = true;
         frames.release();
         reservation.release();
-        appendsTurn.release();
+        appendsReservation.release();
         if (spooled != null) {
             spooled.delete();
         }

@@ -35,7 +35,7 @@ final class ResponseAdmission {
     /** The longest that a fetch may hold memory by waiting for records, while memory is low. */
     private static final int MAX_WAIT_MS_WHEN_LOW = 500;
 
-    private static final long MAX_TURN_MS = 1_000;
+    private static final long MAX_QUERY_SLOT_MS = 1_000;
 
     /** A fetch response without records is at most the cost of its request divided by this. */
     private static final int FETCH_HEADER_DIVISOR = 6;
@@ -69,7 +69,7 @@ final class ResponseAdmission {
     private final MemoryLanes decodedRequests;
     private final ResponseQueue responses;
     private final Reservation reservation;
-    private final Reservation queryTurn;
+    private final Reservation querySlot;
 
     /** The query or fetch that the reservations are for. No other request begins until its response is encoded. */
     private @Nullable Exchange current;
@@ -77,7 +77,7 @@ final class ResponseAdmission {
     /** The size of the current query's response when it did not fit; 0 at the first attempt. */
     private long neededBytes;
 
-    private long turnHeldMs;
+    private long slotHeldMs;
     private long lastFetchBytes;
     private long unsentBytes;
 
@@ -87,7 +87,7 @@ final class ResponseAdmission {
         this.decodedRequests = memory.requests().decoded();
         this.responses = responses;
         this.reservation = new Reservation(eventLoop, onWait, onGrant);
-        this.queryTurn = new Reservation(eventLoop, onWait, onGrant);
+        this.querySlot = new Reservation(eventLoop, onWait, onGrant);
     }
 
     /** Whether a request other than Produce may begin now. */
@@ -98,19 +98,19 @@ final class ResponseAdmission {
         }
         ApiKeys key = exchange.request().key();
         if (isQuery(key)) {
-            return responses.oldest() == exchange && mayBeginQuery(exchange);
+            return responses.peek() == exchange && mayBeginQuery(exchange);
         }
         return !isFetch(key) || mayBeginFetch(exchange);
     }
 
     private boolean mayBeginQuery(Exchange exchange) {
-        if (current == null && asksForAllTopics(exchange) && memory.allTopicsBytes() > MemoryLanes.SMALL_BYTES) {
+        if (current == null && requestsAllTopics(exchange) && memory.allTopicsBytes() > MemoryLanes.SMALL_BYTES) {
             // For the most common large query, the need to wait is known without building the response.
             neededBytes = memory.allTopicsBytes();
         }
         current = exchange;
         return (neededBytes == 0 || reservation.reserve(memory.encoded(), neededBytes))
-                && (!ASYNC_QUERIES.contains(exchange.request().key()) || queryTurn.reserve(memory.queries(), 1));
+                && (!ASYNC_QUERIES.contains(exchange.request().key()) || querySlot.reserve(memory.queries(), 1));
     }
 
     private boolean mayBeginFetch(Exchange exchange) {
@@ -137,7 +137,7 @@ final class ResponseAdmission {
         }
     }
 
-    private static boolean asksForAllTopics(Exchange exchange) {
+    private static boolean requestsAllTopics(Exchange exchange) {
         return exchange.request().body() instanceof MetadataRequest metadata && metadata.isAllTopics();
     }
 
@@ -160,24 +160,24 @@ final class ResponseAdmission {
 
     /** Called when the handler of a request has finished. */
     @SuppressWarnings("ReferenceEquality")
-    void finished(Exchange exchange) {
+    void onHandlerFinished(Exchange exchange) {
         if (current == exchange) {
-            queryTurn.release();
+            querySlot.release();
         }
     }
 
     /** Ends the turn of a query that waits for a disk or a replica, so that it does not hold up the queries of other clients. */
     void yieldIfSlow() {
-        turnHeldMs = queryTurn.isHeld() ? turnHeldMs + SlowClientMonitor.INTERVAL_MS : 0;
-        if (turnHeldMs > MAX_TURN_MS) {
-            queryTurn.release();
+        slotHeldMs = querySlot.isHeld() ? slotHeldMs + SlowClientMonitor.INTERVAL_MS : 0;
+        if (slotHeldMs > MAX_QUERY_SLOT_MS) {
+            querySlot.release();
         }
     }
 
     /** Whether an encoded response may be sent. If not, the caller drops it and repeats the request. */
     @SuppressWarnings("ReferenceEquality")
     boolean maySend(Exchange exchange, long memoryBytes) {
-        if (asksForAllTopics(exchange)) {
+        if (requestsAllTopics(exchange)) {
             memory.setAllTopicsBytes(memoryBytes);
         }
         if (current != exchange || !isQuery(exchange.request().key()) || isFree(memoryBytes)) {
@@ -191,14 +191,14 @@ final class ResponseAdmission {
         return unsentBytes + memoryBytes <= FREE_BYTES;
     }
 
-    /** Counts a response until {@link #sent}, which gets the pool that is returned here. */
+    /** Counts a response until {@link #onSendCompleted}, which gets the pool that is returned here. */
     @SuppressWarnings("ReferenceEquality")
     @Nullable
-    MemoryPool sending(Exchange exchange, long memoryBytes) {
+    MemoryPool onSendStarted(Exchange exchange, long memoryBytes) {
         MemoryPool pool = null;
         if (current == exchange && reservation.isHeld() && !isFree(memoryBytes)) {
             long reservedBytes = reservation.heldBytes();
-            pool = reservation.handOver();
+            pool = reservation.detach();
             pool.add(memoryBytes);
             pool.release(reservedBytes);
         } else if (!isFree(memoryBytes)) {
@@ -213,13 +213,13 @@ final class ResponseAdmission {
 
     /** Called when a request leaves the connection's queue, with or without a response. */
     @SuppressWarnings("ReferenceEquality")
-    void answered(Exchange exchange) {
+    void onRequestCompleted(Exchange exchange) {
         if (current == exchange) {
             close();
         }
     }
 
-    void sent(@Nullable MemoryPool pool, long memoryBytes) {
+    void onSendCompleted(@Nullable MemoryPool pool, long memoryBytes) {
         unsentBytes -= memoryBytes;
         if (pool != null) {
             pool.release(memoryBytes);
@@ -235,8 +235,8 @@ final class ResponseAdmission {
     void close() {
         current = null;
         neededBytes = 0;
-        turnHeldMs = 0;
+        slotHeldMs = 0;
         reservation.release();
-        queryTurn.release();
+        querySlot.release();
     }
 }

@@ -14,24 +14,24 @@ final class ResponseQueue {
     private final Deque<Exchange> waiting = new ArrayDeque<>(1);
 
     /** Reserves the next slot for the response of {@code exchange}. */
-    void open(Exchange exchange) {
+    void enqueue(Exchange exchange) {
         waiting.add(exchange);
     }
 
     /** Returns the most recently taken exchange to the head of the queue. */
-    void reopen(Exchange exchange) {
+    void requeueFirst(Exchange exchange) {
         waiting.addFirst(exchange);
     }
 
     /** The oldest exchange; null when there is none. */
     @Nullable
-    Exchange oldest() {
+    Exchange peek() {
         return waiting.peek();
     }
 
     /** Takes the oldest exchange, finished or not; null when there is none. */
     @Nullable
-    Exchange take() {
+    Exchange poll() {
         return waiting.poll();
     }
 }

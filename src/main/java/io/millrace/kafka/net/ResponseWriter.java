@@ -24,8 +24,8 @@ final class ResponseWriter {
     private final ConnectionBudget budget;
     private final ResponseAdmission admission;
     private final RequestMemory requests;
-    private final Consumer<IOException> recordsLost;
-    private final Runnable unblocked;
+    private final Consumer<IOException> onReadFailure;
+    private final Runnable onUnblocked;
 
     /** How long other connections have waited since this client last finished reading a response. */
     private long blockingMs;
@@ -33,26 +33,26 @@ final class ResponseWriter {
     /**
      * Starts with nothing unsent.
      *
-     * @param unblocked runs when the client has read a response, unless the connection still holds too much
+     * @param onUnblocked runs when the client has read a response, unless the connection still holds too much
      */
     ResponseWriter(
             SliceWriter slices,
             ConnectionBudget budget,
             ResponseAdmission admission,
             RequestMemory requests,
-            Consumer<IOException> recordsLost,
-            Runnable unblocked) {
+            Consumer<IOException> onReadFailure,
+            Runnable onUnblocked) {
         this.slices = slices;
         this.budget = budget;
         this.admission = admission;
         this.requests = requests;
-        this.recordsLost = recordsLost;
-        this.unblocked = unblocked;
+        this.onReadFailure = onReadFailure;
+        this.onUnblocked = onUnblocked;
     }
 
     /** Whether another response may be encoded. */
     boolean mayWrite() {
-        return budget.mayAnswer() && admission.mayEncode();
+        return budget.mayRespond() && admission.mayEncode();
     }
 
     /** Writes a response without flushing. Returns false, and releases the response, if its request must be repeated. */
@@ -64,16 +64,16 @@ final class ResponseWriter {
             response.release();
             return false;
         }
-        MemoryPool pool = admission.sending(exchange, memoryBytes);
-        budget.sending(sizeBytes);
+        MemoryPool pool = admission.onSendStarted(exchange, memoryBytes);
+        budget.onSendStarted(sizeBytes);
         ChannelPromise done = channel.newPromise();
-        slices.write(channel, response, done, recordsLost);
+        slices.write(channel, response, done, onReadFailure);
         done.addListener(ignored -> {
             blockingMs = 0;
-            budget.sent(sizeBytes);
-            admission.sent(pool, memoryBytes);
+            budget.onSendCompleted(sizeBytes);
+            admission.onSendCompleted(pool, memoryBytes);
             if (mayWrite()) {
-                unblocked.run();
+                onUnblocked.run();
             }
         });
         return true;

@@ -36,10 +36,10 @@ import org.slf4j.LoggerFactory;
  */
 final class SaslAuthenticator extends ConnectionAuthenticator implements SaslExchange {
     private static final Logger log = LoggerFactory.getLogger(SaslAuthenticator.class);
-    private static final List<Short> BEFORE_LOGIN =
+    private static final List<Short> PRE_AUTH_API_KEYS =
             List.of(ApiKeys.API_VERSIONS.id, ApiKeys.SASL_HANDSHAKE.id, ApiKeys.SASL_AUTHENTICATE.id);
     private static final int MAX_REASON_LENGTH = 500;
-    private static final long RENEWAL_GAP_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long MIN_REAUTH_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final SaslPolicy policy;
     private final Context context;
@@ -47,11 +47,11 @@ final class SaslAuthenticator extends ConnectionAuthenticator implements SaslExc
     private String mechanism = "";
     private @Nullable LoginExchange exchange;
     /** The error sent to a client that will be rejected, kept until the client responds. */
-    private LoginStep.@Nullable Objection objection;
+    private LoginStep.@Nullable ErrorChallenge pendingError;
     /** The users at the time when {@link #exchange} began. */
-    private Users asked = Users.NONE;
+    private Users usersAtExchangeStart = Users.NONE;
     /** The users at the time when the session was last checked. */
-    private Users seen = Users.NONE;
+    private Users usersAtLastCheck = Users.NONE;
     /** The current session; null until the first successful authentication. */
     private @Nullable Session session;
 
@@ -65,14 +65,19 @@ final class SaslAuthenticator extends ConnectionAuthenticator implements SaslExc
     /**
      * An authenticated session.
      *
-     * @param basis the credential on which the session is based; see {@link SaslPolicy#basis}
+     * @param credential the credential on which the session is based; see {@link SaslPolicy#credential}
      * @param token the ID of the delegation token used instead of a password
      * @param lifetimeMs 0 for no limit
      */
     private record Session(
-            String user, String mechanism, Optional<String> token, Object basis, long beganNanos, long lifetimeMs) {
-        boolean isOver(long nowNanos) {
-            return lifetimeMs > 0 && (nowNanos - beganNanos) / 1_000_000 >= lifetimeMs;
+            String user,
+            String mechanism,
+            Optional<String> token,
+            Object credential,
+            long startNanos,
+            long lifetimeMs) {
+        boolean isExpired(long nowNanos) {
+            return lifetimeMs > 0 && (nowNanos - startNanos) / 1_000_000 >= lifetimeMs;
         }
     }
 
@@ -83,31 +88,31 @@ final class SaslAuthenticator extends ConnectionAuthenticator implements SaslExc
     }
 
     @Override
-    SaslExchange dialog() {
+    SaslExchange saslExchange() {
         return this;
     }
 
     @Override
-    boolean takesBareMessages() {
+    boolean expectsRawSaslToken() {
         return state == State.BARE;
     }
 
     @Override
-    boolean isIn() {
+    boolean isReady() {
         return session != null;
     }
 
     @Override
-    boolean provedItself() {
+    boolean isNonTokenAuthenticated() {
         return session != null && session.token().isEmpty();
     }
 
     @Override
-    Optional<String> complaint(ByteBuf frame) {
+    Optional<String> rejectionReason(ByteBuf frame) {
         short api = frame.readableBytes() < 2 ? -1 : frame.getShort(frame.readerIndex());
         Session now = session;
         if (now == null) {
-            return BEFORE_LOGIN.contains(api)
+            return PRE_AUTH_API_KEYS.contains(api)
                     ? Optional.empty()
                     : Optional.of("the client has not authenticated, but listener " + peer().listener()
                             + " requires SASL authentication");
@@ -115,7 +120,7 @@ final class SaslAuthenticator extends ConnectionAuthenticator implements SaslExc
         if (api == ApiKeys.SASL_HANDSHAKE.id || api == ApiKeys.SASL_AUTHENTICATE.id) {
             return Optional.empty();
         }
-        if (now.isOver(policy.nowNanos())) {
+        if (now.isExpired(policy.nowNanos())) {
             return Optional.of("the SASL session has expired, and the client did not re-authenticate");
         }
         return Optional.empty();
@@ -129,23 +134,23 @@ final class SaslAuthenticator extends ConnectionAuthenticator implements SaslExc
     }
 
     @Override
-    Optional<String> end() {
+    Optional<String> invalidationReason() {
         Session now = session;
         Users current = policy.users();
         if (now != null
-                && (now.token().isPresent() || !current.equals(seen))
-                && !now.basis().equals(policy.basis(now.user(), now.mechanism(), now.token()))) {
+                && (now.token().isPresent() || !current.equals(usersAtLastCheck))
+                && !now.credential().equals(policy.credential(now.user(), now.mechanism(), now.token()))) {
             return Optional.of(
                     now.token().isPresent()
                             ? "the delegation token used for authentication is no longer valid"
                             : "the user was deleted or the password was changed after authentication");
         }
-        seen = current;
+        usersAtLastCheck = current;
         return Optional.empty();
     }
 
     @Override
-    public boolean isUnderWay() {
+    public boolean isInProgress() {
         return state == State.CHOSEN;
     }
 
@@ -153,7 +158,7 @@ final class SaslAuthenticator extends ConnectionAuthenticator implements SaslExc
     public Future<SaslHandshakeResponseData> handshake(RequestContext request, SaslHandshakeRequestData wanted) {
         SaslHandshakeResponseData answer = new SaslHandshakeResponseData();
         List<String> mechanisms = policy.mechanisms(peer());
-        if (state != State.OPEN && !mayRenew()) {
+        if (state != State.OPEN && !mayReauthenticate()) {
             return Future.succeededFuture(answer.setErrorCode(Errors.ILLEGAL_SASL_STATE.code()));
         }
         Session before = session;
@@ -162,23 +167,23 @@ final class SaslAuthenticator extends ConnectionAuthenticator implements SaslExc
             request.closeConnection("the client requested SASL mechanism " + Printable.of(wanted.mechanism())
                     + ", but the enabled mechanisms are " + String.join(", ", mechanisms));
             answer.setErrorCode(Errors.UNSUPPORTED_SASL_MECHANISM.code()).setMechanisms(mechanisms);
-            return later(answer, policy.failures().failed(peer().clientHost()));
+            return delayed(answer, policy.failures().recordFailure(peer().clientHost()));
         }
         mechanism = wanted.mechanism();
-        isCalled(request.clientId());
-        asked = policy.users();
+        setClientId(request.clientId());
+        usersAtExchangeStart = policy.users();
         exchange = policy.begin(mechanism);
-        objection = null;
+        pendingError = null;
         state = request.apiVersion() == 0 ? State.BARE : State.CHOSEN;
         return Future.succeededFuture(answer.setMechanisms(mechanisms));
     }
 
-    private boolean mayRenew() {
+    private boolean mayReauthenticate() {
         Session now = session;
         return state == State.IN
                 && now != null
                 && now.lifetimeMs() > 0
-                && policy.nowNanos() - now.beganNanos() > RENEWAL_GAP_NANOS;
+                && policy.nowNanos() - now.startNanos() > MIN_REAUTH_INTERVAL_NANOS;
     }
 
     @Override
@@ -194,37 +199,37 @@ final class SaslAuthenticator extends ConnectionAuthenticator implements SaslExc
                 return Future.succeededFuture(
                         answer.setAuthBytes(challenge.message().getBytes(UTF_8)));
             }
-            if (step instanceof LoginStep.Objection now) {
+            if (step instanceof LoginStep.ErrorChallenge now) {
                 return Future.succeededFuture(answer.setAuthBytes(now.message().getBytes(UTF_8)));
             }
-            if (step instanceof LoginStep.Done done) {
+            if (step instanceof LoginStep.Success done) {
                 return Future.succeededFuture(answer.setAuthBytes(done.message().getBytes(UTF_8))
                         .setSessionLifetimeMs(session == null ? 0 : session.lifetimeMs()));
             }
             request.closeConnection("authentication failed");
             answer.setErrorCode(Errors.SASL_AUTHENTICATION_FAILED.code())
                     .setErrorMessage(
-                            objection != null
-                                    ? objection.message()
+                            pendingError != null
+                                    ? pendingError.message()
                                     : "Authentication failed during authentication due to invalid credentials with SASL"
                                             + " mechanism " + mechanism);
-            return later(answer, policy.failures().failed(peer().clientHost()));
+            return delayed(answer, policy.failures().recordFailure(peer().clientHost()));
         });
     }
 
     @Override
-    Future<Optional<String>> answerBare(byte[] message) {
+    Future<Optional<String>> handleRawSaslToken(byte[] message) {
         return step(message).compose(step -> {
-            if (step instanceof LoginStep.Refused) {
-                return later(Optional.empty(), policy.failures().failed(peer().clientHost()));
+            if (step instanceof LoginStep.Failure) {
+                return delayed(Optional.empty(), policy.failures().recordFailure(peer().clientHost()));
             }
-            if (step instanceof LoginStep.Objection now) {
+            if (step instanceof LoginStep.ErrorChallenge now) {
                 return Future.succeededFuture(Optional.of(now.message()));
             }
             return Future.succeededFuture(Optional.of(
                     step instanceof LoginStep.Challenge challenge
                             ? challenge.message()
-                            : ((LoginStep.Done) step).message()));
+                            : ((LoginStep.Success) step).message()));
         });
     }
 
@@ -233,77 +238,78 @@ final class SaslAuthenticator extends ConnectionAuthenticator implements SaslExc
         if (now == null) {
             return Future.failedFuture("no SASL handshake was started");
         }
-        if (objection != null) {
-            return Future.succeededFuture(objection.refusal());
+        if (pendingError != null) {
+            return Future.succeededFuture(pendingError.failure());
         }
         String text = new String(message, UTF_8);
-        return answer(now, text)
-                .compose(step -> step instanceof LoginStep.Later
-                        ? policy.news(mechanism).compose(told -> answer(now, text))
+        return evaluate(now, text)
+                .compose(step -> step instanceof LoginStep.Deferred
+                        ? policy.awaitUpdate(mechanism).compose(told -> evaluate(now, text))
                         : Future.succeededFuture(step))
-                .map(step -> step instanceof LoginStep.Later later ? later.otherwise() : step)
-                .map(this::settle);
+                .map(step -> step instanceof LoginStep.Deferred later ? later.fallback() : step)
+                .map(this::recordOutcome);
     }
 
-    private Future<LoginStep> answer(LoginExchange now, String message) {
+    private Future<LoginStep> evaluate(LoginExchange now, String message) {
         return now.isSlow()
-                ? context.executeBlocking(() -> now.answer(message), false)
-                : Future.succeededFuture(now.answer(message));
+                ? context.executeBlocking(() -> now.evaluateResponse(message), false)
+                : Future.succeededFuture(now.evaluateResponse(message));
     }
 
     /** Records the outcome if this step ends the exchange. */
-    private LoginStep settle(LoginStep step) {
+    private LoginStep recordOutcome(LoginStep step) {
         Session before = session;
-        if (step instanceof LoginStep.Done done) {
+        if (step instanceof LoginStep.Success done) {
             if (before != null && !before.user().equals(done.user())) {
-                return refused(new LoginStep.Refused(
+                return onRejected(new LoginStep.Failure(
                         done.user(), "re-authentication cannot change the user from " + Printable.of(before.user())));
             }
-            if (done.token().isEmpty() && !policy.users().of(done.user()).equals(asked.of(done.user()))) {
-                return refused(
-                        new LoginStep.Refused(done.user(), "the user's credentials changed during authentication"));
+            if (done.token().isEmpty()
+                    && !policy.users().of(done.user()).equals(usersAtExchangeStart.of(done.user()))) {
+                return onRejected(
+                        new LoginStep.Failure(done.user(), "the user's credentials changed during authentication"));
             }
             session = new Session(
                     done.user(),
                     mechanism,
                     done.token(),
-                    policy.basis(done.user(), mechanism, done.token()),
+                    policy.credential(done.user(), mechanism, done.token()),
                     policy.nowNanos(),
                     policy.lifetimeMs(mechanism, done.lifetimeMs()));
             state = State.IN;
             exchange = null;
-            is(done.user(), done.groups());
-            tell(done.user(), done.groups(), mechanism, "");
-            policy.failures().succeeded(peer().clientHost());
+            setAuthenticated(done.user(), done.groups());
+            reportAuthentication(done.user(), done.groups(), mechanism, "");
+            policy.failures().recordSuccess(peer().clientHost());
             log.debug("{}: authenticated as {} with {}", peer().clientAddress(), Printable.of(done.user()), mechanism);
-        } else if (step instanceof LoginStep.Refused refused) {
-            return refused(refused);
-        } else if (step instanceof LoginStep.Objection now) {
-            objection = now;
-            refused(now.refusal());
+        } else if (step instanceof LoginStep.Failure refused) {
+            return onRejected(refused);
+        } else if (step instanceof LoginStep.ErrorChallenge now) {
+            pendingError = now;
+            onRejected(now.failure());
         }
         return step;
     }
 
-    private LoginStep refused(LoginStep.Refused refused) {
+    private LoginStep onRejected(LoginStep.Failure onRejected) {
         log.warn(
                 "{}: authentication failed for '{}' with {} on listener {}: {}",
                 peer().clientAddress(),
-                Printable.of(refused.user()),
+                Printable.of(onRejected.user()),
                 mechanism,
                 peer().listener(),
-                Printable.of(refused.reason(), MAX_REASON_LENGTH));
-        tell(refused.user(), Set.of(), mechanism, refused.reason());
-        return refused;
+                Printable.of(onRejected.reason(), MAX_REASON_LENGTH));
+        reportAuthentication(onRejected.user(), Set.of(), mechanism, onRejected.reason());
+        return onRejected;
     }
 
     /** Delays a response to slow down password guessing. */
-    private <T> Future<T> later(T answer, int delayMs) {
+    private <T> Future<T> delayed(T evaluate, int delayMs) {
         if (delayMs == 0) {
-            return Future.succeededFuture(answer);
+            return Future.succeededFuture(evaluate);
         }
         Promise<T> promise = Promise.promise();
-        context.owner().setTimer(delayMs, timer -> promise.complete(answer));
+        context.owner().setTimer(delayMs, timer -> promise.complete(evaluate));
         return promise.future();
     }
 }

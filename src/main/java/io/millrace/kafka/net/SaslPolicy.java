@@ -34,16 +34,16 @@ import java.util.stream.Stream;
 public final class SaslPolicy {
     private static final String PLAIN = "PLAIN";
     private static final String TOKEN = "OAUTHBEARER";
-    private static final List<String> OF_USERS = List.of("SCRAM-SHA-512", "SCRAM-SHA-256", PLAIN);
+    private static final List<String> PASSWORD_MECHANISMS = List.of("SCRAM-SHA-512", "SCRAM-SHA-256", PLAIN);
 
     private final PortConfig port;
-    private final Supplier<Users> cluster;
+    private final Supplier<Users> clusterUsers;
     private final boolean encrypted;
     /** All mechanisms that could be used on this listener. */
-    private final List<String> known;
+    private final List<String> supportedMechanisms;
 
     private final List<String> mechanisms;
-    private final Optional<IdentityProvider> issuer;
+    private final Optional<IdentityProvider> identityProvider;
     private final TokenDirectory tokens;
     private final Map<String, UserDirectory> users = new HashMap<>();
     private final PasswordCheck passwords;
@@ -51,43 +51,43 @@ public final class SaslPolicy {
     private final Clock clock;
     private final SecureRandom random = new SecureRandom();
     /** One callback per connection, which checks whether its authentication is still valid. */
-    private final Set<Runnable> looks = ConcurrentHashMap.newKeySet();
+    private final Set<Runnable> sessionChecks = ConcurrentHashMap.newKeySet();
 
     /**
      * Reads the config of a listener.
      *
-     * @param cluster supplies the cluster's current users; called on every use
+     * @param clusterUsers supplies the cluster's current users; called on every use
      * @param tokens the cluster's delegation tokens
-     * @param issuer the identity provider that this listener trusts, if any
+     * @param identityProvider the identity provider that this listener trusts, if any
      * @throws IllegalArgumentException with a user-facing message if the config is invalid
      */
     public SaslPolicy(
             PortConfig port,
             Listener listener,
-            Supplier<Users> cluster,
+            Supplier<Users> clusterUsers,
             TokenDirectory tokens,
-            Optional<IdentityProvider> issuer,
+            Optional<IdentityProvider> identityProvider,
             Clock clock) {
         this.port = port;
-        this.cluster = cluster;
+        this.clusterUsers = clusterUsers;
         this.clock = clock;
         this.encrypted = port.node().protocol(listener).isEncrypted();
-        this.issuer = issuer;
+        this.identityProvider = identityProvider;
         this.tokens = tokens;
-        this.known = issuer.isEmpty()
-                ? OF_USERS
-                : Stream.concat(OF_USERS.stream(), Stream.of(TOKEN)).toList();
+        this.supportedMechanisms = identityProvider.isEmpty()
+                ? PASSWORD_MECHANISMS
+                : Stream.concat(PASSWORD_MECHANISMS.stream(), Stream.of(TOKEN)).toList();
         this.mechanisms = port.texts("sasl.enabled.mechanisms").stream()
-                .filter(known::contains)
+                .filter(supportedMechanisms::contains)
                 .toList();
         if (mechanisms.isEmpty() && !port.texts("sasl.enabled.mechanisms").isEmpty()) {
             throw new IllegalArgumentException("None of the mechanisms in " + port.nameOf("sasl.enabled.mechanisms")
                     + " is supported, so no client could authenticate on listener " + listener.name()
-                    + ". The supported mechanisms are " + String.join(", ", OF_USERS) + ", and " + TOKEN
+                    + ". The supported mechanisms are " + String.join(", ", PASSWORD_MECHANISMS) + ", and " + TOKEN
                     + " if sasl.oauthbearer.jwks.endpoint.url is set.");
         }
-        for (String mechanism : OF_USERS) {
-            users.put(mechanism, new ListenerUserDirectory(cluster, jaasUsers(port, mechanism)));
+        for (String mechanism : PASSWORD_MECHANISMS) {
+            users.put(mechanism, new ListenerUserDirectory(clusterUsers, jaasUsers(port, mechanism)));
         }
         this.passwords = new PasswordCheck(directory(PLAIN), clock);
         this.failures = new FailedLogins(clock, port.integer("connection.failed.authentication.delay.ms"));
@@ -99,16 +99,17 @@ public final class SaslPolicy {
             return JaasUsers.of(port.secret(key));
         } catch (IllegalArgumentException unknown) {
             throw new IllegalArgumentException(
-                    "Invalid value for " + port.prefix() + key + ": " + EmbeddedMessage.ended(unknown.getMessage()),
+                    "Invalid value for " + port.prefix() + key + ": "
+                            + EmbeddedMessage.asSentence(unknown.getMessage()),
                     unknown);
         }
     }
 
     /** Returns whether any user can authenticate on this listener. */
     public boolean hasUsers() {
-        return issuer.isPresent()
-                || !cluster.get().credentials().isEmpty()
-                || OF_USERS.stream()
+        return identityProvider.isPresent()
+                || !clusterUsers.get().credentials().isEmpty()
+                || PASSWORD_MECHANISMS.stream()
                         .anyMatch(mechanism -> !jaasUsers(port, mechanism).isEmpty());
     }
 
@@ -127,18 +128,18 @@ public final class SaslPolicy {
             return mechanisms;
         }
         return encrypted || peer.isLoopback()
-                ? known
-                : known.stream()
-                        .filter(name -> ScramMechanism.named(name).isPresent())
+                ? supportedMechanisms
+                : supportedMechanisms.stream()
+                        .filter(name -> ScramMechanism.forName(name).isPresent())
                         .toList();
     }
 
     /** Starts the server side of an exchange with one of the offered mechanisms. */
     LoginExchange begin(String mechanism) {
         if (mechanism.equals(TOKEN)) {
-            return issuer.orElseThrow().login();
+            return identityProvider.orElseThrow().newExchange();
         }
-        return ScramMechanism.named(mechanism)
+        return ScramMechanism.forName(mechanism)
                 .<LoginExchange>map(scram -> new ScramExchange(scram, directory(mechanism), tokens, random))
                 .orElseGet(() -> new PlainExchange(passwords));
     }
@@ -149,15 +150,15 @@ public final class SaslPolicy {
      *
      * @param token the ID of the delegation token used instead of a password
      */
-    Object basis(String user, String mechanism, Optional<String> token) {
+    Object credential(String user, String mechanism, Optional<String> token) {
         if (token.isPresent()) {
-            return tokens.counts(token.get());
+            return tokens.isValid(token.get());
         }
         if (mechanism.equals(TOKEN)) {
             return TOKEN; // Only the identity provider authenticates this user, for the lifetime of the token.
         }
         UserDirectory directory = directory(mechanism);
-        return ScramMechanism.named(mechanism)
+        return ScramMechanism.forName(mechanism)
                 .<Object>map(scram -> directory.credential(user, scram))
                 .orElseGet(() -> List.of(
                         directory.password(user),
@@ -166,20 +167,20 @@ public final class SaslPolicy {
     }
 
     /** Registers a check that runs on the connection's event loop whenever the users change. */
-    void watch(Channel channel, Runnable look) {
+    void addSessionCheck(Channel channel, Runnable look) {
         Runnable onEventLoop = () -> channel.eventLoop().execute(look);
-        looks.add(onEventLoop);
-        channel.closeFuture().addListener(closed -> looks.remove(onEventLoop));
+        sessionChecks.add(onEventLoop);
+        channel.closeFuture().addListener(closed -> sessionChecks.remove(onEventLoop));
     }
 
     /** Closes the connections of users who were deleted or whose password changed. */
     public void usersChanged() {
-        looks.forEach(Runnable::run);
+        sessionChecks.forEach(Runnable::run);
     }
 
     /** Completes when a deferred exchange of this mechanism can be retried, or when no update will come. */
-    Future<Void> news(String mechanism) {
-        return mechanism.equals(TOKEN) ? issuer.orElseThrow().news() : Future.succeededFuture();
+    Future<Void> awaitUpdate(String mechanism) {
+        return mechanism.equals(TOKEN) ? identityProvider.orElseThrow().awaitKeyRefresh() : Future.succeededFuture();
     }
 
     /**
@@ -194,7 +195,7 @@ public final class SaslPolicy {
 
     /** Returns the cluster's users. The instance stays the same until they change. */
     Users users() {
-        return cluster.get();
+        return clusterUsers.get();
     }
 
     int maxMessageBytes() {

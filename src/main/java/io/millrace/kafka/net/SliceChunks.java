@@ -20,7 +20,7 @@ final class SliceChunks implements ChunkedInput<ByteBuf> {
     private static final int TLS_OVERHEAD_DIVISOR = 64;
 
     private final RecordSlice slice;
-    private final Consumer<IOException> lost;
+    private final Consumer<IOException> onReadFailure;
     private final ResponseMemory memory;
     private int position;
 
@@ -30,12 +30,12 @@ final class SliceChunks implements ChunkedInput<ByteBuf> {
     /**
      * Wraps a slice.
      *
-     * @param lost called if the records cannot be read, so that the rest of the response cannot be sent
+     * @param onReadFailure called if the records cannot be read, so that the rest of the response cannot be sent
      */
-    SliceChunks(RecordSlice slice, ResponseMemory memory, Consumer<IOException> lost) {
+    SliceChunks(RecordSlice slice, ResponseMemory memory, Consumer<IOException> onReadFailure) {
         this.memory = memory;
         this.slice = slice;
-        this.lost = lost;
+        this.onReadFailure = onReadFailure;
     }
 
     @Override
@@ -60,14 +60,14 @@ final class SliceChunks implements ChunkedInput<ByteBuf> {
             return chunk.writerIndex(count);
         } catch (IOException failed) {
             chunk.release();
-            lost.accept(failed);
+            onReadFailure.accept(failed);
             throw failed;
         }
     }
 
     private void hold(int bytes) {
         if (bytes != heldBytes) {
-            memory.chunked(bytes - heldBytes);
+            memory.addChunkBytes(bytes - heldBytes);
             heldBytes = bytes;
         }
     }

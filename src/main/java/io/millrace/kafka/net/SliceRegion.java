@@ -15,18 +15,18 @@ import java.util.function.Consumer;
  */
 final class SliceRegion extends DefaultFileRegion {
     private final RecordSlice slice;
-    private final Consumer<IOException> lost;
+    private final Consumer<IOException> onReadFailure;
 
     /**
      * Wraps a slice.
      *
-     * @param lost called if the records no longer exist, so that the rest of the response cannot be sent
+     * @param onReadFailure called if the records no longer exist, so that the rest of the response cannot be sent
      * @throws IOException if the file cannot be opened; the caller still owns the slice
      */
-    SliceRegion(RecordSlice slice, Consumer<IOException> lost) throws IOException {
+    SliceRegion(RecordSlice slice, Consumer<IOException> onReadFailure) throws IOException {
         super(slice.channel(), slice.position(), slice.sizeBytes());
         this.slice = slice;
-        this.lost = lost;
+        this.onReadFailure = onReadFailure;
     }
 
     /** Does not call the superclass method, which would close the file. */
@@ -34,7 +34,7 @@ final class SliceRegion extends DefaultFileRegion {
     protected void deallocate() {
         try {
             if (transferred() < count()) {
-                lookForTheRest();
+                checkRemainingBytes();
             }
         } finally {
             slice.close();
@@ -45,14 +45,14 @@ final class SliceRegion extends DefaultFileRegion {
      * The socket closes both if the file is too short and if the client disconnects. Checking the file distinguishes
      * the two.
      */
-    private void lookForTheRest() {
+    private void checkRemainingBytes() {
         try {
             if (slice.channel().size() < position() + count()) {
                 int unused = slice.read(
                         ByteBuffer.allocate(1), slice.sizeBytes() - 1); // Throws an exception that names the file.
             }
         } catch (IOException gone) {
-            lost.accept(gone);
+            onReadFailure.accept(gone);
         }
     }
 }

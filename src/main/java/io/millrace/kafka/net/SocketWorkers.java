@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
  * stop with Vert.x.
  */
 public final class SocketWorkers {
-    private static final long END_MS_MAX = 1_000;
+    private static final long SHUTDOWN_TIMEOUT_MS = 1_000;
 
     private final VertxInternal vertx;
     private final Map<String, EventLoop> threads = new ConcurrentHashMap<>();
@@ -31,7 +31,7 @@ public final class SocketWorkers {
     }
 
     /** Creates a context on the named thread, which is started for its first context. */
-    public Context on(String threadName) {
+    public Context contextOn(String threadName) {
         return vertx.contextBuilder()
                 .withThreadingModel(ThreadingModel.EVENT_LOOP)
                 .withEventLoop(threads.computeIfAbsent(threadName, this::open))
@@ -42,8 +42,8 @@ public final class SocketWorkers {
         ThreadFactory named = work -> new FastThreadLocalThread(work, threadName);
         EventLoopGroup one =
                 new MultiThreadIoEventLoopGroup(1, named, vertx.transport().ioHandlerFactory());
-        vertx.addCloseHook(closed ->
-                one.shutdownGracefully(0, END_MS_MAX, TimeUnit.MILLISECONDS).addListener(ended -> closed.succeed()));
+        vertx.addCloseHook(closed -> one.shutdownGracefully(0, SHUTDOWN_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                .addListener(ended -> closed.succeed()));
         return one.next();
     }
 }

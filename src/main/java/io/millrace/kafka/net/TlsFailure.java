@@ -8,7 +8,7 @@ final class TlsFailure {
     private TlsFailure() {}
 
     /** Returns whether the trust manager has already logged this certificate failure. */
-    static boolean isToldAlready(Throwable thrown) {
+    static boolean isAlreadyLogged(Throwable thrown) {
         Throwable cause = thrown;
         while (cause != null && !(cause instanceof CertificateException)) {
             cause = cause.getCause();

@@ -23,11 +23,11 @@ final class TlsHandshakeHandler extends ChannelInboundHandlerAdapter {
     private static final Logger log = LoggerFactory.getLogger(TlsHandshakeHandler.class);
 
     private final ConnectionAuthenticator connectionAuthenticator;
-    private final PrincipalMapping names;
+    private final PrincipalMapping principalMapping;
 
-    TlsHandshakeHandler(ConnectionAuthenticator connectionAuthenticator, PrincipalMapping names) {
+    TlsHandshakeHandler(ConnectionAuthenticator connectionAuthenticator, PrincipalMapping principalMapping) {
         this.connectionAuthenticator = connectionAuthenticator;
-        this.names = names;
+        this.principalMapping = principalMapping;
     }
 
     @Override
@@ -35,10 +35,10 @@ final class TlsHandshakeHandler extends ChannelInboundHandlerAdapter {
         if (!(event instanceof SslHandshakeCompletionEvent handshake)) {
             channel.fireUserEventTriggered(event);
         } else if (handshake.isSuccess()) {
-            connectionAuthenticator.greeted();
-            subject(channel).ifPresent(subject -> greet(channel, subject));
+            connectionAuthenticator.tlsHandshakeDone();
+            subject(channel).ifPresent(subject -> onClientCertificate(channel, subject));
         } else {
-            tell(handshake.cause());
+            logFailure(handshake.cause());
             channel.close();
         }
     }
@@ -56,9 +56,9 @@ final class TlsHandshakeHandler extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private void greet(ChannelHandlerContext channel, String subject) {
-        Optional<String> owner = names.name(subject);
-        owner.ifPresent(this::enter);
+    private void onClientCertificate(ChannelHandlerContext channel, String subject) {
+        Optional<String> owner = principalMapping.name(subject);
+        owner.ifPresent(this::setPrincipal);
         if (owner.isEmpty()) {
             log.warn(
                     "{}: closing the connection: no rule in ssl.principal.mapping.rules matches the certificate"
@@ -70,19 +70,19 @@ final class TlsHandshakeHandler extends ChannelInboundHandlerAdapter {
     }
 
     /** If SASL authentication follows, its principal takes precedence. */
-    private void enter(String name) {
-        connectionAuthenticator.is(name, Set.of());
-        if (connectionAuthenticator.dialog() == SaslExchange.NONE) {
-            connectionAuthenticator.tell(name, Set.of(), "CERTIFICATE", "");
+    private void setPrincipal(String name) {
+        connectionAuthenticator.setAuthenticated(name, Set.of());
+        if (connectionAuthenticator.saslExchange() == SaslExchange.NONE) {
+            connectionAuthenticator.reportAuthentication(name, Set.of(), "CERTIFICATE", "");
         }
     }
 
-    private void tell(Throwable cause) {
+    private void logFailure(Throwable cause) {
         String address = connectionAuthenticator.peer().clientAddress();
         String listener = connectionAuthenticator.peer().listener();
         if (!(cause instanceof SSLException)) {
             log.info("{}: disconnected during the TLS handshake on listener {}", address, listener);
-        } else if (!TlsFailure.isToldAlready(cause)) {
+        } else if (!TlsFailure.isAlreadyLogged(cause)) {
             log.warn("{}: TLS handshake failed on listener {}: {}", address, listener, TlsFailure.reason(cause));
         }
     }

@@ -30,7 +30,7 @@ public final class TlsPort {
     private static final Logger log = LoggerFactory.getLogger(TlsPort.class);
 
     /** With C1, the JDK runs these suites four times as fast as AES. */
-    private static final List<String> FAST_FOR_JDK = List.of(
+    private static final List<String> JDK_PREFERRED_SUITES = List.of(
             "TLS_CHACHA20_POLY1305_SHA256",
             "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256",
             "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256",
@@ -41,13 +41,13 @@ public final class TlsPort {
             "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384",
             "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384");
 
-    private static final Pattern OF_VERSION_13 = Pattern.compile("TLS_(AES|CHACHA20)_.*");
+    private static final Pattern TLS13_SUITE = Pattern.compile("TLS_(AES|CHACHA20)_.*");
 
-    private final PrincipalMapping names;
+    private final PrincipalMapping principalMapping;
     private volatile SslContext context;
 
     public TlsPort(TlsSettings settings, LoadedKeys keys) throws UnusableKeysException {
-        this.names = settings.names();
+        this.principalMapping = settings.principalMapping();
         this.context = context(settings, keys);
     }
 
@@ -66,14 +66,16 @@ public final class TlsPort {
     }
 
     /** Installs new keys for subsequent connections. */
-    public void renew(TlsSettings settings, LoadedKeys keys) throws UnusableKeysException {
+    public void reloadKeys(TlsSettings settings, LoadedKeys keys) throws UnusableKeysException {
         context = context(settings, keys);
     }
 
     private static SslContext context(TlsSettings settings, LoadedKeys keys) throws UnusableKeysException {
         boolean boring = OpenSsl.isAvailable();
         List<String> ciphers = settings.cipherSuites();
-        if (boring && !ciphers.isEmpty() && ciphers.stream().noneMatch(suite -> fits(suite, settings.protocols()))) {
+        if (boring
+                && !ciphers.isEmpty()
+                && ciphers.stream().noneMatch(suite -> isCompatible(suite, settings.protocols()))) {
             throw new UnusableKeysException("None of the cipher suites " + ciphers
                     + " (ssl.cipher.suites) is supported for " + settings.protocols()
                     + " (ssl.enabled.protocols), so no client could connect. Leave ssl.cipher.suites unset to"
@@ -83,12 +85,13 @@ public final class TlsPort {
             SslContextBuilder builder = SslContextBuilder.forServer(keys.keyManagers())
                     .sslProvider(boring ? SslProvider.OPENSSL : SslProvider.JDK)
                     .protocols(settings.protocols())
-                    .clientAuth(clientAuth(settings.clients()));
-            if (settings.clients() != ClientAuthMode.NONE) {
+                    .clientAuth(clientAuth(settings.clientAuth()));
+            if (settings.clientAuth() != ClientAuthMode.NONE) {
                 builder.trustManager(keys.trustManager(TlsPort::withAlert));
             }
             if (!ciphers.isEmpty() || !boring) {
-                builder.ciphers(ciphers.isEmpty() ? FAST_FOR_JDK : ciphers, SupportedCipherSuiteFilter.INSTANCE);
+                builder.ciphers(
+                        ciphers.isEmpty() ? JDK_PREFERRED_SUITES : ciphers, SupportedCipherSuiteFilter.INSTANCE);
             }
             return builder.build();
         } catch (SSLException | IllegalArgumentException unusable) {
@@ -97,8 +100,8 @@ public final class TlsPort {
     }
 
     /** Returns whether a cipher suite works with any of these TLS versions. TLS 1.3 has its own suites. */
-    private static boolean fits(String suite, List<String> protocols) {
-        String version = OF_VERSION_13.matcher(suite).matches() ? "TLSv1.3" : "TLSv1.2";
+    private static boolean isCompatible(String suite, List<String> protocols) {
+        String version = TLS13_SUITE.matcher(suite).matches() ? "TLSv1.3" : "TLSv1.2";
         return OpenSsl.isCipherSuiteAvailable(suite) && protocols.contains(version);
     }
 
@@ -122,12 +125,12 @@ public final class TlsPort {
     }
 
     /** Returns the mapping from certificate subjects to principal names. */
-    PrincipalMapping names() {
-        return names;
+    PrincipalMapping principalMapping() {
+        return principalMapping;
     }
 
     /** Returns the first handler for a new socket. */
-    ChannelHandler door(Peer peer) {
+    ChannelHandler newDetector(Peer peer) {
         return new TlsDetector(context, peer);
     }
 }

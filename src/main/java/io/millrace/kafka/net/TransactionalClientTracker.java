@@ -10,17 +10,17 @@ import org.apache.kafka.common.message.ProduceRequestData;
  * ends the transaction and waits forever for its response in {@code close()}. Confined to the connection's event loop.
  */
 final class TransactionalClientTracker {
-    private boolean seen;
+    private boolean sawTransactional;
 
     /** Inspects a request and returns whether it is transactional. */
-    boolean note(Request request) {
+    boolean inspect(Request request) {
         boolean transactional = isTransactional(request);
-        seen |= transactional;
+        sawTransactional |= transactional;
         return transactional;
     }
 
-    boolean seen() {
-        return seen;
+    boolean sawTransactional() {
+        return sawTransactional;
     }
 
     private static boolean isTransactional(Request request) {

@@ -26,5 +26,5 @@ public sealed interface DecodedRequest {
             implements DecodedRequest {}
 
     /** A malformed or unsupported request. The connection must be closed. */
-    record Refused(String reason) implements DecodedRequest {}
+    record Rejected(String reason) implements DecodedRequest {}
 }

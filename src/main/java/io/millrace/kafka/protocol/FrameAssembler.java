@@ -40,7 +40,7 @@ public final class FrameAssembler {
     private final BooleanSupplier lowOnMemory;
 
     /** The remaining bytes of a frame that is taken in parts; 0 if the pending bytes begin with a length prefix. */
-    private int restBytes;
+    private int remainingFrameBytes;
 
     /** Whether bytes arrive in separate buffers, as they do with TLS. */
     private boolean copies;
@@ -99,7 +99,7 @@ public final class FrameAssembler {
     }
 
     /** Returns an error message if the next length prefix is invalid, which makes the rest of the stream unreadable. */
-    public Optional<String> violation() {
+    public Optional<String> lengthViolation() {
         if (pendingBytes() < LENGTH_BYTES) {
             return Optional.empty();
         }
@@ -116,7 +116,7 @@ public final class FrameAssembler {
                 : Optional.empty();
     }
 
-    /** Returns whether a complete frame is available. The caller must check {@link #violation} first. */
+    /** Returns whether a complete frame is available. The caller must check {@link #lengthViolation} first. */
     public boolean hasFrame() {
         return pendingBytes() >= LENGTH_BYTES && pendingBytes() - LENGTH_BYTES >= nextLength();
     }
@@ -133,7 +133,7 @@ public final class FrameAssembler {
 
     /** Takes the next bytes of an incomplete frame, starting with its length field. The rest must be taken in the same way. */
     public ByteBuf takePart(int count) {
-        restBytes = (restBytes == 0 ? LENGTH_BYTES + nextLength() : restBytes) - count;
+        remainingFrameBytes = (remainingFrameBytes == 0 ? LENGTH_BYTES + nextLength() : remainingFrameBytes) - count;
         ByteBuf part = held().readRetainedSlice(count);
         if (pendingBytes() == 0) {
             release();
@@ -222,16 +222,19 @@ public final class FrameAssembler {
                 release();
             }
         }
-        if (buffer == null || buffer.writableBytes() < Math.max(count, trustedRest())) {
+        if (buffer == null || buffer.writableBytes() < Math.max(count, trustedRemainingBytes())) {
             replace(count);
         }
         return held();
     }
 
     /** Returns the bytes missing from the current frame, or 0 if its declared length is too large to trust. */
-    private int trustedRest() {
+    private int trustedRemainingBytes() {
         int pending = pendingBytes();
-        if (pending < LENGTH_BYTES || restBytes > 0 || nextLength() > trustedBytes() || lowOnMemory.getAsBoolean()) {
+        if (pending < LENGTH_BYTES
+                || remainingFrameBytes > 0
+                || nextLength() > trustedBytes()
+                || lowOnMemory.getAsBoolean()) {
             return 0;
         }
         return Math.max(0, nextLength() + LENGTH_BYTES - pending);
@@ -269,8 +272,8 @@ public final class FrameAssembler {
     }
 
     private int nextCapacity(int pending, int count) {
-        int needed = Math.max(pending + count, pending + trustedRest());
-        if (pending < LENGTH_BYTES || restBytes > 0) {
+        int needed = Math.max(pending + count, pending + trustedRemainingBytes());
+        if (pending < LENGTH_BYTES || remainingFrameBytes > 0) {
             return Math.max(needed, freshBytes());
         }
         long whole = (long) nextLength() + LENGTH_BYTES;

@@ -33,7 +33,7 @@ final class HashCollisionGuard {
     private static final int MAX_DISPLACEMENT = 200;
 
     /** A message's table is presized for at most this many elements, and doubles from there. */
-    private static final int FIRST_ROOM = 1_000;
+    private static final int MAX_INITIAL_CAPACITY = 1_000;
 
     private static final Map<Type, Integer> FIXED_BYTES = fixedBytes();
     private static final Set<Type> COMPACT = Set.of(
@@ -48,7 +48,7 @@ final class HashCollisionGuard {
             Set.of(Type.STRING, Type.NULLABLE_STRING, Type.COMPACT_STRING, Type.COMPACT_NULLABLE_STRING);
 
     /** The APIs whose requests, or the responses built from them, use such tables. */
-    private static final Set<ApiKeys> TABLES = EnumSet.of(
+    private static final Set<ApiKeys> HASHED_APIS = EnumSet.of(
             ApiKeys.PRODUCE,
             ApiKeys.METADATA,
             ApiKeys.JOIN_GROUP,
@@ -92,8 +92,8 @@ final class HashCollisionGuard {
     /**
      * Returns whether requests of this API need the check if an array has more than {@link #HARMLESS_COUNT} elements.
      */
-    static boolean concern(ApiKeys key) {
-        return TABLES.contains(key);
+    static boolean appliesTo(ApiKeys key) {
+        return HASHED_APIS.contains(key);
     }
 
     /**
@@ -145,7 +145,7 @@ final class HashCollisionGuard {
             }
             walk(element);
         }
-        if (hashed && crowded(hashes)) {
+        if (hashed && hasExcessiveCollisions(hashes)) {
             throw new MalformedRequestException("too many of the " + count + " elements of an array have the same key");
         }
     }
@@ -158,7 +158,7 @@ final class HashCollisionGuard {
             boolean named = false;
             for (int i = 0; i < struct.fields().length && !named; i++) {
                 Type type = struct.fields()[i].def.type;
-                named = type == Type.INT32 || (TEXT.contains(type) && !absentText(type));
+                named = type == Type.INT32 || (TEXT.contains(type) && !isNullString(type));
                 hash = 31 * hash + fieldHash(type);
             }
         } else {
@@ -169,7 +169,7 @@ final class HashCollisionGuard {
     }
 
     /** Returns whether the next string is null, judging by the first byte of its length prefix. */
-    private boolean absentText(Type type) {
+    private boolean isNullString(Type type) {
         byte first = buffer.get(buffer.position());
         return COMPACT.contains(type) ? first == 0 : first < 0;
     }
@@ -200,8 +200,8 @@ final class HashCollisionGuard {
      * Returns whether linear probing would displace an element too far at any size that the table passes through as it
      * grows.
      */
-    private static boolean crowded(int[] hashes) {
-        int first = 2 * Math.min(hashes.length, FIRST_ROOM) + 1;
+    private static boolean hasExcessiveCollisions(int[] hashes) {
+        int first = 2 * Math.min(hashes.length, MAX_INITIAL_CAPACITY) + 1;
         for (int slots = first; slots / 2 <= 2 * hashes.length; slots = 2 * slots + 1) {
             int[] arrivals = new int[slots];
             for (int i = 0; i < Math.min(hashes.length, slots / 2); i++) {

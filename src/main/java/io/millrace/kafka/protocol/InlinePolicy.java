@@ -9,7 +9,7 @@ package io.millrace.kafka.protocol;
  */
 final class InlinePolicy {
     static final int MAX_SLICE_BYTES = 16 << 10;
-    static final int MAX_ANSWER_BYTES = 1 << 20;
+    static final int MAX_RESPONSE_BYTES = 1 << 20;
 
     /** Up to this size a copy takes less memory than the objects that send a slice from its file. */
     static final int MAX_SLICE_BYTES_WHEN_LOW = 256;
@@ -21,8 +21,8 @@ final class InlinePolicy {
         this.maxSliceBytes = lowOnMemory ? MAX_SLICE_BYTES_WHEN_LOW : MAX_SLICE_BYTES;
     }
 
-    boolean inlines(int sliceBytes) {
-        if (sliceBytes > maxSliceBytes || inlinedBytes + sliceBytes > MAX_ANSWER_BYTES) {
+    boolean tryInline(int sliceBytes) {
+        if (sliceBytes > maxSliceBytes || inlinedBytes + sliceBytes > MAX_RESPONSE_BYTES) {
             return false;
         }
         inlinedBytes += sliceBytes;

@@ -1,6 +1,6 @@
 package io.millrace.kafka.protocol;
 
-import io.millrace.kafka.protocol.DecodedRequest.Refused;
+import io.millrace.kafka.protocol.DecodedRequest.Rejected;
 import io.millrace.kafka.protocol.DecodedRequest.Request;
 import io.netty.buffer.ByteBuf;
 import java.nio.BufferUnderflowException;
@@ -34,26 +34,26 @@ public final class RequestDecoder {
     /** Decodes the readable bytes of {@code frame} without consuming or releasing it. */
     public DecodedRequest decode(ByteBuf frame) {
         if (frame.readableBytes() < KEY_AND_VERSION_BYTES) {
-            return new Refused("the frame of " + frame.readableBytes() + " bytes is too short for a request header");
+            return new Rejected("the frame of " + frame.readableBytes() + " bytes is too short for a request header");
         }
         short id = frame.getShort(frame.readerIndex());
         short version = frame.getShort(frame.readerIndex() + 2);
         if (!ApiKeys.hasId(id)) {
-            return new Refused("unknown API key " + id);
+            return new Rejected("unknown API key " + id);
         }
         ApiKeys key = ApiKeys.forId(id);
         boolean supported = versions.supports(key, version);
         if (!supported && key != ApiKeys.API_VERSIONS) {
-            return new Refused("version " + version + " of " + key + " is not supported");
+            return new Rejected("version " + version + " of " + key + " is not supported");
         }
         Optional<String> tooLong = lengthViolation(id, frame.readableBytes());
         if (tooLong.isPresent()) {
-            return new Refused(tooLong.get());
+            return new Rejected(tooLong.get());
         }
         try {
             return supported ? read(key, version, frame) : readUnknownApiVersions(version, frame);
         } catch (RuntimeException malformed) {
-            return new Refused("the " + key + " request (version " + version + ", " + frame.readableBytes()
+            return new Rejected("the " + key + " request (version " + version + ", " + frame.readableBytes()
                     + " bytes) is malformed: " + reason(malformed));
         }
     }
@@ -89,8 +89,8 @@ public final class RequestDecoder {
     private static Request read(ApiKeys key, short version, ByteBuf frame) {
         RequestReadable readable = readable(frame);
         RequestHeaderData header = header(key, version, readable);
-        if (HashCollisionGuard.concern(key)) {
-            readable.guard(key.messageType.requestSchemas()[version]);
+        if (HashCollisionGuard.appliesTo(key)) {
+            readable.enableCollisionCheck(key.messageType.requestSchemas()[version]);
         }
         RequestAndSize parsed = AbstractRequest.parseRequest(key, version, readable);
         return new Request(key, version, header, parsed.request, parsed.size, key.requiresDelayedAllocation, false);

@@ -25,7 +25,7 @@ final class RequestReadable implements Readable {
     private int lastNumber;
 
     /** The schema of a body whose keys must still be checked if it has a long array; otherwise null. */
-    private @Nullable Schema guarded;
+    private @Nullable Schema guardedSchema;
 
     private int bodyPosition;
 
@@ -39,8 +39,8 @@ final class RequestReadable implements Readable {
     }
 
     /** Enables the key collision check for the body that starts here. It runs only if an array is long. */
-    void guard(Schema schema) {
-        guarded = schema;
+    void enableCollisionCheck(Schema schema) {
+        guardedSchema = schema;
         bodyPosition = buffer.position();
     }
 
@@ -121,9 +121,9 @@ final class RequestReadable implements Readable {
      */
     @Override
     public int remaining() {
-        if (lastNumber > HashCollisionGuard.HARMLESS_COUNT && guarded != null) {
-            HashCollisionGuard.check(guarded, buffer.duplicate().position(bodyPosition));
-            guarded = null;
+        if (lastNumber > HashCollisionGuard.HARMLESS_COUNT && guardedSchema != null) {
+            HashCollisionGuard.check(guardedSchema, buffer.duplicate().position(bodyPosition));
+            guardedSchema = null;
         }
         return Math.min(buffer.remaining(), fieldsLeft);
     }

@@ -93,7 +93,7 @@ public final class ResponseEncoder {
         @Override
         public void addZeroCopyBytes(int size) {
             super.addZeroCopyBytes(size);
-            inline.inlines(size);
+            inline.tryInline(size);
         }
 
         int bufferBytes() {

@@ -22,7 +22,7 @@ final class ResponseWritable implements Writable {
     private final ByteBuf buffer;
     private final InlinePolicy inline;
     private final List<Part> parts = new ArrayList<>(1);
-    private int cutPosition;
+    private int splitPosition;
 
     ResponseWritable(ByteBuf buffer, InlinePolicy inline) {
         this.inline = inline;
@@ -94,14 +94,14 @@ final class ResponseWritable implements Writable {
         if (records instanceof SliceRecords slices) {
             writeSlice(slices.take());
         } else {
-            inline.inlines(records.sizeInBytes());
+            inline.tryInline(records.sizeInBytes());
             buffer.writeBytes(((MemoryRecords) records).buffer());
         }
     }
 
     private void writeSlice(RecordSlice slice) {
-        if (!inline.inlines(slice.sizeBytes())) {
-            cut();
+        if (!inline.tryInline(slice.sizeBytes())) {
+            split();
             parts.add(new Part.Slice(slice));
             return;
         }
@@ -126,10 +126,10 @@ final class ResponseWritable implements Writable {
         buffer.writerIndex(start + copied);
     }
 
-    private void cut() {
-        if (buffer.writerIndex() > cutPosition) {
-            parts.add(new Part.Bytes(buffer.retainedSlice(cutPosition, buffer.writerIndex() - cutPosition)));
-            cutPosition = buffer.writerIndex();
+    private void split() {
+        if (buffer.writerIndex() > splitPosition) {
+            parts.add(new Part.Bytes(buffer.retainedSlice(splitPosition, buffer.writerIndex() - splitPosition)));
+            splitPosition = buffer.writerIndex();
         }
     }
 
@@ -140,7 +140,7 @@ final class ResponseWritable implements Writable {
                     buffer.readableBytes() == sizeBytes, "wrote %d of %d bytes", buffer.readableBytes(), sizeBytes);
             return new EncodedResponse(List.of(new Part.Bytes(buffer)), sizeBytes);
         }
-        cut();
+        split();
         buffer.release();
         return new EncodedResponse(parts, sizeBytes);
     }

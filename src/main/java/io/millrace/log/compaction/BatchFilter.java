@@ -1,11 +1,11 @@
 package io.millrace.log.compaction;
 
+import io.millrace.log.producer.LastWrites;
 import io.millrace.log.record.Compression;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.log.record.RecordReader;
-import io.millrace.log.producer.LastWrites;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -24,12 +24,13 @@ final class BatchFilter {
      *
      * @param lastWrites each producer's last batch, which is retained even if empty to preserve its sequence or epoch
      * @param endOffset the end of the round (exclusive); the batch that ends there is retained even if empty
-     * @param heldByAll tombstones and markers from this offset on may be missing on some replica
+     * @param fullyReplicatedOffset tombstones and markers from this offset on may be missing on some replica
      */
-    record Round(LastWrites lastWrites, long endOffset, long heldByAll, long deleteRetentionMs, long nowMs) {
+    record Round(
+            LastWrites lastWrites, long endOffset, long fullyReplicatedOffset, long deleteRetentionMs, long nowMs) {
         /** Returns whether the tombstone or marker at an offset is no longer needed by any consumer or replica. */
-        boolean isOver(RecordBatch batch, long offset) {
-            return batch.hasDeleteHorizon() && batch.deleteHorizonMs() <= nowMs && offset < heldByAll;
+        boolean isExpired(RecordBatch batch, long offset) {
+            return batch.hasDeleteHorizon() && batch.deleteHorizonMs() <= nowMs && offset < fullyReplicatedOffset;
         }
     }
 
@@ -45,16 +46,16 @@ final class BatchFilter {
     @Nullable
     ByteBuffer filter(RecordBatch batch, TransactionTracker transactions) throws CorruptRecordException {
         if (batch.isControl()) {
-            return filterControl(batch, transactions.isOfNothing(batch));
+            return filterControl(batch, transactions.isObsoleteMarker(batch));
         }
-        return transactions.isAborted(batch) ? emptyOrNothing(batch) : filterRecords(batch);
+        return transactions.isAborted(batch) ? emptyBatchIfNeeded(batch) : filterRecords(batch);
     }
 
     private @Nullable ByteBuffer filterControl(RecordBatch batch, boolean ofNothing) throws CorruptRecordException {
-        if (batch.recordCount() == 0 || (ofNothing && round.isOver(batch, batch.lastOffset()))) {
-            return emptyOrNothing(batch);
+        if (batch.recordCount() == 0 || (ofNothing && round.isExpired(batch, batch.lastOffset()))) {
+            return emptyBatchIfNeeded(batch);
         }
-        return ofNothing && !batch.hasDeleteHorizon() ? copyOf(batch, true) : whole(batch);
+        return ofNothing && !batch.hasDeleteHorizon() ? copyOf(batch, true) : retainWhole(batch);
     }
 
     private @Nullable ByteBuffer filterRecords(RecordBatch batch) throws CorruptRecordException {
@@ -62,20 +63,20 @@ final class BatchFilter {
         boolean tombstones = false;
         try (RecordReader reader = RecordReader.open(batch)) {
             while (reader.next()) {
-                if (stays(batch, reader)) {
+                if (shouldRetain(batch, reader)) {
                     kept++;
                     tombstones |= reader.value() == null;
                 }
             }
         }
         if (kept == 0) {
-            return emptyOrNothing(batch);
+            return emptyBatchIfNeeded(batch);
         }
         boolean newHorizon = tombstones && !batch.hasDeleteHorizon();
-        return kept == batch.recordCount() && !newHorizon ? whole(batch) : copyOf(batch, newHorizon);
+        return kept == batch.recordCount() && !newHorizon ? retainWhole(batch) : copyOf(batch, newHorizon);
     }
 
-    private boolean stays(RecordBatch batch, RecordReader record) {
+    private boolean shouldRetain(RecordBatch batch, RecordReader record) {
         if (batch.isControl() || record.offset() > lastOffsets.latestOffset()) {
             return true;
         }
@@ -83,18 +84,18 @@ final class BatchFilter {
         if (key == null || record.offset() < lastOffsets.offsetOf(key)) {
             return false;
         }
-        return record.value() != null || !round.isOver(batch, record.offset());
+        return record.value() != null || !round.isExpired(batch, record.offset());
     }
 
     private ByteBuffer copyOf(RecordBatch batch, boolean newHorizon) throws CorruptRecordException {
         Compression compression = Compression.ofId(batch.compressionId()).orElse(Compression.NONE);
-        RecordBatchBuilder copy = new RecordBatchBuilder(compression, Compression.DEFAULT_LEVEL).like(batch);
+        RecordBatchBuilder copy = new RecordBatchBuilder(compression, Compression.DEFAULT_LEVEL).copyHeaderFrom(batch);
         if (newHorizon) {
             copy.deleteHorizon(round.nowMs + round.deleteRetentionMs);
         }
         try (RecordReader reader = RecordReader.open(batch)) {
             while (reader.next()) {
-                if (stays(batch, reader)) {
+                if (shouldRetain(batch, reader)) {
                     copy.append(reader);
                 }
             }
@@ -102,12 +103,12 @@ final class BatchFilter {
         return copy.build();
     }
 
-    private @Nullable ByteBuffer emptyOrNothing(RecordBatch batch) {
+    private @Nullable ByteBuffer emptyBatchIfNeeded(RecordBatch batch) {
         boolean endsRound = batch.nextOffset() == round.endOffset;
         return endsRound || round.lastWrites.mustKeep(batch) ? RecordBatchBuilder.emptyOf(batch) : null;
     }
 
-    private static ByteBuffer whole(RecordBatch batch) {
+    private static ByteBuffer retainWhole(RecordBatch batch) {
         return batch.bytes();
     }
 }

@@ -11,14 +11,14 @@ import java.util.List;
  *
  * @param segments the sealed segments from the log start, oldest first
  * @param firstDirtyOffset the first offset that has never been compacted
- * @param heldByAll tombstones and markers at or after this offset are retained, because some replica may not have them
+ * @param fullyReplicatedOffset tombstones and markers at or after this offset are retained, because some replica may not have them
  */
 public record CleaningPlan(
         PartitionLog log,
         List<CleanableSegment> segments,
         long firstDirtyOffset,
         LastWrites lastWrites,
-        long heldByAll,
+        long fullyReplicatedOffset,
         TopicConfig config,
         long nowMs) {
     /** Returns the end of the cleanable range (exclusive). */

@@ -1,11 +1,11 @@
 package io.millrace.log.compaction;
 
 import io.millrace.common.config.TopicConfig;
-import io.millrace.log.record.CorruptRecordException;
-import io.millrace.log.record.RecordBatch;
 import io.millrace.log.CleanableSegment;
 import io.millrace.log.LogPosition;
 import io.millrace.log.PartitionLog;
+import io.millrace.log.record.CorruptRecordException;
+import io.millrace.log.record.RecordBatch;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +30,7 @@ public final class CleaningPolicy {
         }
         List<CleanableSegment> sealed = log.swap().cleanable(stable);
         long firstDirtyOffset = firstDirtyOffset(log, checkpoint, sealed);
-        List<CleanableSegment> segments = withoutYoung(sealed, firstDirtyOffset, config, nowMs);
+        List<CleanableSegment> segments = applyMinCompactionLag(sealed, firstDirtyOffset, config, nowMs);
         long cleanBytes = 0;
         long dirtyBytes = 0;
         for (CleanableSegment segment : segments) {
@@ -46,7 +46,13 @@ public final class CleaningPolicy {
         boolean dirtyEnough = (double) dirtyBytes / (cleanBytes + dirtyBytes) > config.minCleanableDirtyRatio();
         return dirtyEnough || isOverdue(segments, firstDirtyOffset, config, nowMs)
                 ? Optional.of(new CleaningPlan(
-                        log, segments, firstDirtyOffset, log.swap().lastWrites(), log.heldByAll(), config, nowMs))
+                        log,
+                        segments,
+                        firstDirtyOffset,
+                        log.swap().lastWrites(),
+                        log.fullyReplicatedOffset(),
+                        config,
+                        nowMs))
                 : Optional.empty();
     }
 
@@ -59,7 +65,7 @@ public final class CleaningPolicy {
     }
 
     /** Excludes the dirty segments from the first one that min.compaction.lag.ms protects. */
-    private static List<CleanableSegment> withoutYoung(
+    private static List<CleanableSegment> applyMinCompactionLag(
             List<CleanableSegment> sealed, long firstDirtyOffset, TopicConfig config, long nowMs) throws IOException {
         if (config.minCompactionLagMs() <= 0) {
             return sealed;

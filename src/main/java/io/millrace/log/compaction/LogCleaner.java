@@ -1,12 +1,12 @@
 package io.millrace.log.compaction;
 
 import io.millrace.common.AbortedTransaction;
-import io.millrace.log.record.CorruptRecordException;
-import io.millrace.log.record.RecordBatch;
-import io.millrace.log.record.RecordReader;
 import io.millrace.log.CleanableSegment;
 import io.millrace.log.CleanedSegment;
 import io.millrace.log.PartitionLog;
+import io.millrace.log.record.CorruptRecordException;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.record.RecordReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ public final class LogCleaner {
      *
      * @param mapBytes the maximum size of the offset map ({@code log.cleaner.dedupe.buffer.size}); if a log has more
      *     keys, the round ends early and the next one resumes there
-     * @param stopping polled before each batch; once it is true, the work ends with {@link Stopped}
+     * @param stopping polled before each batch; once it is true, the work ends with {@link AbortedException}
      */
     public LogCleaner(long mapBytes, BooleanSupplier stopping) {
         this.mapBytes = mapBytes;
@@ -38,17 +38,17 @@ public final class LogCleaner {
     }
 
     /** The compaction was aborted. Its files are deleted, and readers see no change. */
-    public static final class Stopped extends IOException {
+    public static final class AbortedException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        Stopped() {
+        AbortedException() {
             super("compaction was aborted because the broker is shutting down");
         }
     }
 
-    private void failIfStopping() throws Stopped {
+    private void failIfStopping() throws AbortedException {
         if (stopping.getAsBoolean()) {
-            throw new Stopped();
+            throw new AbortedException();
         }
     }
 
@@ -63,7 +63,7 @@ public final class LogCleaner {
     public Cleaned clean(CleaningPlan plan) throws IOException, CorruptRecordException {
         long dirtyCount = plan.endOffset() - plan.firstDirtyOffset();
         KeyOffsetMap map = new KeyOffsetMap(Math.min(mapBytes, KeyOffsetMap.bytesFor(dirtyCount)));
-        learn(plan, map);
+        buildOffsetMap(plan, map);
         long endOffset = map.latestOffset() + 1;
         if (endOffset <= plan.firstDirtyOffset()) {
             throw new IOException("The keys of a single batch in " + plan.log().topicPartition()
@@ -73,7 +73,7 @@ public final class LogCleaner {
         return new Cleaned(copy(plan, map, endOffset), endOffset);
     }
 
-    private void learn(CleaningPlan plan, KeyOffsetMap map) throws IOException, CorruptRecordException {
+    private void buildOffsetMap(CleaningPlan plan, KeyOffsetMap map) throws IOException, CorruptRecordException {
         TransactionTracker transactions =
                 new TransactionTracker(plan.log().abortedTransactions(plan.firstDirtyOffset(), plan.endOffset()));
         for (CleanableSegment segment : plan.segments()) {
@@ -86,7 +86,7 @@ public final class LogCleaner {
                 if (batch.lastOffset() < plan.firstDirtyOffset()) {
                     return true;
                 }
-                full[0] = !learn(batch, transactions, map);
+                full[0] = !buildOffsetMap(batch, transactions, map);
                 if (!full[0]) {
                     map.latestOffset(batch.lastOffset());
                 }
@@ -100,10 +100,10 @@ public final class LogCleaner {
     }
 
     /** Returns false if the map is full, in which case the round ends before this batch. */
-    private static boolean learn(RecordBatch batch, TransactionTracker transactions, KeyOffsetMap map)
+    private static boolean buildOffsetMap(RecordBatch batch, TransactionTracker transactions, KeyOffsetMap map)
             throws CorruptRecordException {
         if (batch.isControl()) {
-            transactions.isOfNothing(batch);
+            transactions.isObsoleteMarker(batch);
             return true;
         }
         if (transactions.isAborted(batch)) {
@@ -129,13 +129,13 @@ public final class LogCleaner {
                 new BatchFilter.Round(
                         plan.lastWrites(),
                         endOffset,
-                        plan.heldByAll(),
+                        plan.fullyReplicatedOffset(),
                         plan.config().deleteRetentionMs(),
                         plan.nowMs()));
         List<CleanedSegment> outputs = new ArrayList<>();
         boolean whole = false;
         try {
-            for (List<CleanableSegment> group : groups(plan, endOffset)) {
+            for (List<CleanableSegment> group : groupSegmentsBySize(plan, endOffset)) {
                 CleanedSegment output = plan.log().swap().begin(group);
                 outputs.add(output);
                 for (CleanableSegment source : group) {
@@ -167,7 +167,7 @@ public final class LogCleaner {
     }
 
     /** Groups the segments up to {@code endOffset} so that each group fits in one segment. */
-    private static List<List<CleanableSegment>> groups(CleaningPlan plan, long endOffset) {
+    private static List<List<CleanableSegment>> groupSegmentsBySize(CleaningPlan plan, long endOffset) {
         List<List<CleanableSegment>> groups = new ArrayList<>();
         List<CleanableSegment> group = new ArrayList<>();
         long groupBytes = 0;

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TransactionTracker {
     /** Aborted transactions that have not been reached yet, ordered by first offset. */
-    private final Deque<AbortedTransaction> ahead = new ArrayDeque<>();
+    private final Deque<AbortedTransaction> pendingAborts = new ArrayDeque<>();
 
     private final Map<Long, OpenAbort> openAborts = new HashMap<>();
     /** Producers for which records of a committed transaction have been seen. */
@@ -42,13 +42,13 @@ final class TransactionTracker {
     TransactionTracker(Collection<AbortedTransaction> aborted) {
         aborted.stream()
                 .sorted(Comparator.comparingLong(AbortedTransaction::firstOffset))
-                .forEach(ahead::add);
+                .forEach(pendingAborts::add);
     }
 
     private void advanceTo(long offset) {
         endedAbort = null;
-        while (!ahead.isEmpty() && ahead.peekFirst().firstOffset() <= offset) {
-            AbortedTransaction begun = ahead.removeFirst();
+        while (!pendingAborts.isEmpty() && pendingAborts.peekFirst().firstOffset() <= offset) {
+            AbortedTransaction begun = pendingAborts.removeFirst();
             openAborts.putIfAbsent(begun.producerId(), new OpenAbort(begun));
         }
     }
@@ -69,7 +69,7 @@ final class TransactionTracker {
     }
 
     /** Tracks a control batch and returns whether it is obsolete because its transaction has no records left. */
-    boolean isOfNothing(RecordBatch batch) throws CorruptRecordException {
+    boolean isObsoleteMarker(RecordBatch batch) throws CorruptRecordException {
         advanceTo(batch.lastOffset());
         if (batch.recordCount() == 0) {
             return true; // Emptied by an earlier compaction.

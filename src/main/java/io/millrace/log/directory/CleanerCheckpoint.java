@@ -37,7 +37,7 @@ public final class CleanerCheckpoint {
         }
         try {
             return new CleanerCheckpoint(file, new HashMap<>(CheckpointFile.readOffsets(file)));
-        } catch (CheckpointFile.Damaged damaged) {
+        } catch (CheckpointFile.MalformedException damaged) {
             LOG.warn(
                     "Ignoring the corrupt cleaner checkpoint and compacting all logs from the beginning: {}",
                     damaged.getMessage());

@@ -46,7 +46,7 @@ final class DirectoryCheckpoints {
     private static Map<TopicPartition, Long> read(Path directory, String name, String without) throws IOException {
         try {
             return CheckpointFile.readOffsets(directory.resolve(name));
-        } catch (CheckpointFile.Damaged damaged) {
+        } catch (CheckpointFile.MalformedException damaged) {
             LOG.warn("Ignoring a corrupt checkpoint file, so {}: {}", without, damaged.getMessage());
             return Map.of();
         }
@@ -68,7 +68,7 @@ final class DirectoryCheckpoints {
     }
 
     /** Returns a copy with the current log start offsets of {@code logs}. */
-    DirectoryCheckpoints withStartsOf(Collection<PartitionLog> logs) {
+    DirectoryCheckpoints withLogStartsOf(Collection<PartitionLog> logs) {
         DirectoryCheckpoints next =
                 new DirectoryCheckpoints(recoveryPoints, new HashMap<>(logStartOffsets), highWatermarks);
         logs.forEach(log -> next.putStart(log.topicPartition(), log.logStartOffset()));
@@ -80,7 +80,7 @@ final class DirectoryCheckpoints {
     }
 
     /** Copies a partition's entries from {@code known}. */
-    void keep(TopicPartition partition, DirectoryCheckpoints known) {
+    void copyFrom(TopicPartition partition, DirectoryCheckpoints known) {
         put(partition, known.recoveryPoint(partition), known.logStartOffset(partition), known.highWatermark(partition));
     }
 

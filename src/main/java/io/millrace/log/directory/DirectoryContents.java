@@ -21,7 +21,7 @@ public record DirectoryContents(Optional<String> clusterId, boolean stoppedClean
      *
      * @throws StorageException if a directory holds another broker's data, or two belong to different clusters
      */
-    public static DirectoryContents look(List<Path> paths, int nodeId) throws StorageException {
+    public static DirectoryContents inspect(List<Path> paths, int nodeId) throws StorageException {
         List<Path> used = new ArrayList<>();
         Optional<String> clusterId = Optional.empty();
         for (Path path : paths) {
@@ -42,7 +42,7 @@ public record DirectoryContents(Optional<String> clusterId, boolean stoppedClean
     public static void requireUnused(List<Path> paths) throws IOException {
         for (Path path : paths) {
             if (LogDirectory.isLocked(path)) {
-                throw LogDirectory.inUse(path);
+                throw LogDirectory.inUseError(path);
             }
         }
     }
@@ -50,8 +50,8 @@ public record DirectoryContents(Optional<String> clusterId, boolean stoppedClean
     private static Optional<MetaProperties> read(Path path) throws StorageException {
         try {
             return MetaProperties.read(path);
-        } catch (CheckpointFile.Damaged damaged) {
-            throw NodeIdentity.unclear(path, damaged);
+        } catch (CheckpointFile.MalformedException damaged) {
+            throw NodeIdentity.unreadableError(path, damaged);
         } catch (IOException unreadable) {
             return Optional.empty();
         }

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * The growing copy of a log that is moving to another log directory. As in Kafka, its directory is named {@code
  * <topic>-<n>.<id>-future}. Its segments are byte-identical to the source's.
  *
- * <p>Confined to one worker during {@link #follow}, then to the partition's owner for the final step. Any thread may
+ * <p>Confined to one worker during {@link #catchUp}, then to the partition's owner for the final step. Any thread may
  * query progress or cancel. Invariant: the copy holds only bytes that the log has published.
  */
 public final class FutureReplica {
@@ -58,14 +58,14 @@ public final class FutureReplica {
     private volatile boolean complete;
 
     /** The copy progress of one segment. */
-    private record CopiedSegment(LogSegment source, int bytes, boolean withCompanions) {}
+    private record CopiedSegment(LogSegment source, int bytes, boolean withIndexes) {}
 
     /** Creates an empty copy and its directory. */
     FutureReplica(PartitionLog log, LogDirectory target, Path directory) throws IOException {
         this.log = log;
         this.target = target;
         this.directory = directory;
-        this.truncations = log.parts().state().truncations();
+        this.truncations = log.components().state().truncations();
         try {
             Files.createDirectory(directory);
         } catch (FileAlreadyExistsException leftover) {
@@ -121,7 +121,7 @@ public final class FutureReplica {
     }
 
     /** Returns whether the remainder is small enough for the owner to copy. */
-    boolean isNear() {
+    boolean isNearlyCaughtUp() {
         return log.sizeBytes() - copiedBytes.get() <= LAST_STEP_BYTES;
     }
 
@@ -131,13 +131,13 @@ public final class FutureReplica {
      * @param maxBytes the most to copy
      * @throws IOException if either directory failed, or the move was canceled
      */
-    public void follow(long maxBytes) throws IOException {
+    public void catchUp(long maxBytes) throws IOException {
         failIfCancelled();
         long stopAtBytes = maxBytes > Long.MAX_VALUE / 2 ? Long.MAX_VALUE / 2 : copiedBytes.get() + maxBytes;
-        LogState state = log.parts().state();
+        LogState state = log.components().state();
         LogPosition logEnd = state.logEnd();
         List<LogSegment> segments = state.segments().list();
-        forgetGone(segments);
+        dropDeletedSegments(segments);
         for (LogSegment segment : segments) {
             if (segment.baseOffset() <= logEnd.segmentBaseOffset()) {
                 boolean active = segment.baseOffset() == logEnd.segmentBaseOffset();
@@ -156,14 +156,14 @@ public final class FutureReplica {
 
     /** Copies the remaining records and state files and marks the copy as complete. Runs on the owner's context. */
     void complete() throws IOException {
-        LogState state = log.parts().state();
+        LogState state = log.components().state();
         if (state.truncations() != truncations) {
             throw new IOException(log.topicPartition() + " was truncated during the move; request the move again");
         }
         state.segments().active().persistIndexes();
-        state.forceTransactions();
+        state.fsyncTransactionIndex();
         state.snapshotEvictedProducers();
-        follow(Long.MAX_VALUE);
+        catchUp(Long.MAX_VALUE);
         for (LogSegment segment : state.segments().list()) {
             CopiedSegment copy = Objects.requireNonNull(copied.get(segment.baseOffset()), "segment not copied");
             Invariants.check(
@@ -171,18 +171,18 @@ public final class FutureReplica {
                             && copy.bytes() == segment.records().sizeBytes(),
                     "segment %d was not copied completely",
                     segment.baseOffset());
-            copyCompanions(segment, copy);
+            copyIndexes(segment, copy);
         }
         copyState(state.directory());
         writeName(COMPLETE_FILE);
         complete = true;
     }
 
-    private void forgetGone(List<LogSegment> segments) throws IOException {
+    private void dropDeletedSegments(List<LogSegment> segments) throws IOException {
         Set<LogSegment> present = new HashSet<>(segments);
         for (CopiedSegment copy : List.copyOf(copied.values())) {
             if (!present.contains(copy.source())) {
-                for (String suffix : LogFiles.OF_SEGMENT) {
+                for (String suffix : LogFiles.SEGMENT_SUFFIXES) {
                     Files.deleteIfExists(LogFiles.of(directory, copy.source().baseOffset(), suffix));
                 }
                 copied.remove(copy.source().baseOffset());
@@ -211,12 +211,12 @@ public final class FutureReplica {
             copied.put(segment.baseOffset(), known);
         }
         if (sealed) {
-            copyCompanions(segment, known);
+            copyIndexes(segment, known);
         }
     }
 
     private void append(LogSegment segment, int from, int limit) throws IOException {
-        Path file = inCopy(segment.records().path());
+        Path file = targetPath(segment.records().path());
         endOffset = Math.max(endOffset, segment.baseOffset());
         try (FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             out.truncate(from).position(from);
@@ -242,16 +242,16 @@ public final class FutureReplica {
     }
 
     /** Copies the indexes. A missing one is rebuilt by a later reader. */
-    private void copyCompanions(LogSegment segment, CopiedSegment known) throws IOException {
-        if (known.withCompanions()) {
+    private void copyIndexes(LogSegment segment, CopiedSegment known) throws IOException {
+        if (known.withIndexes()) {
             return;
         }
         for (Path path : segment.indexes().paths()) {
-            copyIfThere(path);
+            copyIfExists(path);
         }
         Path records = segment.records().path();
         if (Files.exists(records)) {
-            Files.setLastModifiedTime(inCopy(records), Files.getLastModifiedTime(records));
+            Files.setLastModifiedTime(targetPath(records), Files.getLastModifiedTime(records));
         }
         copied.put(segment.baseOffset(), new CopiedSegment(segment, known.bytes(), true));
     }
@@ -264,23 +264,23 @@ public final class FutureReplica {
                 if (name.endsWith(LogFiles.SNAPSHOT)
                         || name.equals(PartitionMetadataFile.FILE_NAME)
                         || name.equals(LeaderEpochCache.FILE_NAME)) {
-                    copyIfThere(file);
+                    copyIfExists(file);
                 }
             }
         }
     }
 
-    private void copyIfThere(Path file) throws IOException {
-        Path copy = inCopy(file);
+    private void copyIfExists(Path file) throws IOException {
+        Path copy = targetPath(file);
         try {
             Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
-            FileReplacement.force(copy);
+            FileReplacement.fsync(copy);
         } catch (NoSuchFileException missing) {
             Files.deleteIfExists(copy);
         }
     }
 
-    private Path inCopy(Path file) {
+    private Path targetPath(Path file) {
         return directory.resolve(file.getFileName().toString());
     }
 }

@@ -31,24 +31,24 @@ public final class KafkaRollbackRepair {
      * @param known the names of the existing topics, by ID
      * @return the partition directories
      */
-    public static List<Path> bringBack(List<Path> logDirectories, Map<TopicId, String> known) throws IOException {
+    public static List<Path> restoreStrays(List<Path> logDirectories, Map<TopicId, String> known) throws IOException {
         List<Path> back = new ArrayList<>();
         for (Path logDirectory : logDirectories) {
             int before = back.size();
             for (Path stray : strays(logDirectory)) {
-                Optional<Path> own = ownName(stray, known).filter(Files::notExists);
+                Optional<Path> own = originalPath(stray, known).filter(Files::notExists);
                 if (own.isPresent()) {
                     back.add(Files.move(stray, own.get()));
                 }
             }
             if (back.size() > before) {
-                FileReplacement.force(logDirectory);
+                FileReplacement.fsync(logDirectory);
             }
         }
         return back;
     }
 
-    private static Optional<Path> ownName(Path stray, Map<TopicId, String> known) throws IOException {
+    private static Optional<Path> originalPath(Path stray, Map<TopicId, String> known) throws IOException {
         Matcher name = NAME.matcher(stray.getFileName().toString());
         return PartitionMetadataFile.read(stray)
                 .map(known::get)
@@ -60,11 +60,11 @@ public final class KafkaRollbackRepair {
      * Deletes the leader epoch checkpoints, which may lack the latest epochs and so make valid records look corrupt.
      * They are rebuilt from the records when the logs are loaded.
      */
-    public static void forgetEpochs(List<Path> logDirectories) throws IOException {
+    public static void deleteEpochCheckpoints(List<Path> logDirectories) throws IOException {
         for (Path logDirectory : logDirectories) {
             for (Path partition : children(logDirectory)) {
                 if (LogDirectory.parse(partition.getFileName().toString()).isPresent()
-                        && !LogDirectory.isKafkasMetadata(partition)) {
+                        && !LogDirectory.isKafkaMetadataLog(partition)) {
                     Files.deleteIfExists(partition.resolve(LeaderEpochCache.FILE_NAME));
                 }
             }

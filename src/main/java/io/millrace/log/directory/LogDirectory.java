@@ -48,7 +48,7 @@ public final class LogDirectory implements AutoCloseable {
     private final FileChannel lockChannel;
     private final FileLock lock;
     private final boolean stoppedCleanly;
-    private final DirectoryCheckpoints found;
+    private final DirectoryCheckpoints initialCheckpoints;
     /**
      * Partitions that have been compacted, by this broker or by the Kafka broker that previously used the directory.
      */
@@ -64,15 +64,15 @@ public final class LogDirectory implements AutoCloseable {
             FileChannel lockChannel,
             FileLock lock,
             boolean stoppedCleanly,
-            DirectoryCheckpoints found,
+            DirectoryCheckpoints initialCheckpoints,
             Set<TopicPartition> compacted) {
         this.path = path;
         this.lockChannel = lockChannel;
         this.lock = lock;
         this.stoppedCleanly = stoppedCleanly;
-        this.found = found;
+        this.initialCheckpoints = initialCheckpoints;
         this.compacted = compacted;
-        this.written = found;
+        this.written = initialCheckpoints;
     }
 
     /**
@@ -89,11 +89,11 @@ public final class LogDirectory implements AutoCloseable {
         try {
             FileLock lock = tryLock(channel);
             if (lock == null) {
-                throw inUse(path);
+                throw inUseError(path);
             }
             Path marker = path.resolve(CLEAN_SHUTDOWN_FILE);
             boolean clean = Files.deleteIfExists(marker);
-            FileReplacement.force(path);
+            FileReplacement.fsync(path);
             return new LogDirectory(
                     path,
                     channel,
@@ -107,7 +107,7 @@ public final class LogDirectory implements AutoCloseable {
         }
     }
 
-    static StorageException inUse(Path path) {
+    static StorageException inUseError(Path path) {
         return new StorageException("Another process is using the log directory " + path.toAbsolutePath()
                 + ". Stop that process, or set log.dirs to a different directory.");
     }
@@ -136,7 +136,7 @@ public final class LogDirectory implements AutoCloseable {
         return path;
     }
 
-    boolean holds(PartitionLog log) {
+    boolean contains(PartitionLog log) {
         return path.equals(log.directory().getParent());
     }
 
@@ -150,15 +150,15 @@ public final class LogDirectory implements AutoCloseable {
 
     LogLoader.Checkpoints checkpointsOf(TopicPartition topicPartition) {
         return new LogLoader.Checkpoints(
-                found.recoveryPoint(topicPartition),
-                found.logStartOffset(topicPartition),
+                initialCheckpoints.recoveryPoint(topicPartition),
+                initialCheckpoints.logStartOffset(topicPartition),
                 stoppedCleanly,
                 compacted.contains(topicPartition));
     }
 
     /** Returns the checkpoints as they were when the directory was opened. */
-    DirectoryCheckpoints found() {
-        return found;
+    DirectoryCheckpoints initialCheckpoints() {
+        return initialCheckpoints;
     }
 
     Optional<MetaProperties> readIdentity() throws IOException {
@@ -169,15 +169,15 @@ public final class LogDirectory implements AutoCloseable {
      * Removes partition directories whose creation was interrupted by a crash. They hold nothing, not even a topic ID.
      * An existing topic recreates them, and a deleted topic must not be resurrected by them.
      */
-    void removeUnmade() throws IOException {
+    void removeIncomplete() throws IOException {
         for (Path child : directories()) {
-            if (parse(child.getFileName().toString()).isPresent() && isUnmade(child)) {
+            if (parse(child.getFileName().toString()).isPresent() && isIncomplete(child)) {
                 DeletionQueue.removeTree(child);
             }
         }
     }
 
-    private static boolean isUnmade(Path partition) throws IOException {
+    private static boolean isIncomplete(Path partition) throws IOException {
         if (Files.exists(partition.resolve(PartitionMetadataFile.FILE_NAME))) {
             return false;
         }
@@ -191,7 +191,7 @@ public final class LogDirectory implements AutoCloseable {
         Map<TopicPartition, Path> found = new HashMap<>();
         for (Path child : directories()) {
             Optional<TopicPartition> partition = parse(child.getFileName().toString());
-            if (partition.isPresent() && !isKafkasMetadata(child)) {
+            if (partition.isPresent() && !isKafkaMetadataLog(child)) {
                 found.put(partition.get(), child);
             }
         }
@@ -202,7 +202,7 @@ public final class LogDirectory implements AutoCloseable {
      * Returns whether this is the metadata log of an adopted Kafka directory, which must never be loaded, repaired or
      * written.
      */
-    public static boolean isKafkasMetadata(Path partition) throws IOException {
+    public static boolean isKafkaMetadataLog(Path partition) throws IOException {
         return partition.getFileName().toString().equals("__cluster_metadata-0")
                 && PartitionMetadataFile.read(partition)
                         .orElse(TopicId.METADATA_RESERVED)
@@ -250,7 +250,7 @@ public final class LogDirectory implements AutoCloseable {
      * Returns whether a checkpoint file still has an entry for the partition, which matters when the partition is
      * recreated.
      */
-    boolean remembers(TopicPartition topicPartition) {
+    boolean hasCheckpointEntry(TopicPartition topicPartition) {
         return written.contains(topicPartition);
     }
 
@@ -278,13 +278,13 @@ public final class LogDirectory implements AutoCloseable {
     void checkpoint(DirectoryCheckpoints marks, Collection<PartitionLog> logs) throws IOException {
         marks.write(path, written);
         written = marks;
-        logs.forEach(log -> log.logStartRecorded(marks.logStartOffset(log.topicPartition())));
+        logs.forEach(log -> log.onLogStartCheckpointed(marks.logStartOffset(log.topicPartition())));
     }
 
     /** Checkpoints the log start offsets of this directory's logs, if any has changed. */
     void checkpointLogStarts(Collection<PartitionLog> logs) throws IOException {
-        DirectoryCheckpoints marks = written.withStartsOf(logs);
-        DiskSpaceReserve.orWithSpare(
+        DirectoryCheckpoints marks = written.withLogStartsOf(logs);
+        DiskSpaceReserve.runWithReserve(
                 path, () -> checkpoint(marks, logs)); // Deleted records free disk space only after this.
     }
 
@@ -292,8 +292,8 @@ public final class LogDirectory implements AutoCloseable {
     void markClean() throws IOException {
         Path marker = path.resolve(CLEAN_SHUTDOWN_FILE);
         Files.write(marker, CLEAN_SHUTDOWN_TEXT.getBytes(StandardCharsets.UTF_8));
-        FileReplacement.force(marker);
-        FileReplacement.force(path);
+        FileReplacement.fsync(marker);
+        FileReplacement.fsync(path);
     }
 
     /** Releases the directory lock. */

@@ -4,10 +4,10 @@ import io.millrace.common.Clock;
 import io.millrace.common.FileErrorMessages;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
-import io.millrace.common.file.FileReplacement;
-import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.TopicConfig;
+import io.millrace.common.file.FileReplacement;
+import io.millrace.common.memory.HeapBudget;
 import io.millrace.log.LogEnvironment;
 import io.millrace.log.LogLoader;
 import io.millrace.log.PartitionLog;
@@ -121,12 +121,12 @@ public final class LogManager implements AutoCloseable {
         OpenedLogDirectories directories = OpenedLogDirectories.open(config.logDirs());
         try {
             for (LogDirectory directory : directories.online()) {
-                DiskSpaceReserve.giveToStart(directory.path());
+                DiskSpaceReserve.releaseAllIfFull(directory.path());
             }
-            String settled = NodeIdentity.settle(directories.online(), config.nodeId(), clusterId);
-            Map<TopicPartition, Path> interrupted = LogMoves.settle(directories.online());
+            String settled = NodeIdentity.verifyOrFormat(directories.online(), config.nodeId(), clusterId);
+            Map<TopicPartition, Path> interrupted = LogMoves.recoverMoves(directories.online());
             for (LogDirectory directory : directories.online()) {
-                directory.removeUnmade();
+                directory.removeIncomplete();
                 for (Path leftover : directory.leftovers()) {
                     environment.deletions().add(leftover, 0);
                 }
@@ -143,7 +143,7 @@ public final class LogManager implements AutoCloseable {
         } catch (IOException failed) {
             directories.close();
             throw new StorageException(
-                    "Cannot load the logs in " + config.logDirs() + ": " + FileErrorMessages.of(failed)
+                    "Cannot load the logs in " + config.logDirs() + ": " + FileErrorMessages.describe(failed)
                             + ". Check the disk and the file permissions.",
                     failed);
         }
@@ -181,7 +181,7 @@ public final class LogManager implements AutoCloseable {
     public PartitionLog create(TopicPartition topicPartition, TopicId topicId, TopicConfig config) throws IOException {
         PartitionLog present = logs.get(topicPartition);
         if (present != null) {
-            adopt(present, topicId);
+            assignTopicId(present, topicId);
             present.updateConfig(config);
             return present;
         }
@@ -191,9 +191,9 @@ public final class LogManager implements AutoCloseable {
                     + " could not be opened at startup. See the broker log for the cause, then repair the partition"
                     + " and restart the broker.");
         }
-        LogDirectory directory = takePlace();
+        LogDirectory directory = reserveDirectory();
         try {
-            if (directory.remembers(topicPartition)) {
+            if (directory.hasCheckpointEntry(topicPartition)) {
                 checkpoint(); // Otherwise, after a crash, the entries of a deleted log of this name would apply to the
                 // new one.
             }
@@ -211,7 +211,7 @@ public final class LogManager implements AutoCloseable {
      * Picks a directory and counts the log before it is created, so that concurrent creations do not all pick the same
      * one.
      */
-    private LogDirectory takePlace() {
+    private LogDirectory reserveDirectory() {
         while (true) {
             LogDirectory emptiest = online.get(0);
             int fewest = Integer.MAX_VALUE;
@@ -228,9 +228,9 @@ public final class LogManager implements AutoCloseable {
         }
     }
 
-    private static void adopt(PartitionLog log, TopicId topicId) throws IOException {
+    private static void assignTopicId(PartitionLog log, TopicId topicId) throws IOException {
         if (log.topicId().equals(TopicId.ZERO)) {
-            log.adopt(topicId);
+            log.assignTopicId(topicId);
         } else if (!log.topicId().equals(topicId)) {
             throw new StorageException(log.directory() + " contains the log of topic ID " + log.topicId()
                     + ", but the topic with this name has ID " + topicId
@@ -251,25 +251,25 @@ public final class LogManager implements AutoCloseable {
         Files.move(directory, renamed, StandardCopyOption.ATOMIC_MOVE);
         logs.remove(topicPartition);
         directoryOf(log).partitionCount().decrementAndGet();
-        environment.deletions().forget(directory);
+        environment.deletions().cancelUnder(directory);
         environment.deletions().add(renamed, log.config().fileDeleteDelayMs());
-        log.parts().state().directory(renamed);
-        log.abandon();
+        log.components().state().directory(renamed);
+        log.closeWithoutFlush();
     }
 
     /**
      * Makes all log deletions so far durable. Until then the record of a deletion must be kept, because startup treats
      * an unknown log as a topic.
      */
-    public void settleDeletions() throws IOException {
+    public void fsyncDeletions() throws IOException {
         for (LogDirectory directory : online) {
-            FileReplacement.force(directory.path());
+            FileReplacement.fsync(directory.path());
         }
     }
 
     private LogDirectory directoryOf(PartitionLog log) {
         return online.stream()
-                .filter(directory -> directory.holds(log))
+                .filter(directory -> directory.contains(log))
                 .findFirst()
                 .orElseThrow();
     }
@@ -310,13 +310,13 @@ public final class LogManager implements AutoCloseable {
                         .forEach(move -> marks.add(move.log()));
                 unreadable.forEach((partition, of) -> {
                     if (of == directory) {
-                        marks.keep(partition, directory.found());
+                        marks.copyFrom(partition, directory.initialCheckpoints());
                     }
                 });
                 directory.checkpoint(marks, held);
-                DiskSpaceReserve.keepSpare(directory.path());
+                DiskSpaceReserve.replenish(directory.path());
             }
-            environment.backlog().recorded(backlogBytes);
+            environment.backlog().onCheckpointed(backlogBytes);
         } finally {
             checkpointLock.unlock();
         }
@@ -335,7 +335,7 @@ public final class LogManager implements AutoCloseable {
     }
 
     private List<PartitionLog> logsIn(LogDirectory directory) {
-        return logs.values().stream().filter(directory::holds).toList();
+        return logs.values().stream().filter(directory::contains).toList();
     }
 
     /**

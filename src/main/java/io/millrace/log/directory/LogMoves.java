@@ -36,13 +36,13 @@ public final class LogMoves {
     private final LogEnvironment environment;
     private final List<LogDirectory> online;
     private final Map<TopicPartition, FutureReplica> moves = new ConcurrentHashMap<>();
-    private final AtomicLong begun = new AtomicLong();
+    private final AtomicLong startedCount = new AtomicLong();
     private final Map<TopicPartition, Path> interrupted;
 
     /**
      * Creates an instance with no moves in progress.
      *
-     * @param interrupted the result of {@link #settle}
+     * @param interrupted the result of {@link #recoverMoves}
      */
     LogMoves(LogEnvironment environment, List<LogDirectory> online, Map<TopicPartition, Path> interrupted) {
         this.environment = environment;
@@ -55,7 +55,7 @@ public final class LogMoves {
      *
      * @return the other moves, each with its target log directory; their copies are leftovers
      */
-    static Map<TopicPartition, Path> settle(List<LogDirectory> online) throws IOException {
+    static Map<TopicPartition, Path> recoverMoves(List<LogDirectory> online) throws IOException {
         Map<TopicPartition, Path> interrupted = new HashMap<>();
         for (LogDirectory directory : online) {
             for (Path copy : directory.futures()) {
@@ -115,7 +115,7 @@ public final class LogMoves {
         if (moves.putIfAbsent(log.topicPartition(), future) != null) {
             throw new IOException(log.topicPartition() + " is already being moved");
         }
-        forgetOthers(future);
+        unmarkOtherCopies(future);
         return future;
     }
 
@@ -123,7 +123,7 @@ public final class LogMoves {
      * Unmarks the partition's leftover copies, which may remain until the next cleanup, so that their moves are not
      * resumed.
      */
-    private void forgetOthers(FutureReplica future) throws IOException {
+    private void unmarkOtherCopies(FutureReplica future) throws IOException {
         String partition = future.log().topicPartition().toString();
         for (LogDirectory directory : online) {
             for (Path copy : directory.futures()) {
@@ -136,20 +136,20 @@ public final class LogMoves {
     }
 
     private String uniqueId() {
-        return Long.toHexString(environment.clock().nowMs()) + "-" + begun.incrementAndGet();
+        return Long.toHexString(environment.clock().nowMs()) + "-" + startedCount.incrementAndGet();
     }
 
     /** Ensures that a canceled move is not resumed after a restart. */
-    public void forget(FutureReplica future) throws IOException {
+    public void unmark(FutureReplica future) throws IOException {
         if (Files.deleteIfExists(future.directory().resolve(FutureReplica.PARTITION_FILE))) {
-            FileReplacement.force(future.directory());
+            FileReplacement.fsync(future.directory());
         }
     }
 
     /** Cancels a move and deletes its copy, which must not be in use. */
-    public void abandon(FutureReplica future) throws IOException {
+    public void abort(FutureReplica future) throws IOException {
         moves.remove(future.log().topicPartition(), future);
-        forget(future);
+        unmark(future);
         DeletionQueue.removeTree(future.directory());
     }
 
@@ -161,7 +161,7 @@ public final class LogMoves {
      */
     public boolean finish(FutureReplica future) throws IOException {
         PartitionLog log = future.log();
-        if (!future.isNear() && !future.isCancelled()) {
+        if (!future.isNearlyCaughtUp() && !future.isCancelled()) {
             return false;
         }
         future.complete();
@@ -171,13 +171,13 @@ public final class LogMoves {
         Path former = home.resolveSibling(LogDirectory.deletedName(log.topicPartition(), log.topicId()));
         Path next = future.target().resolve(log.topicPartition().toString());
         DeletionQueue.removeTree(former);
-        exchange(future, home, former, next);
+        swapDirectories(future, home, former, next);
         moves.remove(log.topicPartition(), future);
         online.stream()
                 .filter(directory -> directory.path().equals(home.getParent()))
                 .forEach(directory -> directory.partitionCount().decrementAndGet());
         future.targetDirectory().partitionCount().incrementAndGet();
-        environment.deletions().forget(home);
+        environment.deletions().cancelUnder(home);
         environment.deletions().add(former, log.config().fileDeleteDelayMs());
         Files.deleteIfExists(next.resolve(FutureReplica.COMPLETE_FILE));
         Files.deleteIfExists(next.resolve(FutureReplica.PARTITION_FILE));
@@ -186,7 +186,7 @@ public final class LogMoves {
         return true;
     }
 
-    private void exchange(FutureReplica future, Path home, Path former, Path next) throws IOException {
+    private void swapDirectories(FutureReplica future, Path home, Path former, Path next) throws IOException {
         PartitionLog log = future.log();
         FileReplacement.move(home, former);
         try {

@@ -31,28 +31,29 @@ record MetaProperties(String clusterId, int nodeId, String directoryId) {
         } catch (NoSuchFileException missing) {
             return Optional.empty();
         } catch (IllegalArgumentException | CharacterCodingException notProperties) {
-            throw new CheckpointFile.Damaged(file + " is not a properties file");
+            throw new CheckpointFile.MalformedException(file + " is not a properties file");
         }
         if (!"1".equals(properties.getProperty("version"))) {
-            throw new CheckpointFile.Damaged(file + " does not have version=1");
+            throw new CheckpointFile.MalformedException(file + " does not have version=1");
         }
         String directoryId = required(file, properties, "directory.id");
         if (TopicId.parse(directoryId).isEmpty()) {
-            throw new CheckpointFile.Damaged(file + " has an invalid directory.id '" + directoryId + "'");
+            throw new CheckpointFile.MalformedException(file + " has an invalid directory.id '" + directoryId + "'");
         }
         String nodeId = required(file, properties, "node.id");
         try {
             return Optional.of(new MetaProperties(
                     required(file, properties, "cluster.id"), Integer.parseInt(nodeId), directoryId));
         } catch (NumberFormatException notNumber) {
-            throw new CheckpointFile.Damaged(file + " has node.id '" + nodeId + "', which is not a number");
+            throw new CheckpointFile.MalformedException(file + " has node.id '" + nodeId + "', which is not a number");
         }
     }
 
-    private static String required(Path file, Properties properties, String key) throws CheckpointFile.Damaged {
+    private static String required(Path file, Properties properties, String key)
+            throws CheckpointFile.MalformedException {
         String value = properties.getProperty(key);
         if (value == null || value.isEmpty()) {
-            throw new CheckpointFile.Damaged(file + " has no " + key);
+            throw new CheckpointFile.MalformedException(file + " has no " + key);
         }
         return value;
     }

@@ -19,7 +19,8 @@ final class NodeIdentity {
      * @return the cluster ID
      * @throws StorageException if a directory holds another broker's or another cluster's data
      */
-    static String settle(List<LogDirectory> directories, int nodeId, Optional<String> joined) throws IOException {
+    static String verifyOrFormat(List<LogDirectory> directories, int nodeId, Optional<String> joined)
+            throws IOException {
         SecureRandom random = new SecureRandom();
         Optional<String> known = joined;
         for (LogDirectory directory : directories) {
@@ -40,12 +41,12 @@ final class NodeIdentity {
     private static Optional<MetaProperties> read(LogDirectory directory) throws IOException {
         try {
             return directory.readIdentity();
-        } catch (CheckpointFile.Damaged damaged) {
-            throw unclear(directory.path(), damaged);
+        } catch (CheckpointFile.MalformedException damaged) {
+            throw unreadableError(directory.path(), damaged);
         }
     }
 
-    static StorageException unclear(Path directory, CheckpointFile.Damaged damaged) {
+    static StorageException unreadableError(Path directory, CheckpointFile.MalformedException damaged) {
         return new StorageException(
                 "Cannot determine which broker " + directory.toAbsolutePath() + " belongs to: " + damaged.getMessage()
                         + ". Repair " + MetaProperties.FILE_NAME + " or remove the directory from log.dirs.",

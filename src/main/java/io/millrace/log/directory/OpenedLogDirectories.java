@@ -32,7 +32,7 @@ record OpenedLogDirectories(List<Path> configured, List<LogDirectory> online, Li
                 opening.close();
                 throw inUse;
             } catch (IOException unusable) {
-                String reason = FileErrorMessages.of(unusable);
+                String reason = FileErrorMessages.describe(unusable);
                 LOG.error("Log directory {} is offline: {}", path, reason);
                 opening.offline.add(new LogManager.LogDirState(path, -1, -1, Optional.of(reason)));
             }

@@ -75,10 +75,10 @@ final class ParallelLogLoader {
                         entry.getValue(),
                         topicConfigs.apply(partition.topic()),
                         directory.checkpointsOf(partition));
-                log.noteHighWatermark(directory.found().highWatermark(partition));
+                log.setHighWatermark(directory.initialCheckpoints().highWatermark(partition));
                 PartitionLog other = logs.putIfAbsent(partition, log);
                 if (other != null) {
-                    log.abandon();
+                    log.closeWithoutFlush();
                     LOG.error(
                             "{} exists in both {} and {}; using the first. Remove one of the two directories.",
                             partition,

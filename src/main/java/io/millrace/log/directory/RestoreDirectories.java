@@ -21,7 +21,7 @@ public final class RestoreDirectories {
      * Entries that do not make a directory non-empty. File systems create the first, and the others are hidden files
      * that survive {@code rm *}.
      */
-    private static final Set<String> WORTH_NOTHING =
+    private static final Set<String> IGNORED_ENTRIES =
             Set.of("lost+found", LogDirectory.LOCK_FILE, LogDirectory.CLEAN_SHUTDOWN_FILE);
 
     private final List<Path> paths;
@@ -64,7 +64,7 @@ public final class RestoreDirectories {
     private static boolean isEmpty(Path path) throws IOException {
         try (Stream<Path> files = Files.list(path)) {
             return files.allMatch(
-                    file -> WORTH_NOTHING.contains(file.getFileName().toString()));
+                    file -> IGNORED_ENTRIES.contains(file.getFileName().toString()));
         }
     }
 
@@ -95,7 +95,7 @@ public final class RestoreDirectories {
         for (Path path : paths) {
             new MetaProperties(clusterId, nodeId, TopicId.random(random).toString()).write(path);
             Files.delete(path.resolve(UNFINISHED));
-            FileReplacement.force(path);
+            FileReplacement.fsync(path);
         }
     }
 }

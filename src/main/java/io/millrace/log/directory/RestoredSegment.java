@@ -34,7 +34,7 @@ public final class RestoredSegment {
 
     /** Fsyncs the file and its directory entry. */
     public void flush() throws IOException {
-        FileReplacement.force(path);
-        FileReplacement.force(FileReplacement.directoryOf(path));
+        FileReplacement.fsync(path);
+        FileReplacement.fsync(FileReplacement.directoryOf(path));
     }
 }

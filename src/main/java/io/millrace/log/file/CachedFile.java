@@ -35,7 +35,7 @@ public final class CachedFile {
     /** Serializes fsyncs, because the kernel reports an error to only one of them. Taken before the lock of this object. */
     private final Object syncLock = new Object();
 
-    /** The failure of an early fsync, which the next {@link #force} reports. Guarded by {@link #syncLock}. */
+    /** The failure of an early fsync, which the next {@link #fsync} reports. Guarded by {@link #syncLock}. */
     private @Nullable IOException unreportedFailure;
 
     // Changed under the lock of this object.
@@ -159,7 +159,7 @@ public final class CachedFile {
     }
 
     /** Fsyncs the file. Fails also if an early fsync has failed since the last call. */
-    public void force(boolean withMetadata) throws IOException {
+    public void fsync(boolean withMetadata) throws IOException {
         FileChannel pinned = pin();
         try {
             synchronized (syncLock) {

@@ -31,10 +31,10 @@ public final class CheckpointFile {
     private static final Pattern OFFSET_ENTRY = Pattern.compile("(\\S+) (\\d+) (\\d+)");
 
     /** The file exists but is malformed. The message names the file, the line and the error. */
-    public static final class Damaged extends IOException {
+    public static final class MalformedException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        public Damaged(String message) {
+        public MalformedException(String message) {
             super(message);
         }
     }
@@ -49,18 +49,18 @@ public final class CheckpointFile {
         } catch (NoSuchFileException missing) {
             return List.of();
         } catch (CharacterCodingException notText) {
-            throw new Damaged(file + " is not a text file");
+            throw new MalformedException(file + " is not a text file");
         }
         // Require complete lines: a truncated last line must not parse as a smaller number.
         if (!text.endsWith("\n")) {
-            throw new Damaged(file + " is truncated in the middle of a line");
+            throw new MalformedException(file + " is truncated in the middle of a line");
         }
         List<String> lines = text.lines().toList();
         if (!lines.get(0).equals(VERSION)) {
-            throw new Damaged(file + " has version '" + lines.get(0) + "', expected " + VERSION);
+            throw new MalformedException(file + " has version '" + lines.get(0) + "', expected " + VERSION);
         }
         if (lines.size() < 2 || !lines.get(1).equals(Integer.toString(lines.size() - 2))) {
-            throw new Damaged(file + " does not have the number of entries that its second line declares");
+            throw new MalformedException(file + " does not have the number of entries that its second line declares");
         }
         return lines.subList(2, lines.size());
     }
@@ -85,13 +85,13 @@ public final class CheckpointFile {
         for (String line : readLines(file)) {
             Matcher matcher = OFFSET_ENTRY.matcher(line);
             if (!matcher.matches()) {
-                throw new Damaged(file + ": '" + line + "' is not a topic, a partition and an offset");
+                throw new MalformedException(file + ": '" + line + "' is not a topic, a partition and an offset");
             }
             try {
                 TopicPartition partition = new TopicPartition(matcher.group(1), Integer.parseInt(matcher.group(2)));
                 offsets.put(partition, Long.valueOf(matcher.group(3)));
             } catch (NumberFormatException tooLarge) {
-                throw new Damaged(file + ": '" + line + "' has a number out of range");
+                throw new MalformedException(file + ": '" + line + "' has a number out of range");
             }
         }
         return offsets;

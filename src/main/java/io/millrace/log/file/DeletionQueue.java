@@ -32,7 +32,7 @@ public final class DeletionQueue {
 
     public void add(Path path, long delayMs) {
         long nowMs = clock.monotonicMs();
-        if (delayMs > 0 && DiskSpaceReserve.runsShort(FileReplacement.directoryOf(path))) {
+        if (delayMs > 0 && DiskSpaceReserve.isLowOnSpace(FileReplacement.directoryOf(path))) {
             entries.add(new Entry(path, nowMs));
             return;
         }
@@ -41,7 +41,7 @@ public final class DeletionQueue {
     }
 
     /** Drops all entries under {@code directory}, because the directory itself is being deleted. */
-    public void forget(Path directory) {
+    public void cancelUnder(Path directory) {
         entries.removeIf(entry -> entry.path().startsWith(directory));
     }
 

@@ -16,38 +16,38 @@ import org.slf4j.LoggerFactory;
  */
 public final class DiskSpaceReserve {
     private static final Logger LOG = LoggerFactory.getLogger(DiskSpaceReserve.class);
-    private static final String SPARE = "millrace-spare.";
+    private static final String RESERVE_FILE_NAME = "millrace-spare.";
 
     /** More than one, because another writer may take the freed space first. */
-    private static final int SPARE_FILES = 4;
+    private static final int RESERVE_FILES = 4;
 
-    private static final int SPARE_BYTES = 256 << 10;
+    private static final int RESERVE_BYTES = 256 << 10;
 
-    private static final long AMPLE_BYTES = 4L * SPARE_FILES * SPARE_BYTES;
+    private static final long AMPLE_BYTES = 4L * RESERVE_FILES * RESERVE_BYTES;
 
     /** A disk is low on space if both less than this and less than 10% is free. */
-    private static final long SHORT_BYTES = 4L << 30;
+    private static final long LOW_SPACE_BYTES = 4L << 30;
 
     private DiskSpaceReserve() {}
 
     /** A write that can be retried after a failure. */
-    public interface Writing {
+    public interface RetryableWrite {
         void run() throws IOException;
     }
 
     /** Returns whether a disk is low on space or full. */
-    public static boolean runsShort(Path directory) {
+    public static boolean isLowOnSpace(Path directory) {
         File place = directory.toFile();
         long usableBytes = place.getUsableSpace();
-        return usableBytes < SHORT_BYTES && usableBytes < place.getTotalSpace() / 10;
+        return usableBytes < LOW_SPACE_BYTES && usableBytes < place.getTotalSpace() / 10;
     }
 
     /** Runs a write. If it fails and a reserve file exists, deletes that file and retries. */
-    public static void orWithSpare(Path logDirectory, Writing writing) throws IOException {
+    public static void runWithReserve(Path logDirectory, RetryableWrite writing) throws IOException {
         try {
             writing.run();
         } catch (IOException full) {
-            if (!giveSpare(logDirectory)) {
+            if (!releaseReserveFile(logDirectory)) {
                 throw full;
             }
             LOG.info("Log directory {} is full. Deleted a reserve file and retrying the write", logDirectory);
@@ -59,17 +59,17 @@ public final class DiskSpaceReserve {
      * Releases the whole reserve if the disk is full. Crash recovery writes small files for each log, and there are no
      * other writers yet.
      */
-    public static void giveToStart(Path logDirectory) throws IOException {
-        if (logDirectory.toFile().getUsableSpace() < SPARE_FILES * (long) SPARE_BYTES) {
-            while (giveSpare(logDirectory)) {
+    public static void releaseAllIfFull(Path logDirectory) throws IOException {
+        if (logDirectory.toFile().getUsableSpace() < RESERVE_FILES * (long) RESERVE_BYTES) {
+            while (releaseReserveFile(logDirectory)) {
                 LOG.info("Log directory {} is full. Deleted a reserve file to free space for startup", logDirectory);
             }
         }
     }
 
-    private static boolean giveSpare(Path logDirectory) throws IOException {
-        for (int number = 0; number < SPARE_FILES; number++) {
-            if (Files.deleteIfExists(spare(logDirectory, number))) {
+    private static boolean releaseReserveFile(Path logDirectory) throws IOException {
+        for (int number = 0; number < RESERVE_FILES; number++) {
+            if (Files.deleteIfExists(reserveFile(logDirectory, number))) {
                 return true;
             }
         }
@@ -80,19 +80,19 @@ public final class DiskSpaceReserve {
      * Recreates missing reserve files, unless the remaining space is needed, as it is by every log after a startup on a
      * full disk.
      */
-    public static void keepSpare(Path logDirectory) throws IOException {
+    public static void replenish(Path logDirectory) throws IOException {
         if (logDirectory.toFile().getUsableSpace() < AMPLE_BYTES) {
             return;
         }
-        for (int number = 0; number < SPARE_FILES; number++) {
-            Path file = spare(logDirectory, number);
-            if (Files.exists(file) && Files.size(file) == SPARE_BYTES) {
+        for (int number = 0; number < RESERVE_FILES; number++) {
+            Path file = reserveFile(logDirectory, number);
+            if (Files.exists(file) && Files.size(file) == RESERVE_BYTES) {
                 continue;
             }
             try {
                 Files.write(
                         file,
-                        new byte[SPARE_BYTES],
+                        new byte[RESERVE_BYTES],
                         StandardOpenOption.CREATE,
                         StandardOpenOption.TRUNCATE_EXISTING,
                         StandardOpenOption.WRITE);
@@ -104,7 +104,7 @@ public final class DiskSpaceReserve {
         }
     }
 
-    private static Path spare(Path logDirectory, int number) {
-        return logDirectory.resolve(SPARE + number);
+    private static Path reserveFile(Path logDirectory, int number) {
+        return logDirectory.resolve(RESERVE_FILE_NAME + number);
     }
 }

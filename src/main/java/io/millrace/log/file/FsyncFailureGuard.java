@@ -13,35 +13,35 @@ import org.jspecify.annotations.Nullable;
  * <p>Any thread may fsync. The partition's owner rewrites the file before it prepares the next flush.
  */
 public final class FsyncFailureGuard {
-    private volatile @Nullable IOException lost;
+    private volatile @Nullable IOException failure;
 
     /** Writes a file's whole content. */
-    public interface Writing {
+    public interface ContentWriter {
         void write() throws IOException;
     }
 
     /** Blocks until the content is durable. */
-    public void force(FileOpener opener, Path file) throws IOException {
-        IOException before = lost;
+    public void fsync(FileOpener opener, Path file) throws IOException {
+        IOException before = failure;
         if (before != null) {
             throw new IOException(file + " failed to fsync and has not been rewritten yet", before);
         }
         try (FileChannel channel = opener.open(file, StandardOpenOption.READ)) {
             channel.force(true);
         } catch (IOException failed) {
-            lost = failed;
+            failure = failed;
             throw failed;
         }
     }
 
     /** Rewrites the content if an fsync has failed. If the rewrite also fails, the next fsync reports it. */
-    public void restore(Writing content) {
-        if (lost != null) {
+    public void restore(ContentWriter content) {
+        if (failure != null) {
             try {
                 content.write();
-                lost = null;
+                failure = null;
             } catch (IOException failed) {
-                lost = failed;
+                failure = failed;
             }
         }
     }

@@ -34,7 +34,7 @@ public final class LogFiles {
     public static final String FUTURE_DIRECTORY = "-future";
 
     /** Suffixes of all files of a segment. */
-    public static final List<String> OF_SEGMENT = List.of(RECORDS, OFFSET_INDEX, TIME_INDEX, TRANSACTION_INDEX);
+    public static final List<String> SEGMENT_SUFFIXES = List.of(RECORDS, OFFSET_INDEX, TIME_INDEX, TRANSACTION_INDEX);
 
     private static final String PROBE = "millrace.probe";
     private static final int PROBE_BYTES = 4096;
@@ -84,7 +84,7 @@ public final class LogFiles {
     }
 
     /** Deletes the producer snapshots after {@code offset}. */
-    public static void removeSnapshotsBehind(Path directory, long offset) throws IOException {
+    public static void removeSnapshotsAfter(Path directory, long offset) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.toList()) {
                 String name = file.getFileName().toString();

@@ -14,24 +14,24 @@ public final class OffsetGapMarker {
     private static final String FILE = "millrace.gaps";
 
     private final Path directory;
-    private boolean known;
+    private boolean gapsAllowed;
 
     public OffsetGapMarker(Path directory) {
         this.directory = directory;
-        this.known = Files.exists(directory.resolve(FILE));
+        this.gapsAllowed = Files.exists(directory.resolve(FILE));
     }
 
-    public boolean known() {
-        return known;
+    public boolean gapsAllowed() {
+        return gapsAllowed;
     }
 
     /** Durably sets the flag. Must be called before a gap is created. */
-    public void expect() throws IOException {
-        if (!known) {
+    public void allowGaps() throws IOException {
+        if (!gapsAllowed) {
             Path file = directory.resolve(FILE);
             Files.write(file, new byte[0]);
-            FileReplacement.force(directory);
-            known = true;
+            FileReplacement.fsync(directory);
+            gapsAllowed = true;
         }
     }
 }

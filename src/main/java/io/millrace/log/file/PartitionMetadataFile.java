@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 public final class PartitionMetadataFile {
     public static final String FILE_NAME = "partition.metadata";
 
-    private static final Pattern FORM = Pattern.compile("version: 0\\Rtopic_id: (\\S+)\\s*");
+    private static final Pattern PATTERN = Pattern.compile("version: 0\\Rtopic_id: (\\S+)\\s*");
 
     private PartitionMetadataFile() {}
 
@@ -29,12 +29,12 @@ public final class PartitionMetadataFile {
         } catch (NoSuchFileException missing) {
             return Optional.empty();
         } catch (CharacterCodingException notText) {
-            throw new CheckpointFile.Damaged(file + " is not a text file");
+            throw new CheckpointFile.MalformedException(file + " is not a text file");
         }
-        Matcher matcher = FORM.matcher(text);
+        Matcher matcher = PATTERN.matcher(text);
         Optional<TopicId> id = matcher.matches() ? TopicId.parse(matcher.group(1)) : Optional.empty();
         if (id.isEmpty()) {
-            throw new CheckpointFile.Damaged(file + " does not contain version 0 and a topic ID");
+            throw new CheckpointFile.MalformedException(file + " does not contain version 0 and a topic ID");
         }
         return id;
     }

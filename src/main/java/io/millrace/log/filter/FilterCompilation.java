@@ -12,5 +12,5 @@ public sealed interface FilterCompilation {
      * @param column the 1-based column of the error
      * @param message a user-facing description of the error and its fix
      */
-    record Faulty(int line, int column, String message) implements FilterCompilation {}
+    record Invalid(int line, int column, String message) implements FilterCompilation {}
 }

@@ -33,7 +33,7 @@ public enum PayloadFormat {
     /** Starts an ANSI color sequence, as found in log lines. */
     private static final char ESCAPE = 0x1b;
 
-    private static final String IN_TEXTS = "\t\n\r\f" + ESCAPE;
+    private static final String ALLOWED_CONTROL_CHARS = "\t\n\r\f" + ESCAPE;
 
     /** Returns the name used in APIs, such as {@code json} or {@code int64}. */
     public String lowerName() {
@@ -74,7 +74,7 @@ public enum PayloadFormat {
             }
             for (int index = 0; index < chars.position(); index++) {
                 char each = chars.get(index);
-                if ((each < ' ' && IN_TEXTS.indexOf(each) < 0) || (before == ESCAPE && each != '[')) {
+                if ((each < ' ' && ALLOWED_CONTROL_CHARS.indexOf(each) < 0) || (before == ESCAPE && each != '[')) {
                     return false;
                 }
                 before = each;

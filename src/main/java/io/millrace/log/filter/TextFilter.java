@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TextFilter implements RecordFilter {
     /** The part of the record to search. */
-    public enum Place {
+    public enum Part {
         KEY,
         VALUE,
         /**
@@ -29,13 +29,13 @@ public final class TextFilter implements RecordFilter {
         }
     }
 
-    private final Place place;
+    private final Part part;
     private final byte[] text;
     private final String headerName;
     private final byte[] headerText;
 
-    public TextFilter(Place place, String text) {
-        this.place = place;
+    public TextFilter(Part part, String text) {
+        this.part = part;
         this.text = folded(text);
         int equals = text.indexOf('=');
         this.headerName = equals < 0 ? "" : text.substring(0, equals);
@@ -56,7 +56,7 @@ public final class TextFilter implements RecordFilter {
 
     @Override
     public Verdict test(CandidateRecord record) {
-        boolean found = switch (place) {
+        boolean found = switch (part) {
             case KEY -> contains(record.key(), text);
             case VALUE -> contains(record.value(), text);
             case HEADER -> record.headers().stream().anyMatch(this::contains);

@@ -19,7 +19,7 @@ public enum AppendOrigin {
     REPLICATION;
 
     /** Returns whether the records come from a producer, which assigned their sequence numbers. */
-    public boolean ofProducer() {
+    public boolean isFromProducer() {
         return this == CLIENT || this == VERIFIED_CLIENT;
     }
 }

@@ -26,15 +26,15 @@ final class ProducerChecks {
      *
      * @param state the producer's state, or null if the producer is unknown
      */
-    ProducerVerdict judge(RecordBatch batch, @Nullable ProducerState state, AppendOrigin origin)
+    ProducerVerdict validate(RecordBatch batch, @Nullable ProducerState state, AppendOrigin origin)
             throws CorruptRecordException {
         if (batch.isControl()) {
-            return state == null ? ProducerVerdict.ACCEPTED : judgeMarker(batch, state, origin);
+            return state == null ? ProducerVerdict.ACCEPTED : validateMarker(batch, state, origin);
         }
-        ProducerVerdict verdict = state == null ? ProducerVerdict.ACCEPTED : judgeRecords(batch, state, origin);
+        ProducerVerdict verdict = state == null ? ProducerVerdict.ACCEPTED : validateRecords(batch, state, origin);
         boolean begins = batch.isTransactional() && (state == null || !state.inTransaction());
         if (verdict == ProducerVerdict.ACCEPTED && begins && origin == AppendOrigin.CLIENT) {
-            return refused(
+            return rejected(
                     OperationError.Reason.INVALID_TXN_STATE,
                     "producer %d (epoch %d) has no ongoing transaction that includes %s",
                     batch.producerId(),
@@ -44,8 +44,8 @@ final class ProducerChecks {
         return verdict;
     }
 
-    private ProducerVerdict judgeRecords(RecordBatch batch, ProducerState state, AppendOrigin origin) {
-        if (origin.ofProducer()) {
+    private ProducerVerdict validateRecords(RecordBatch batch, ProducerState state, AppendOrigin origin) {
+        if (origin.isFromProducer()) {
             int slot = state.duplicateOf(batch);
             if (slot >= 0) {
                 return state.duplicate(slot);
@@ -54,15 +54,15 @@ final class ProducerChecks {
         if (batch.producerEpoch() < state.producerEpoch()) {
             return fenced(state, batch);
         }
-        if (origin.ofProducer() && !isInSequence(state, batch)) {
-            return state.hasForgotten(batch) ? state.forgotten() : outOfOrder(state, batch);
+        if (origin.isFromProducer() && !isInSequence(state, batch)) {
+            return state.isOldDuplicate(batch) ? state.oldDuplicate() : outOfOrder(state, batch);
         }
-        return state.inTransaction() ? judgeWithinTransaction(batch, state) : ProducerVerdict.ACCEPTED;
+        return state.inTransaction() ? validateTransactional(batch, state) : ProducerVerdict.ACCEPTED;
     }
 
-    private ProducerVerdict judgeWithinTransaction(RecordBatch batch, ProducerState state) {
+    private ProducerVerdict validateTransactional(RecordBatch batch, ProducerState state) {
         if (!batch.isTransactional()) {
-            return refused(
+            return rejected(
                     OperationError.Reason.INVALID_TXN_STATE,
                     "producer %d sent a non-transactional batch to %s, where it has an ongoing transaction",
                     state.producerId(),
@@ -71,7 +71,7 @@ final class ProducerChecks {
         // A newer epoch would start a new transaction while the current one is still open.
         return batch.producerEpoch() == state.producerEpoch()
                 ? ProducerVerdict.ACCEPTED
-                : refused(
+                : rejected(
                         OperationError.Reason.INVALID_TXN_STATE,
                         "producer %d sent epoch %d to %s, where its transaction with epoch %d is still ongoing",
                         state.producerId(),
@@ -90,14 +90,14 @@ final class ProducerChecks {
                 : sequence == 0;
     }
 
-    private ProducerVerdict judgeMarker(RecordBatch batch, ProducerState state, AppendOrigin origin)
+    private ProducerVerdict validateMarker(RecordBatch batch, ProducerState state, AppendOrigin origin)
             throws CorruptRecordException {
         if (batch.producerEpoch() < state.producerEpoch()) {
             return fenced(state, batch);
         }
         Optional<ControlRecord> marker = markerIn(batch);
         if (marker.isPresent() && marker.get().coordinatorEpoch() < state.coordinatorEpoch()) {
-            return refused(
+            return rejected(
                     OperationError.Reason.TRANSACTION_COORDINATOR_FENCED,
                     "a transaction marker of producer %d for %s has coordinator epoch %d, which is older than the"
                             + " current coordinator epoch %d",
@@ -113,7 +113,7 @@ final class ProducerChecks {
     }
 
     private ProducerVerdict outOfOrder(ProducerState state, RecordBatch batch) {
-        return refused(
+        return rejected(
                 OperationError.Reason.OUT_OF_ORDER_SEQUENCE,
                 "producer %d (epoch %d) sent out-of-order sequence number %d to %s, where the last sequence"
                         + " number is %d in epoch %d",
@@ -126,7 +126,7 @@ final class ProducerChecks {
     }
 
     private ProducerVerdict fenced(ProducerState state, RecordBatch batch) {
-        return refused(
+        return rejected(
                 OperationError.Reason.INVALID_PRODUCER_EPOCH,
                 "producer %d sent epoch %d to %s, where its current epoch is %d",
                 state.producerId(),
@@ -136,8 +136,9 @@ final class ProducerChecks {
     }
 
     @FormatMethod
-    private static ProducerVerdict refused(OperationError.Reason reason, String template, Object... arguments) {
-        return new ProducerVerdict.Refused(new OperationError(reason, String.format(Locale.ROOT, template, arguments)));
+    private static ProducerVerdict rejected(OperationError.Reason reason, String template, Object... arguments) {
+        return new ProducerVerdict.Rejected(
+                new OperationError(reason, String.format(Locale.ROOT, template, arguments)));
     }
 
     /**

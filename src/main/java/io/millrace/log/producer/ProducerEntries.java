@@ -95,8 +95,8 @@ final class ProducerEntries {
                     .putInt(state.lastOffsetDelta(slot))
                     .putLong(state.timestampMs(slot))
                     .putInt(
-                            slot == 0 && state.isUnbrokenBeyondBatches()
-                                    ? -state.unbrokenCount()
+                            slot == 0 && state.isContiguousBeyondBatches()
+                                    ? -state.contiguousCount()
                                     : state.coordinatorEpoch())
                     .putLong(ProducerState.NO_TRANSACTION);
         }
@@ -133,7 +133,7 @@ final class ProducerEntries {
                     epoch, bytes.getInt(at + COORDINATOR_EPOCH_AT), timestampMs, bytes.getLong(at + TRANSACTION_AT));
         }
         if (sizeBytes > ENTRY_BYTES && bytes.getInt(COORDINATOR_EPOCH_AT) < -1) {
-            state.unbrokenCount(-bytes.getInt(COORDINATOR_EPOCH_AT));
+            state.contiguousCount(-bytes.getInt(COORDINATOR_EPOCH_AT));
         }
         return state;
     }

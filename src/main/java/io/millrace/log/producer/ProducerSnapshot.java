@@ -27,10 +27,10 @@ final class ProducerSnapshot {
     private static final int OFFSET_DIGITS = 20;
 
     /** The content of a file is not a valid snapshot. */
-    static final class Corrupt extends IOException {
+    static final class CorruptSnapshotException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        Corrupt(String message) {
+        CorruptSnapshotException(String message) {
             super(message);
         }
     }
@@ -117,7 +117,7 @@ final class ProducerSnapshot {
     static ByteBuffer read(Path file, FileChannel channel, ByteBuffer target, long position) throws IOException {
         while (target.hasRemaining()) {
             if (channel.read(target, position + target.position()) < 0) {
-                throw new Corrupt(file + " ends before byte " + (position + target.limit()));
+                throw new CorruptSnapshotException(file + " ends before byte " + (position + target.limit()));
             }
         }
         return target.flip();

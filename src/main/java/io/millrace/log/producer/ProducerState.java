@@ -21,7 +21,7 @@ final class ProducerState {
     static final int LARGE_HEAP_BYTES = 368;
 
     /** Half of the sequence space. Beyond it, wraparound makes older and newer sequences indistinguishable. */
-    private static final long UNBROKEN_MAX = 1L << 30;
+    private static final long MAX_CONTIGUOUS = 1L << 30;
 
     private final long producerId;
     private short producerEpoch = RecordBatch.NO_PRODUCER_EPOCH;
@@ -38,7 +38,7 @@ final class ProducerState {
      * The length of the run of consecutive sequences that ends with the last record. All of those records are in the
      * log.
      */
-    private long unbrokenCount;
+    private long contiguousCount;
 
     /** The producer has expired, and this state only hides an older one on disk. */
     private boolean tombstone;
@@ -151,35 +151,35 @@ final class ProducerState {
     }
 
     /** Returns whether a batch duplicates one that was written before the retained batches. */
-    boolean hasForgotten(RecordBatch batch) {
+    boolean isOldDuplicate(RecordBatch batch) {
         if (batchCount == 0 || batch.producerEpoch() != producerEpoch) {
             return false;
         }
         int toItsFirst = RecordBatch.subtractSequence(lastSequence(), batch.baseSequence());
         int toItsLast = RecordBatch.subtractSequence(lastSequence(), batch.lastSequence());
         int toOldest = RecordBatch.subtractSequence(lastSequence(), batches[0].firstSequence());
-        return toItsFirst < unbrokenCount && toItsLast > toOldest && toItsLast <= toItsFirst;
+        return toItsFirst < contiguousCount && toItsLast > toOldest && toItsLast <= toItsFirst;
     }
 
     /** Whether records before the retained batches are known to be in the log. */
-    boolean isUnbrokenBeyondBatches() {
+    boolean isContiguousBeyondBatches() {
         return batchCount == MAX_BATCHES
-                && unbrokenCount > RecordBatch.subtractSequence(lastSequence(), batches[0].firstSequence()) + 1L;
+                && contiguousCount > RecordBatch.subtractSequence(lastSequence(), batches[0].firstSequence()) + 1L;
     }
 
-    int unbrokenCount() {
-        return (int) unbrokenCount;
+    int contiguousCount() {
+        return (int) contiguousCount;
     }
 
-    void unbrokenCount(int count) {
-        unbrokenCount = count;
+    void contiguousCount(int count) {
+        contiguousCount = count;
     }
 
     /**
-     * Returns the verdict for a batch for which {@link #hasForgotten} is true: it precedes the oldest retained batch.
+     * Returns the verdict for a batch for which {@link #isOldDuplicate} is true: it precedes the oldest retained batch.
      */
-    ProducerVerdict.Forgotten forgotten() {
-        return new ProducerVerdict.Forgotten(batches[0].lastOffset - batches[0].offsetDelta);
+    ProducerVerdict.OldDuplicate oldDuplicate() {
+        return new ProducerVerdict.OldDuplicate(batches[0].lastOffset - batches[0].offsetDelta);
     }
 
     ProducerVerdict.Duplicate duplicate(int slot) {
@@ -192,7 +192,7 @@ final class ProducerState {
         boolean follows = batchCount > 0
                 && RecordBatch.subtractSequence(lastSequence, offsetDelta)
                         == RecordBatch.addSequence(lastSequence(), 1);
-        unbrokenCount = Math.min(UNBROKEN_MAX, (follows ? unbrokenCount : 0) + offsetDelta + 1);
+        contiguousCount = Math.min(MAX_CONTIGUOUS, (follows ? contiguousCount : 0) + offsetDelta + 1);
         Batch batch = freeSlot();
         batch.lastSequence = lastSequence;
         batch.lastOffset = lastOffset;
@@ -229,7 +229,7 @@ final class ProducerState {
     }
 
     /** Clears the open transaction, whose records have all been deleted. */
-    void forgetTransaction() {
+    void clearTransaction() {
         transactionFirstOffset = NO_TRANSACTION;
     }
 

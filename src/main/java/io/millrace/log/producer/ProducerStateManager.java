@@ -63,10 +63,11 @@ public final class ProducerStateManager {
             return ProducerVerdict.ACCEPTED; // The leader has already validated replicated batches.
         }
         ProducerState state = producers.find(batch.producerId());
-        ProducerVerdict verdict = checks.judge(batch, state, origin);
-        boolean begins = origin.ofProducer() && batch.isTransactional() && (state == null || !state.inTransaction());
+        ProducerVerdict verdict = checks.validate(batch, state, origin);
+        boolean begins =
+                origin.isFromProducer() && batch.isTransactional() && (state == null || !state.inTransaction());
         if (verdict == ProducerVerdict.ACCEPTED && begins && !memory.admitsTransaction()) {
-            return new ProducerVerdict.Refused(new OperationError(
+            return new ProducerVerdict.Rejected(new OperationError(
                     OperationError.Reason.THROTTLED, memory.reject("open another transaction on " + partition)));
         }
         return verdict;
@@ -103,7 +104,7 @@ public final class ProducerStateManager {
         producers.addBytes((long) state.heapBytes() - bytesBefore);
         if (batch.isTransactional() && !state.inTransaction()) {
             state.beginTransaction(batch.baseOffset());
-            noteOpenTransaction(state);
+            trackOpenTransaction(state);
         }
     }
 
@@ -125,7 +126,7 @@ public final class ProducerStateManager {
 
     /** Last stable offset right after {@code completed}, for its entry in the transaction index. */
     public long lastStableOffset(CompletedTransaction completed) {
-        return undecided.lastStableOffsetBehind(completed.lastOffset());
+        return undecided.lastStableOffsetAfter(completed.lastOffset());
     }
 
     /** Returns the first offset of the oldest transaction that is open or whose marker is not yet committed. */
@@ -149,7 +150,7 @@ public final class ProducerStateManager {
     }
 
     /** Returns whether there is state for a producer. */
-    public boolean knows(long producerId) throws IOException {
+    public boolean hasProducer(long producerId) throws IOException {
         return producers.find(producerId) != null;
     }
 
@@ -218,7 +219,7 @@ public final class ProducerStateManager {
             onLogStart(logStartOffset);
             return;
         }
-        forgetProducers();
+        clearProducers();
         loading = true;
         loadNewestSnapshot(logStartOffset, nowMs);
         loading = false;
@@ -228,7 +229,7 @@ public final class ProducerStateManager {
      * Copies the state of another manager of the same log, which is more complete than the files. If the other has
      * evicted producers, this one must have loaded a current snapshot of them.
      */
-    public void takeOver(ProducerStateManager other) {
+    public void copyFrom(ProducerStateManager other) {
         Invariants.check(endOffset == other.endOffset, "end=%d other=%d", endOffset, other.endOffset);
         if (!other.hasEvicted()) {
             producers.clear();
@@ -240,7 +241,7 @@ public final class ProducerStateManager {
     }
 
     /** Clears all producers, releasing their heap and deleting the spill files. Snapshots are kept. */
-    public void forgetProducers() {
+    public void clearProducers() {
         producers.clear();
         undecided.clear();
     }
@@ -249,12 +250,12 @@ public final class ProducerStateManager {
      * Drops open transactions whose records are all below the log start offset. Those records are unreadable, so no
      * consumer needs to wait for the outcome. If such a transaction continues, it restarts at its next record.
      */
-    private void forgetDeletedTransactions(long logStartOffset) {
+    private void dropDeletedTransactions(long logStartOffset) {
         for (long producerId : undecided.openBefore(logStartOffset)) {
             ProducerState state = producers.findOnHeap(producerId);
             if (state != null && state.lastOffset() < logStartOffset) {
-                undecided.forget(state.transactionFirstOffset());
-                state.forgetTransaction();
+                undecided.remove(state.transactionFirstOffset());
+                state.clearTransaction();
                 producers.openTransactions(undecided.openCount());
             }
         }
@@ -266,13 +267,13 @@ public final class ProducerStateManager {
         for (OptionalLong newest = snapshots.newest(); newest.isPresent(); newest = snapshots.newest()) {
             long offset = newest.getAsLong();
             try {
-                producers.load(snapshots.file(offset), nowMs - producerIdExpirationMs, this::noteOpenTransaction);
-                forgetDeletedTransactions(logStartOffset);
+                producers.load(snapshots.file(offset), nowMs - producerIdExpirationMs, this::trackOpenTransaction);
+                dropDeletedTransactions(logStartOffset);
                 endOffset = offset;
                 lastSnapshotOffset = offset;
                 return;
-            } catch (ProducerSnapshot.Corrupt damaged) {
-                forgetProducers();
+            } catch (ProducerSnapshot.CorruptSnapshotException damaged) {
+                clearProducers();
                 log.info(
                         "{}: rebuilding the producer state from an older snapshot and the log, with no data loss: {}",
                         partition,
@@ -282,14 +283,14 @@ public final class ProducerStateManager {
         }
     }
 
-    private void noteOpenTransaction(ProducerState state) {
+    private void trackOpenTransaction(ProducerState state) {
         undecided.begin(state.transactionFirstOffset(), state.producerId());
         producers.openTransactions(undecided.openCount());
     }
 
     /** Clears all state and snapshots. The log continues at {@code offset}. */
     public void truncateFullyAndStartAt(long offset) throws IOException {
-        forgetProducers();
+        clearProducers();
         snapshots.deleteOutside(NEVER, NEVER);
         loading = false;
         endOffset = offset;
@@ -301,7 +302,7 @@ public final class ProducerStateManager {
      * new snapshot is taken below that offset.
      */
     public void onLogStart(long logStartOffset) throws IOException {
-        forgetDeletedTransactions(logStartOffset);
+        dropDeletedTransactions(logStartOffset);
         endOffset = Math.max(endOffset, logStartOffset);
         lastSnapshotOffset = snapshots.newest().orElse(logStartOffset);
     }

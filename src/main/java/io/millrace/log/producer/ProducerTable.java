@@ -61,9 +61,10 @@ final class ProducerTable {
         return spillLost;
     }
 
-    private IOException noteLoss(IOException failed) {
-        spillLost |=
-                hasSpilled() && (failed instanceof NoSuchFileException || failed instanceof ProducerSnapshot.Corrupt);
+    private IOException markSpillLost(IOException failed) {
+        spillLost |= hasSpilled()
+                && (failed instanceof NoSuchFileException
+                        || failed instanceof ProducerSnapshot.CorruptSnapshotException);
         return failed;
     }
 
@@ -90,7 +91,7 @@ final class ProducerTable {
         try {
             state = SpilledProducers.find(spilled.files(), producerId);
         } catch (IOException failed) {
-            throw noteLoss(failed);
+            throw markSpillLost(failed);
         }
         if (state == null) {
             lastUnknownId = producerId;
@@ -148,7 +149,7 @@ final class ProducerTable {
             retryAtBytes = heapBytes + heapBytes / 4;
             LOG.warn(
                     "Cannot evict producer state to disk, so it stays on the heap: {}",
-                    noteLoss(failed).toString());
+                    markSpillLost(failed).toString());
             return;
         }
         retain(ProducerState::inTransaction);
@@ -194,7 +195,7 @@ final class ProducerTable {
      * Loads a snapshot into an empty table. A sorted one that is too large for the heap becomes a spill file.
      *
      * @param inTransaction is given each producer that has an open transaction
-     * @throws ProducerSnapshot.Corrupt the table is still empty then
+     * @throws ProducerSnapshot.CorruptSnapshotException the table is still empty then
      */
     void load(Path snapshot, long expiredUpToMs, Consumer<ProducerState> inTransaction) throws IOException {
         long entryCount = Files.size(snapshot) / ProducerEntries.ENTRY_BYTES;
@@ -236,7 +237,7 @@ final class ProducerTable {
         try (ProducerCursor all = cursor()) {
             return ProducerSnapshot.write(snapshot, all, entries -> {});
         } catch (IOException failed) {
-            throw noteLoss(failed);
+            throw markSpillLost(failed);
         }
     }
 
@@ -258,7 +259,7 @@ final class ProducerTable {
                     }
                 }
             } catch (IOException failed) {
-                throw noteLoss(failed);
+                throw markSpillLost(failed);
             }
         }
         return found;

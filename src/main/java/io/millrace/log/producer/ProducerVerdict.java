@@ -21,11 +21,11 @@ public sealed interface ProducerVerdict {
      *
      * @param beforeOffset the original batch ends at or before this offset
      */
-    record Forgotten(long beforeOffset) implements ProducerVerdict {}
+    record OldDuplicate(long beforeOffset) implements ProducerVerdict {}
 
     /** The marker is already in the log, at an unknown offset. */
     record RepeatedMarker() implements ProducerVerdict {}
 
     /** The batch is rejected. */
-    record Refused(OperationError refusal) implements ProducerVerdict {}
+    record Rejected(OperationError error) implements ProducerVerdict {}
 }

@@ -34,11 +34,11 @@ final class SnapshotReader implements ProducerCursor {
             expectedCrc = header.getInt();
             int count = header.getInt(ProducerSnapshot.COUNT_AT);
             if (version != ProducerSnapshot.VERSION) {
-                throw new ProducerSnapshot.Corrupt(
+                throw new ProducerSnapshot.CorruptSnapshotException(
                         file + " has version " + version + ", expected " + ProducerSnapshot.VERSION);
             }
             if ((long) count * ENTRY_BYTES != unreadBytes) {
-                throw new ProducerSnapshot.Corrupt(
+                throw new ProducerSnapshot.CorruptSnapshotException(
                         file + " does not contain the " + count + " entries that it declares");
             }
             crc.update(header);
@@ -56,7 +56,7 @@ final class SnapshotReader implements ProducerCursor {
         unreadBytes -= block.limit();
         crc.update(block.array(), 0, block.limit());
         if (unreadBytes == 0 && (int) crc.getValue() != expectedCrc) {
-            throw new ProducerSnapshot.Corrupt(file + " does not match its checksum");
+            throw new ProducerSnapshot.CorruptSnapshotException(file + " does not match its checksum");
         }
     }
 

@@ -58,12 +58,12 @@ final class UndecidedTransactions {
     }
 
     /** Stops tracking an open transaction. */
-    void forget(long firstOffset) {
+    void remove(long firstOffset) {
         open.remove(firstOffset);
     }
 
     /** Returns the last stable offset immediately after a marker at {@code markerOffset}. */
-    long lastStableOffsetBehind(long markerOffset) {
+    long lastStableOffsetAfter(long markerOffset) {
         return open.isEmpty() ? markerOffset + 1 : open.firstKey();
     }
 

@@ -21,7 +21,7 @@ public final class AbortedProducers {
     }
 
     /** Returns whether the batch must be hidden from the reader because it is a marker or was aborted. */
-    public boolean hides(RecordBatch batch) {
+    public boolean shouldSkip(RecordBatch batch) {
         begin(batch); // Also for a marker, which may end a transaction that started before the read.
         if (batch.isControl()) {
             producers.remove(batch.producerId());

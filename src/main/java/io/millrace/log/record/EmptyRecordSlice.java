@@ -6,7 +6,7 @@ import java.nio.channels.FileChannel;
 /** The empty slice. Immutable. */
 final class EmptyRecordSlice implements RecordSlice {
     @Override
-    public RecordSlice first(int bytes) {
+    public RecordSlice prefix(int bytes) {
         return this;
     }
 

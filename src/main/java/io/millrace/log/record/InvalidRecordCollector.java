@@ -1,7 +1,7 @@
 package io.millrace.log.record;
 
 import io.millrace.common.OperationError;
-import io.millrace.common.OperationError.RecordFault;
+import io.millrace.common.OperationError.RecordError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,10 +13,10 @@ import java.util.Optional;
  * <p>Confined to the calling worker. Bounded: only the first thousand errors are reported.
  */
 final class InvalidRecordCollector {
-    private static final int MAX_FAULTS = 1_000;
+    private static final int MAX_ERRORS = 1_000;
     private static final int MAX_SHOWN = 3;
 
-    private final List<RecordFault> faults = new ArrayList<>(0);
+    private final List<RecordError> recordErrors = new ArrayList<>(0);
     private OperationError.Reason reason = OperationError.Reason.INVALID_RECORD;
     private int count;
 
@@ -26,19 +26,19 @@ final class InvalidRecordCollector {
         if (why == OperationError.Reason.INVALID_TIMESTAMP) {
             reason = why; // As in Kafka, an out-of-range timestamp determines the error code.
         }
-        if (faults.size() < MAX_FAULTS) {
-            faults.add(new RecordFault(index, "record " + index + " of the batch " + fault));
+        if (recordErrors.size() < MAX_ERRORS) {
+            recordErrors.add(new RecordError(index, "record " + index + " of the batch " + fault));
         }
     }
 
     /** Returns the error for the batch, or empty if all records are valid. */
-    Optional<OperationError> refusal() {
-        if (faults.isEmpty()) {
+    Optional<OperationError> error() {
+        if (recordErrors.isEmpty()) {
             return Optional.empty();
         }
         List<String> shown =
-                faults.stream().limit(MAX_SHOWN).map(RecordFault::message).toList();
+                recordErrors.stream().limit(MAX_SHOWN).map(RecordError::message).toList();
         String more = count > MAX_SHOWN ? ", and " + (count - MAX_SHOWN) + " more invalid records" : "";
-        return Optional.of(new OperationError(reason, String.join("; ", shown) + more, faults));
+        return Optional.of(new OperationError(reason, String.join("; ", shown) + more, recordErrors));
     }
 }

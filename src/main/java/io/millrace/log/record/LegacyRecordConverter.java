@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
  * <p>Not thread-safe. The caller passes the entries of one log in order.
  */
 public final class LegacyRecordConverter {
-    private static final int GATHERED_BYTES = 16 << 10;
+    private static final int TARGET_BATCH_BYTES = 16 << 10;
 
     private final Output output;
-    private @Nullable RecordBatchBuilder gathering;
-    private int gatheringEpoch;
-    private boolean gatheringAppendTime;
-    private long gatheringTimestampMs;
+    private @Nullable RecordBatchBuilder pending;
+    private int pendingEpoch;
+    private boolean pendingAppendTime;
+    private long pendingTimestampMs;
     private long firstOffset;
     private long nextOffset;
 
@@ -40,7 +40,7 @@ public final class LegacyRecordConverter {
         try (LegacyRecordReader reader = LegacyRecordReader.open(entry)) {
             if (reader.compression() == Compression.NONE) {
                 reader.next();
-                gather(reader, leaderEpoch);
+                accumulate(reader, leaderEpoch);
             } else {
                 RecordBatchBuilder batch = new RecordBatchBuilder(reader.compression(), Compression.DEFAULT_LEVEL);
                 batch.leaderEpoch(leaderEpoch);
@@ -56,16 +56,16 @@ public final class LegacyRecordConverter {
         }
     }
 
-    private void gather(LegacyRecordReader reader, int leaderEpoch) throws IOException, CorruptRecordException {
+    private void accumulate(LegacyRecordReader reader, int leaderEpoch) throws IOException, CorruptRecordException {
         long next = follow(reader, nextOffset);
-        RecordBatchBuilder batch = gathering;
+        RecordBatchBuilder batch = pending;
         if (batch == null || !fits(batch, reader, leaderEpoch)) {
             finish();
-            batch = RecordBatchBuilder.plain().leaderEpoch(leaderEpoch);
-            gathering = batch;
-            gatheringEpoch = leaderEpoch;
-            gatheringAppendTime = reader.isLogAppendTime();
-            gatheringTimestampMs = reader.timestampMs();
+            batch = RecordBatchBuilder.uncompressed().leaderEpoch(leaderEpoch);
+            pending = batch;
+            pendingEpoch = leaderEpoch;
+            pendingAppendTime = reader.isLogAppendTime();
+            pendingTimestampMs = reader.timestampMs();
             firstOffset = reader.offset();
         }
         append(batch, reader);
@@ -74,10 +74,10 @@ public final class LegacyRecordConverter {
 
     /** With LogAppendTime, all records of a batch share one timestamp. */
     private boolean fits(RecordBatchBuilder batch, LegacyRecordReader reader, int leaderEpoch) {
-        return batch.sizeBytes() < GATHERED_BYTES
-                && leaderEpoch == gatheringEpoch
-                && reader.isLogAppendTime() == gatheringAppendTime
-                && (!gatheringAppendTime || reader.timestampMs() == gatheringTimestampMs)
+        return batch.sizeBytes() < TARGET_BATCH_BYTES
+                && leaderEpoch == pendingEpoch
+                && reader.isLogAppendTime() == pendingAppendTime
+                && (!pendingAppendTime || reader.timestampMs() == pendingTimestampMs)
                 && reader.offset() - firstOffset < Integer.MAX_VALUE;
     }
 
@@ -103,9 +103,9 @@ public final class LegacyRecordConverter {
 
     /** Writes the pending batch. */
     public void finish() throws IOException {
-        RecordBatchBuilder batch = gathering;
+        RecordBatchBuilder batch = pending;
         if (batch != null) {
-            gathering = null;
+            pending = null;
             output.write(batch.build());
         }
     }

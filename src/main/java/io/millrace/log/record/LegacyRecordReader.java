@@ -84,17 +84,18 @@ public final class LegacyRecordReader implements AutoCloseable {
             return new LegacyRecordReader(entry, compression, 0, null);
         }
         long baseOffset =
-                entry.magic() == 0 || entry.offset() == 0 ? 0 : entry.offset() - lastWithin(entry, compression);
+                entry.magic() == 0 || entry.offset() == 0 ? 0 : entry.offset() - lastInnerOffset(entry, compression);
         if (baseOffset < 0) {
             throw new CorruptRecordException(
                     "the compressed records extend past their wrapper record's offset " + entry.offset());
         }
-        return new LegacyRecordReader(entry, compression, baseOffset, unfold(entry, compression));
+        return new LegacyRecordReader(entry, compression, baseOffset, decompress(entry, compression));
     }
 
-    private static long lastWithin(LegacyRecord entry, Compression compression) throws CorruptRecordException {
+    private static long lastInnerOffset(LegacyRecord entry, Compression compression) throws CorruptRecordException {
         long last = -1;
-        try (LegacyRecordReader within = new LegacyRecordReader(entry, compression, 0, unfold(entry, compression))) {
+        try (LegacyRecordReader within =
+                new LegacyRecordReader(entry, compression, 0, decompress(entry, compression))) {
             while (within.next()) {
                 last = within.offset();
             }
@@ -105,12 +106,13 @@ public final class LegacyRecordReader implements AutoCloseable {
         return last;
     }
 
-    private static DataInputStream unfold(LegacyRecord entry, Compression compression) throws CorruptRecordException {
+    private static DataInputStream decompress(LegacyRecord entry, Compression compression)
+            throws CorruptRecordException {
         ByteBuffer value = entry.value();
         if (value == null) {
             throw new CorruptRecordException("a compressed wrapper record has a null value");
         }
-        ByteBuffer records = compression == Compression.LZ4 && entry.magic() == 0 ? withTrueChecksum(value) : value;
+        ByteBuffer records = compression == Compression.LZ4 && entry.magic() == 0 ? withFixedChecksum(value) : value;
         try {
             return new DataInputStream(compression.decompress(records.duplicate()));
         } catch (IOException badFrame) {
@@ -119,7 +121,7 @@ public final class LegacyRecordReader implements AutoCloseable {
     }
 
     /** In format v0, the checksum of an LZ4 frame header wrongly covers four extra bytes. */
-    private static ByteBuffer withTrueChecksum(ByteBuffer frame) throws CorruptRecordException {
+    private static ByteBuffer withFixedChecksum(ByteBuffer frame) throws CorruptRecordException {
         ByteBuffer copy =
                 ByteBuffer.allocate(frame.remaining()).put(frame.duplicate()).flip();
         try {

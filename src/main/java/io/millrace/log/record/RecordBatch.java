@@ -52,15 +52,15 @@ public final class RecordBatch {
     static final int CONTROL_FLAG = 0x20;
     static final int DELETE_HORIZON_FLAG = 0x40;
 
-    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+    private static final ByteBuffer EMPTY_BUFFER = ByteBuffer.allocate(0);
 
     private final CRC32C crc = new CRC32C();
-    private ByteBuffer buffer = NOTHING;
+    private ByteBuffer buffer = EMPTY_BUFFER;
     private int start;
     /**
      * A duplicate of {@code windowOf}, so that computing a checksum leaves the caller's position and limit unchanged.
      */
-    private ByteBuffer window = NOTHING;
+    private ByteBuffer window = EMPTY_BUFFER;
 
     private @Nullable ByteBuffer windowOf;
 
@@ -197,7 +197,7 @@ public final class RecordBatch {
     }
 
     /** Sets the timestamp type and max timestamp, and updates the checksum if either changed. */
-    public void stampMaxTimestamp(boolean logAppendTime, long maxTimestampMs) {
+    public void setMaxTimestamp(boolean logAppendTime, long maxTimestampMs) {
         if (isLogAppendTime() == logAppendTime && maxTimestampMs() == maxTimestampMs) {
             return;
         }

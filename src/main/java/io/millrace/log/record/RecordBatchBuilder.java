@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class RecordBatchBuilder {
     private static final ByteBuffer NO_HEADERS = ByteBuffer.wrap(new byte[] {0});
     private static final int MAX_PREFIX_BYTES = 40;
-    private static final int FIRST_BYTES = 512;
+    private static final int INITIAL_BYTES = 512;
 
     private final Compression compression;
     private final BatchBytes bytes;
@@ -41,7 +41,7 @@ public final class RecordBatchBuilder {
     private int recordCount;
 
     public RecordBatchBuilder(Compression compression, int level) {
-        this(compression, level, FIRST_BYTES);
+        this(compression, level, INITIAL_BYTES);
     }
 
     private RecordBatchBuilder(Compression compression, int level, int expectedBytes) {
@@ -56,17 +56,17 @@ public final class RecordBatchBuilder {
     }
 
     /** A builder without compression. */
-    public static RecordBatchBuilder plain() {
+    public static RecordBatchBuilder uncompressed() {
         return new RecordBatchBuilder(Compression.NONE, Compression.DEFAULT_LEVEL);
     }
 
     /** Returns a builder without compression, presized for a batch of about {@code expectedBytes}. */
-    public static RecordBatchBuilder plain(int expectedBytes) {
+    public static RecordBatchBuilder uncompressed(int expectedBytes) {
         return new RecordBatchBuilder(Compression.NONE, Compression.DEFAULT_LEVEL, expectedBytes);
     }
 
     /** Copies the header fields of {@code source} that do not depend on its record bytes, including the offsets. */
-    public RecordBatchBuilder like(RecordBatch source) {
+    public RecordBatchBuilder copyHeaderFrom(RecordBatch source) {
         offsets(source.baseOffset(), source.lastOffset());
         leaderEpoch(source.leaderEpoch());
         producer(source.producerId(), source.producerEpoch(), source.baseSequence());
@@ -82,7 +82,7 @@ public final class RecordBatchBuilder {
 
     /** Returns an empty batch with the offsets, producer and max timestamp of {@code source}. */
     public static ByteBuffer emptyOf(RecordBatch source) {
-        RecordBatchBuilder empty = plain().like(source);
+        RecordBatchBuilder empty = uncompressed().copyHeaderFrom(source);
         empty.maxTimestampMs = source.maxTimestampMs();
         empty.deleteHorizonSet = false;
         empty.baseTimestampMs = RecordBatch.NO_TIMESTAMP;

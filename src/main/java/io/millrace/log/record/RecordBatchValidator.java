@@ -80,10 +80,10 @@ public final class RecordBatchValidator {
             checked.add(done.value());
             sizeBytes += done.value().remaining();
         }
-        return Outcome.done(checked.size() == 1 ? checked.get(0) : together(checked, sizeBytes));
+        return Outcome.done(checked.size() == 1 ? checked.get(0) : concatenate(checked, sizeBytes));
     }
 
-    private static ByteBuffer together(List<ByteBuffer> batches, int sizeBytes) {
+    private static ByteBuffer concatenate(List<ByteBuffer> batches, int sizeBytes) {
         ByteBuffer run = ByteBuffer.allocate(sizeBytes);
         batches.forEach(run::put);
         return run.flip();
@@ -116,26 +116,26 @@ public final class RecordBatchValidator {
     private @Nullable OperationError checkBytes(ByteBuffer batches, int position) {
         int available = batches.limit() - position;
         if (available < RecordBatch.HEADER_BYTES) {
-            return refusal(
+            return error(
                     OperationError.Reason.CORRUPT_MESSAGE,
                     "a record batch of " + available + " bytes is shorter than its header");
         }
         batch.wrap(batches, position);
         if (batch.magic() != RecordBatch.MAGIC) {
-            return refusal(
+            return error(
                     OperationError.Reason.INVALID_RECORD,
                     "a record batch has magic " + batch.magic()
                             + ", but only magic 2 is supported (clients of version 0.11 or later)");
         }
         if (batch.sizeBytes() < RecordBatch.HEADER_BYTES || batch.sizeBytes() > available) {
-            return refusal(
+            return error(
                     OperationError.Reason.CORRUPT_MESSAGE,
                     "a record batch declares a size of " + batch.sizeBytes() + " bytes, but " + available
                             + " bytes are available");
         }
         return batch.crcIsValid()
                 ? null
-                : refusal(
+                : error(
                         OperationError.Reason.CORRUPT_MESSAGE,
                         "a record batch does not match its checksum " + Integer.toHexString(batch.crc()));
     }
@@ -153,61 +153,61 @@ public final class RecordBatchValidator {
         }
         return batch.sizeBytes() == batches.remaining()
                 ? null
-                : refusal(
+                : error(
                         OperationError.Reason.INVALID_RECORD,
                         "a produce request must contain exactly one record batch per partition");
     }
 
     private static OperationError tooLarge(int sizeBytes, Rules rules) {
-        return refusal(
+        return error(
                 OperationError.Reason.MESSAGE_TOO_LARGE,
                 "a record batch of " + sizeBytes + " bytes is larger than max.message.bytes=" + rules.maxBatchBytes);
     }
 
     private @Nullable OperationError checkOffsets() {
         if (batch.recordCount() <= 0 || batch.lastOffsetDelta() != batch.recordCount() - 1) {
-            return refusal(
+            return error(
                     OperationError.Reason.INVALID_RECORD,
                     "a record batch has " + batch.recordCount()
                             + " records, which is inconsistent with its last offset delta " + batch.lastOffsetDelta());
         }
         return Compression.ofId(batch.compressionId()).isPresent()
                 ? null
-                : refusal(
+                : error(
                         OperationError.Reason.UNSUPPORTED_COMPRESSION_TYPE,
                         "a record batch has unknown compression type ID " + batch.compressionId());
     }
 
     private @Nullable OperationError checkClientHeader() {
         if (batch.baseOffset() != 0) {
-            return refusal(
+            return error(
                     OperationError.Reason.INVALID_RECORD,
                     "a record batch from a client must have base offset 0, but has " + batch.baseOffset());
         }
         if (batch.isControl()) {
-            return refusal(OperationError.Reason.INVALID_RECORD, "clients are not allowed to write control records");
+            return error(OperationError.Reason.INVALID_RECORD, "clients are not allowed to write control records");
         }
         if (batch.hasProducerId() && batch.baseSequence() < 0) {
-            return refusal(
+            return error(
                     OperationError.Reason.INVALID_RECORD,
                     "a record batch from producer " + batch.producerId() + " has invalid sequence number "
                             + batch.baseSequence());
         }
         if (batch.isTransactional() && !batch.hasProducerId()) {
-            return refusal(OperationError.Reason.INVALID_RECORD, "a transactional record batch has no producer ID");
+            return error(OperationError.Reason.INVALID_RECORD, "a transactional record batch has no producer ID");
         }
         return checkOffsets();
     }
 
     private Outcome<ByteBuffer> apply(ByteBuffer batches, Rules rules, long nowMs) {
         if (!rules.logAppendTime && batch.isLogAppendTime()) {
-            batch.stampMaxTimestamp(false, batch.maxTimestampMs()); // The topic config wins, as in Kafka.
+            batch.setMaxTimestamp(false, batch.maxTimestampMs()); // The topic config wins, as in Kafka.
         }
         boolean recompress =
                 rules.compression.isPresent() && rules.compression.get().id() != batch.compressionId();
         return recompress || rules.compacted || mayHaveOtherTimestamps(rules, nowMs)
                 ? applyToRecords(batches, rules, nowMs, recompress)
-                : Outcome.done(stamped(batches, rules, nowMs));
+                : Outcome.done(withTimestamps(batches, rules, nowMs));
     }
 
     /**
@@ -217,12 +217,12 @@ public final class RecordBatchValidator {
         return !rules.logAppendTime
                 && (rules.timestampBeforeMaxMs != Long.MAX_VALUE
                         || nowMs - batch.maxTimestampMs() > OLD_MS
-                        || timestampFault(batch.maxTimestampMs(), rules, nowMs).isPresent());
+                        || timestampError(batch.maxTimestampMs(), rules, nowMs).isPresent());
     }
 
-    private ByteBuffer stamped(ByteBuffer batches, Rules rules, long nowMs) {
+    private ByteBuffer withTimestamps(ByteBuffer batches, Rules rules, long nowMs) {
         if (rules.logAppendTime) {
-            batch.stampMaxTimestamp(true, nowMs);
+            batch.setMaxTimestamp(true, nowMs);
         }
         return batches;
     }
@@ -250,15 +250,15 @@ public final class RecordBatchValidator {
         } catch (CorruptRecordException badRecords) {
             return Outcome.refused(OperationError.Reason.INVALID_RECORD, String.valueOf(badRecords.getMessage()));
         }
-        Optional<OperationError> refusal = faults.refusal();
+        Optional<OperationError> refusal = faults.error();
         if (refusal.isPresent()) {
             return new Outcome.Refused<>(refusal.get());
         }
         if (copy == null) {
             if (!rules.logAppendTime) {
-                batch.stampMaxTimestamp(false, maxTimestampMs);
+                batch.setMaxTimestamp(false, maxTimestampMs);
             }
-            return Outcome.done(stamped(batches, rules, nowMs));
+            return Outcome.done(withTimestamps(batches, rules, nowMs));
         }
         ByteBuffer recompressed = copy.build();
         return recompressed.remaining() > rules.maxBatchBytes
@@ -267,8 +267,9 @@ public final class RecordBatchValidator {
     }
 
     private static RecordBatchBuilder copyOf(RecordBatch batch, Rules rules, long nowMs) {
-        RecordBatchBuilder copy =
-                new RecordBatchBuilder(rules.compression.orElse(Compression.NONE), rules.compressionLevel).like(batch);
+        RecordBatchBuilder copy = new RecordBatchBuilder(
+                        rules.compression.orElse(Compression.NONE), rules.compressionLevel)
+                .copyHeaderFrom(batch);
         return rules.logAppendTime ? copy.logAppendTime(nowMs) : copy;
     }
 
@@ -277,12 +278,12 @@ public final class RecordBatchValidator {
         if (rules.compacted && record.key() == null) {
             faults.add(index, OperationError.Reason.INVALID_RECORD, "has no key, but a compacted topic requires one");
         } else if (!rules.logAppendTime) {
-            timestampFault(record.timestampMs(), rules, nowMs)
+            timestampError(record.timestampMs(), rules, nowMs)
                     .ifPresent(fault -> faults.add(index, OperationError.Reason.INVALID_TIMESTAMP, fault));
         }
     }
 
-    private static Optional<String> timestampFault(long timestampMs, Rules rules, long nowMs) {
+    private static Optional<String> timestampError(long timestampMs, Rules rules, long nowMs) {
         if (timestampMs == RecordBatch.NO_TIMESTAMP) {
             return Optional.empty();
         }
@@ -295,7 +296,7 @@ public final class RecordBatchValidator {
                 : Optional.empty();
     }
 
-    private static OperationError refusal(OperationError.Reason reason, String message) {
+    private static OperationError error(OperationError.Reason reason, String message) {
         return new OperationError(reason, message);
     }
 }

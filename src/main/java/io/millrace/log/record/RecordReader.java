@@ -24,7 +24,7 @@ public final class RecordReader implements AutoCloseable {
     public static final int MAX_RECORD_BYTES =
             (int) Math.min(128 << 20, Runtime.getRuntime().maxMemory() / 8);
 
-    private static final int FIRST_SCRATCH_BYTES = 512;
+    private static final int INITIAL_SCRATCH_BYTES = 512;
 
     private final long baseOffset;
     private final long baseTimestampMs;
@@ -88,7 +88,7 @@ public final class RecordReader implements AutoCloseable {
                     batch,
                     maxRecordBytes,
                     input,
-                    ByteBuffer.allocate(FIRST_SCRATCH_BYTES).limit(0));
+                    ByteBuffer.allocate(INITIAL_SCRATCH_BYTES).limit(0));
         } catch (IOException badFrame) {
             throw new CorruptRecordException("cannot decompress " + compression + " records: " + badFrame, badFrame);
         }

@@ -36,7 +36,7 @@ public interface RecordSlice extends AutoCloseable {
     long position();
 
     /** Returns a prefix that replaces this slice. Only the returned slice must be closed. */
-    RecordSlice first(int bytes);
+    RecordSlice prefix(int bytes);
 
     /** Copies a whole slice into a new buffer. */
     static ByteBuffer copyOf(RecordSlice slice) throws IOException {

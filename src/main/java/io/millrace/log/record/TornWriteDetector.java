@@ -18,47 +18,47 @@ public final class TornWriteDetector {
      * Returns the offset of the first valid batch after the first invalid one, or empty if there is none, as after a
      * crash.
      */
-    public static OptionalLong offsetBehind(Path file, long baseOffset) throws IOException {
+    public static OptionalLong nextValidOffset(Path file, long baseOffset) throws IOException {
         try (FileChannel channel = FileChannel.open(file)) {
             ByteBuffer bytes =
                     channel.map(FileChannel.MapMode.READ_ONLY, 0, Math.min(channel.size(), Integer.MAX_VALUE));
             RecordBatch batch = new RecordBatch();
             int at = 0;
             long nextOffset = baseOffset;
-            while (isSound(bytes, at, batch)) {
+            while (isValid(bytes, at, batch)) {
                 at += batch.sizeBytes();
                 nextOffset = batch.nextOffset();
             }
-            return offsetBehind(bytes, at, nextOffset);
+            return nextValidOffset(bytes, at, nextOffset);
         }
     }
 
     /**
-     * As {@link #offsetBehind(Path, long)}, where the first invalid batch is at {@code at} and starts at or after
+     * As {@link #nextValidOffset(Path, long)}, where the first invalid batch is at {@code at} and starts at or after
      * {@code nextOffset}.
      */
-    public static OptionalLong offsetBehind(ByteBuffer bytes, int at, long nextOffset) {
-        return positionBehind(bytes, at, nextOffset).stream()
+    public static OptionalLong nextValidOffset(ByteBuffer bytes, int at, long nextOffset) {
+        return nextValidPosition(bytes, at, nextOffset).stream()
                 .mapToLong(bytes::getLong)
                 .findFirst();
     }
 
     /** Returns the position of the first valid batch after the invalid one at {@code at}. */
-    public static OptionalInt positionBehind(ByteBuffer bytes, int at, long nextOffset) {
+    public static OptionalInt nextValidPosition(ByteBuffer bytes, int at, long nextOffset) {
         RecordBatch batch = new RecordBatch();
         // The length field may be corrupt, so a batch can start at any position.
         for (int behind = at + 1; behind <= bytes.capacity() - RecordBatch.HEADER_BYTES; behind++) {
             long offset = bytes.getLong(behind);
             if (offset >= nextOffset
                     && offset - nextOffset < bytes.capacity() // Each record takes at least one byte.
-                    && isSound(bytes, behind, batch)) {
+                    && isValid(bytes, behind, batch)) {
                 return OptionalInt.of(behind);
             }
         }
         return OptionalInt.empty();
     }
 
-    private static boolean isSound(ByteBuffer bytes, int at, RecordBatch batch) {
+    private static boolean isValid(ByteBuffer bytes, int at, RecordBatch batch) {
         int left = bytes.capacity() - at;
         if (left < RecordBatch.HEADER_BYTES) {
             return false;

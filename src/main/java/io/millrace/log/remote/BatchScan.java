@@ -36,7 +36,7 @@ final class BatchScan {
             window.flip();
             int used = visitAll(window, at, what, visitor);
             if (used == 0) {
-                window = larger(window, at, end, what);
+                window = grow(window, at, end, what);
             }
             at += used;
         }
@@ -46,7 +46,7 @@ final class BatchScan {
     void run(ByteBuffer bytes, String what, Visitor visitor) throws IOException {
         int used = visitAll(bytes, 0, what, visitor);
         if (used < bytes.limit()) {
-            throw notWhole(used, what);
+            throw incompleteBatchError(used, what);
         }
     }
 
@@ -67,17 +67,17 @@ final class BatchScan {
         return used;
     }
 
-    private ByteBuffer larger(ByteBuffer window, long at, long end, String what) throws IOException {
+    private ByteBuffer grow(ByteBuffer window, long at, long end, String what) throws IOException {
         int sizeBytes = window.limit() < RecordBatch.HEADER_BYTES
                 ? 0
                 : batch.wrap(window, 0).sizeBytes();
         if (sizeBytes <= window.capacity() || sizeBytes > end - at) {
-            throw notWhole(at, what);
+            throw incompleteBatchError(at, what);
         }
         return ByteBuffer.allocate(sizeBytes);
     }
 
-    private static IOException notWhole(long at, String what) {
+    private static IOException incompleteBatchError(long at, String what) {
         return new CorruptChunkException("no complete batch at byte " + at + " of " + what);
     }
 }

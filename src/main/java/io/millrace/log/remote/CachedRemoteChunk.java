@@ -2,11 +2,11 @@ package io.millrace.log.remote;
 
 import io.millrace.common.CooperativeYield;
 import io.millrace.common.TimestampOffset;
+import io.millrace.log.file.OpenFiles;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordReader;
 import io.millrace.log.record.RecordSlice;
-import io.millrace.log.file.OpenFiles;
 import io.millrace.log.segment.FileSlice;
 import io.millrace.log.segment.SegmentFile;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import java.util.OptionalInt;
  */
 public final class CachedRemoteChunk {
     /** The JDK caches a direct buffer per thread, as large as the largest heap buffer that the thread has written. */
-    private static final int PIECE_BYTES = 256 << 10;
+    private static final int MAX_WRITE_BYTES = 256 << 10;
 
     private final SegmentFile file;
 
@@ -58,16 +58,16 @@ public final class CachedRemoteChunk {
             }
             last[0][count[0]] = batch.lastOffset();
             at[0][count[0]++] = (int) position;
-            cooperativeYield.after(inside.remaining());
+            cooperativeYield.onProcessed(inside.remaining());
         });
         at[0][count[0]] = end;
         SegmentFile file = SegmentFile.ofCache(files, path);
         file.create();
-        for (int from = 0; from < end; from += PIECE_BYTES) {
-            int piece = Math.min(PIECE_BYTES, end - from);
+        for (int from = 0; from < end; from += MAX_WRITE_BYTES) {
+            int piece = Math.min(MAX_WRITE_BYTES, end - from);
             file.write(bytes.slice(bytes.position() + from, piece));
-            file.accept(piece);
-            cooperativeYield.after(piece);
+            file.commitWrite(piece);
+            cooperativeYield.onProcessed(piece);
         }
         return new CachedRemoteChunk(file, Arrays.copyOf(last[0], count[0]), Arrays.copyOf(at[0], count[0] + 1));
     }
@@ -135,7 +135,7 @@ public final class CachedRemoteChunk {
     }
 
     /** Returns the first record from an offset on whose timestamp is at or after {@code timestampMs}. Blocks. */
-    public Optional<TimestampOffset> since(long timestampMs, long fromOffset) throws IOException {
+    public Optional<TimestampOffset> offsetForTimestamp(long timestampMs, long fromOffset) throws IOException {
         if (!file.retain()) {
             return Optional.empty();
         }
@@ -144,8 +144,9 @@ public final class CachedRemoteChunk {
                 ByteBuffer bytes = ByteBuffer.allocate(positions[index + 1] - positions[index]);
                 file.readFully(bytes, positions[index]);
                 RecordBatch batch = new RecordBatch().wrap(bytes, 0);
-                Optional<TimestampOffset> found =
-                        batch.maxTimestampMs() < timestampMs ? Optional.empty() : since(batch, timestampMs, fromOffset);
+                Optional<TimestampOffset> found = batch.maxTimestampMs() < timestampMs
+                        ? Optional.empty()
+                        : offsetForTimestamp(batch, timestampMs, fromOffset);
                 if (found.isPresent()) {
                     return found;
                 }
@@ -156,7 +157,7 @@ public final class CachedRemoteChunk {
         }
     }
 
-    private static Optional<TimestampOffset> since(RecordBatch batch, long timestampMs, long fromOffset)
+    private static Optional<TimestampOffset> offsetForTimestamp(RecordBatch batch, long timestampMs, long fromOffset)
             throws IOException {
         try (RecordReader reader = RecordReader.open(batch)) {
             while (reader.next()) {

@@ -26,7 +26,7 @@ public final class UploadableSegment implements AutoCloseable {
     private final long largestTimestampMs;
     private final List<AbortedTransaction> aborted;
     private final List<Chunk> chunks = new ArrayList<>();
-    private final PartChecksums sums;
+    private final PartChecksums checksums;
     private int firstEpoch = -1;
     private int lastEpoch = -1;
 
@@ -47,7 +47,7 @@ public final class UploadableSegment implements AutoCloseable {
         this.position = position;
         this.largestTimestampMs = largestTimestampMs;
         this.aborted = aborted;
-        this.sums = new PartChecksums(pieceBytes);
+        this.checksums = new PartChecksums(pieceBytes);
     }
 
     /**
@@ -56,7 +56,7 @@ public final class UploadableSegment implements AutoCloseable {
      */
     public static Optional<UploadableSegment> next(PartitionLog log, long fromOffset, long belowOffset, long pieceBytes)
             throws IOException {
-        List<LogSegment> segments = log.parts().state().segments().list();
+        List<LogSegment> segments = log.components().state().segments().list();
         for (int index = 0; index < segments.size() - 1; index++) {
             LogSegment segment = segments.get(index);
             long endOffset = segments.get(index + 1).baseOffset();
@@ -86,7 +86,7 @@ public final class UploadableSegment implements AutoCloseable {
                     segment.largestTimestampMs(),
                     log.abortedTransactions(fromOffset, endOffset),
                     pieceBytes);
-            copy.look();
+            copy.scan();
             opened = true;
             return copy;
         } finally {
@@ -96,7 +96,7 @@ public final class UploadableSegment implements AutoCloseable {
         }
     }
 
-    private void look() throws IOException {
+    private void scan() throws IOException {
         long[] begun = {baseOffset, position, -1};
         CRC32C crc = new CRC32C();
         new BatchScan()
@@ -115,7 +115,7 @@ public final class UploadableSegment implements AutoCloseable {
                     }
                     begun[2] = Math.max(begun[2], batch.maxTimestampMs());
                     crc.update(bytes.duplicate());
-                    sums.add(bytes);
+                    checksums.add(bytes);
                 });
         chunks.add(new Chunk(
                 begun[0], begun[1] - position, (int) (file.sizeBytes() - begun[1]), begun[2], (int) crc.getValue()));
@@ -165,8 +165,8 @@ public final class UploadableSegment implements AutoCloseable {
         return aborted;
     }
 
-    public PartChecksums sums() {
-        return sums;
+    public PartChecksums checksums() {
+        return checksums;
     }
 
     @Override

@@ -32,7 +32,7 @@ public final class BatchCursor {
     private int position;
     private int sizeBytes;
     private int nextPosition;
-    private @Nullable String damage;
+    private @Nullable String corruption;
 
     /**
      * Creates a cursor before the batch at {@code position}.
@@ -49,39 +49,39 @@ public final class BatchCursor {
     /**
      * Moves to the next batch.
      *
-     * @return false at the end, or if the bytes are not a batch, in which case {@link #damage} gives the reason
+     * @return false at the end, or if the bytes are not a batch, in which case {@link #corruption} gives the reason
      */
     public boolean next() throws IOException {
-        if (damage != null || nextPosition >= endExclusive) {
+        if (corruption != null || nextPosition >= endExclusive) {
             return false;
         }
         position = nextPosition;
         int left = endExclusive - position;
         if (left < RecordBatch.HEADER_BYTES) {
-            return damaged("only " + left + " bytes remain, which is less than a batch header");
+            return markCorrupt("only " + left + " bytes remain, which is less than a batch header");
         }
         batch.wrap(window, load(position, RecordBatch.HEADER_BYTES));
         if (batch.magic() != MAGIC) {
-            return damaged("the magic byte is " + batch.magic() + " instead of " + MAGIC);
+            return markCorrupt("the magic byte is " + batch.magic() + " instead of " + MAGIC);
         }
         sizeBytes = batch.sizeBytes();
         if (sizeBytes < RecordBatch.HEADER_BYTES || sizeBytes > left) {
-            return damaged("the batch declares a size of " + (sizeBytes & 0xFFFFFFFFL) + " bytes, but " + left
+            return markCorrupt("the batch declares a size of " + (sizeBytes & 0xFFFFFFFFL) + " bytes, but " + left
                     + " bytes remain");
         }
         nextPosition = position + sizeBytes;
         return true;
     }
 
-    private boolean damaged(String reason) {
-        damage = reason;
+    private boolean markCorrupt(String reason) {
+        corruption = reason;
         return false;
     }
 
     /** Why {@link #next} stopped before the end; null when it did not. */
     @Nullable
-    public String damage() {
-        return damage;
+    public String corruption() {
+        return corruption;
     }
 
     /**

@@ -51,7 +51,7 @@ public final class FileSlice implements RecordSlice {
         try {
             int count = file.read(destination, (long) position + sliceOffset);
             if (count < 0) {
-                throw lost(sliceOffset);
+                throw truncatedError(sliceOffset);
             }
             return count;
         } finally {
@@ -87,7 +87,7 @@ public final class FileSlice implements RecordSlice {
     }
 
     @Override
-    public RecordSlice first(int bytes) {
+    public RecordSlice prefix(int bytes) {
         if (bytes >= sizeBytes) {
             return this;
         }
@@ -96,7 +96,7 @@ public final class FileSlice implements RecordSlice {
         return new FileSlice(file, position, bytes);
     }
 
-    private EOFException lost(int sliceOffset) {
+    private EOFException truncatedError(int sliceOffset) {
         return new EOFException(file.path() + " ends before byte " + (position + sliceOffset)
                 + ", which the log had already written; the log was truncated, or another process truncated the"
                 + " file");

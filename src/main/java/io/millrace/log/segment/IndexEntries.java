@@ -40,17 +40,17 @@ final class IndexEntries {
     private static final int RECENT_COUNT = 256;
 
     /** The default of {@code segment.index.bytes}. */
-    private static final int KAFKAS_INDEX_BYTES = 10 << 20;
+    private static final int KAFKA_DEFAULT_INDEX_BYTES = 10 << 20;
 
     private static final View EMPTY = new View(0, ByteBuffer.allocate(0), 0);
-    private static final Split NOTHING = new Split(0, null, null);
+    private static final SearchResult NO_MATCH = new SearchResult(0, null, null);
 
     /** A relative offset and a position, or a timestamp and a relative offset. */
     record Entry(long key, int value) {}
 
     /** Whether an entry may follow another one. Key and value before the first entry are -1. */
     interface Order {
-        boolean holds(long previousKey, int previousValue, long key, int value);
+        boolean isOrdered(long previousKey, int previousValue, long key, int value);
     }
 
     /** The format of an entry: a key of 4 or 8 bytes, then a value of 4. */
@@ -84,7 +84,8 @@ final class IndexEntries {
     }
 
     /** The result of a search: how many entries are at or below the limit, the last of them, and the one after it. */
-    record Split(int count, @Nullable Entry last, @Nullable Entry next) {}
+    record SearchResult(
+            int count, @Nullable Entry last, @Nullable Entry next) {}
 
     /** The entries at one moment. The tail holds the last ones, at least one; appends write after its count. */
     private record View(int count, ByteBuffer tail, int tailCount) {
@@ -147,14 +148,14 @@ final class IndexEntries {
     }
 
     /** Finds the entries whose field is at most {@code limit}. Finds none if the file is gone: the caller then scans the segment. */
-    Split search(Field field, long limit) throws IOException {
+    SearchResult search(Field field, long limit) throws IOException {
         while (true) {
             int before = generation;
-            Split found;
+            SearchResult found;
             try {
                 found = search(view(), field, limit);
             } catch (NoSuchFileException | EOFException gone) {
-                found = NOTHING;
+                found = NO_MATCH;
             }
             if (generation == before) {
                 return found;
@@ -162,7 +163,7 @@ final class IndexEntries {
         }
     }
 
-    private Split search(View now, Field field, long limit) throws IOException {
+    private SearchResult search(View now, Field field, long limit) throws IOException {
         int low = 0;
         int high = now.count();
         Entry last = null;
@@ -192,7 +193,7 @@ final class IndexEntries {
                 opened.close();
             }
         }
-        return new Split(low, last, next);
+        return new SearchResult(low, last, next);
     }
 
     private Entry inTail(View now, int index) {
@@ -210,7 +211,7 @@ final class IndexEntries {
         } catch (NoSuchFileException missing) {
             return EMPTY; // It is being deleted or renamed.
         }
-        contents.damage()
+        contents.corruption()
                 .ifPresent(damage ->
                         log.warn("Ignoring index {} and scanning the segment instead: the index {}", file, damage));
         View loaded = endingWith(contents.count(), contents.last());
@@ -236,13 +237,13 @@ final class IndexEntries {
     }
 
     /** Reads the file and returns why it cannot be used. */
-    Optional<String> damage() throws IOException {
+    Optional<String> corruption() throws IOException {
         try {
             IndexFile.Contents contents = check();
-            if (contents.damage().isEmpty()) {
+            if (contents.corruption().isEmpty()) {
                 view.compareAndSet(null, endingWith(contents.count(), contents.last()));
             }
-            return contents.damage();
+            return contents.corruption();
         } catch (NoSuchFileException missing) {
             return Optional.of("is missing");
         }
@@ -268,12 +269,13 @@ final class IndexEntries {
      * clean shutdown: Kafka would read them as entries, take the last for the newest record, and delete the records as
      * dating from 1970.
      */
-    void dropZeros(int maxBytes) throws IOException {
-        int preallocatedBytes = Math.min(maxBytes, KAFKAS_INDEX_BYTES) / layout.entryBytes() * layout.entryBytes();
+    void trimPreallocated(int maxBytes) throws IOException {
+        int preallocatedBytes =
+                Math.min(maxBytes, KAFKA_DEFAULT_INDEX_BYTES) / layout.entryBytes() * layout.entryBytes();
         if (Files.exists(file) && Files.size(file) >= preallocatedBytes) {
             activate();
             seal();
-            FileReplacement.force(file);
+            FileReplacement.fsync(file);
         }
     }
 
@@ -305,7 +307,7 @@ final class IndexEntries {
     /** Drops the entries whose field is above {@code limit}. */
     void truncateAbove(Field field, long limit) throws IOException {
         View now = current();
-        Split kept = search(field, limit);
+        SearchResult kept = search(field, limit);
         if (kept.count() == now.count()) {
             return;
         }

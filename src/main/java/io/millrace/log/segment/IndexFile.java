@@ -33,9 +33,9 @@ final class IndexFile implements AutoCloseable {
      * The result of a check.
      *
      * @param count the number of valid entries, without the zeros that Kafka preallocates
-     * @param damage why the file cannot be used
+     * @param corruption why the file cannot be used
      */
-    record Contents(int count, @Nullable Entry last, Optional<String> damage) {
+    record Contents(int count, @Nullable Entry last, Optional<String> corruption) {
         static Contents corrupt(String reason) {
             return new Contents(0, null, Optional.of(reason));
         }
@@ -87,7 +87,7 @@ final class IndexFile implements AutoCloseable {
             int at = load(count, BUFFER_BYTES / entryBytes);
             long nextKey = layout.keyAt(buffer, at);
             int nextValue = layout.valueAt(buffer, at);
-            if (!layout.order().holds(key, value, nextKey, nextValue)) {
+            if (!layout.order().isOrdered(key, value, nextKey, nextValue)) {
                 break;
             }
             key = nextKey;

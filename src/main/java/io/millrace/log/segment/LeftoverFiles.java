@@ -33,7 +33,7 @@ public final class LeftoverFiles {
      * @return the base offset of the first segment within the log that has indexes but no log file; only an interrupted
      *     swap can leave that state legitimately
      */
-    public OptionalLong settle() throws IOException {
+    public OptionalLong cleanUp() throws IOException {
         long firstCleaned = Long.MAX_VALUE;
         List<Path> swaps = new ArrayList<>();
         for (Path file : files()) {

@@ -2,11 +2,11 @@ package io.millrace.log.segment;
 
 import io.millrace.common.TopicPartition;
 import io.millrace.common.file.FileReplacement;
+import io.millrace.log.file.LogFiles;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.LegacyRecordConverter;
 import io.millrace.log.record.LegacyRecordReader;
 import io.millrace.log.record.RecordBatch;
-import io.millrace.log.file.LogFiles;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -79,7 +79,7 @@ public final class LegacySegmentConverter {
         }
         boolean nextIsOld = false;
         for (int index = segments.size() - 1; index >= 0; index--) {
-            boolean old = beginsOld(segments.get(index));
+            boolean old = startsWithLegacyEntry(segments.get(index));
             if (old || nextIsOld) {
                 upgrade(segments.get(index));
             }
@@ -92,7 +92,7 @@ public final class LegacySegmentConverter {
         return name.endsWith(LogFiles.RECORDS) && LogFiles.offsetOf(name).isPresent();
     }
 
-    private static boolean beginsOld(Path file) throws IOException {
+    private static boolean startsWithLegacyEntry(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             ByteBuffer prefix = ByteBuffer.allocate(PREFIX_BYTES);
             return channel.read(prefix, 0) == PREFIX_BYTES
@@ -137,7 +137,7 @@ public final class LegacySegmentConverter {
         long baseOffset = LogFiles.offsetOf(file.getFileName().toString()).orElseThrow();
         Files.deleteIfExists(LogFiles.of(directory, baseOffset, LogFiles.OFFSET_INDEX));
         Files.deleteIfExists(LogFiles.of(directory, baseOffset, LogFiles.TIME_INDEX));
-        FileReplacement.force(directory);
+        FileReplacement.fsync(directory);
         FileReplacement.move(aside, file);
     }
 

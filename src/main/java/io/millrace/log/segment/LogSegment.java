@@ -1,7 +1,7 @@
 package io.millrace.log.segment;
 
-import io.millrace.log.record.RecordBatch;
 import io.millrace.log.file.LogFiles;
+import io.millrace.log.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -24,13 +24,13 @@ public final class LogSegment {
     private static final long NEVER = Long.MIN_VALUE;
 
     /** How long verified bytes are served without being verified again. Data on disk can become corrupt at any time. */
-    private static final long TRUST_MS = 3_600_000;
+    private static final long VERIFICATION_TTL_MS = 3_600_000;
 
     private final long baseOffset;
     private final SegmentFile records;
     private final SegmentIndexes indexes;
     /** Replaced by the owner when the verification expires. */
-    private volatile VerifiedRange checked;
+    private volatile VerifiedRange verified;
 
     private final int indexIntervalBytes;
     private final long createdMs;
@@ -40,12 +40,12 @@ public final class LogSegment {
     private volatile long maxTimestampMs = UNKNOWN_TIMESTAMP;
 
     /** Whether the log file's directory entry is durable. Set by a flush. */
-    private volatile boolean nameDurable;
+    private volatile boolean dirEntryDurable;
 
     /**
-     * When the current {@link #checked} period of a sealed segment started, or {@link #NEVER} while active. Owner only.
+     * When the current {@link #verified} period of a sealed segment started, or {@link #NEVER} while active. Owner only.
      */
-    private long trustedSinceMs = NEVER;
+    private long verifiedSinceMs = NEVER;
 
     private long offsetOfMaxTimestamp = -1;
     /** Timestamp of the first batch, or -1 when empty or without timestamps. */
@@ -58,7 +58,7 @@ public final class LogSegment {
         this.baseOffset = baseOffset;
         this.records = records;
         this.indexes = indexes;
-        this.checked = new VerifiedRange(records.sizeBytes());
+        this.verified = new VerifiedRange(records.sizeBytes());
         this.indexIntervalBytes = indexIntervalBytes;
         this.createdMs = createdMs;
     }
@@ -76,20 +76,20 @@ public final class LogSegment {
     }
 
     /** Returns the bytes that need no verification before they are served. Any thread. */
-    public VerifiedRange checked() {
-        return checked;
+    public VerifiedRange verified() {
+        return verified;
     }
 
     /**
      * Expires old verifications, so that the bytes are verified again when read. Called periodically by the owner on
      * sealed segments.
      */
-    public void age(long nowMs) {
-        if (trustedSinceMs == NEVER || nowMs < trustedSinceMs) {
-            trustedSinceMs = nowMs;
-        } else if (nowMs - trustedSinceMs >= TRUST_MS) {
-            trustedSinceMs = nowMs;
-            checked = new VerifiedRange(records.sizeBytes());
+    public void expireVerification(long nowMs) {
+        if (verifiedSinceMs == NEVER || nowMs < verifiedSinceMs) {
+            verifiedSinceMs = nowMs;
+        } else if (nowMs - verifiedSinceMs >= VERIFICATION_TTL_MS) {
+            verifiedSinceMs = nowMs;
+            verified = new VerifiedRange(records.sizeBytes());
         }
     }
 
@@ -104,22 +104,22 @@ public final class LogSegment {
     }
 
     /** Any thread. */
-    public boolean isNameDurable() {
-        return nameDurable;
+    public boolean isDirEntryDurable() {
+        return dirEntryDurable;
     }
 
-    public void nameIsDurable() {
-        nameDurable = true;
+    public void markDirEntryDurable() {
+        dirEntryDurable = true;
     }
 
     /** Owner only, while active. */
     boolean indexesAreFull() throws IOException {
-        return indexes.full();
+        return indexes.isFull();
     }
 
-    /** Makes this the active segment. Existing content is registered through {@link #resume} and {@link #note}. */
+    /** Makes this the active segment. Existing content is registered through {@link #resume} and {@link #indexBatch}. */
     public void activate() {
-        trustedSinceMs = NEVER;
+        verifiedSinceMs = NEVER;
         recent = new RecentBatches(records.sizeBytes() == 0);
         maxTimestampMs = RecordBatch.NO_TIMESTAMP;
         offsetOfMaxTimestamp = baseOffset;
@@ -138,7 +138,7 @@ public final class LogSegment {
      * Registers the batch at {@code position} in the timestamps, indexes and recent batch cache. Owner only, while
      * active.
      */
-    public void note(RecordBatch batch, int position) throws IOException {
+    public void indexBatch(RecordBatch batch, int position) throws IOException {
         long lastOffset = batch.lastOffset();
         long batchMaxTimestampMs = batch.maxTimestampMs();
         if (position == 0) {
@@ -186,10 +186,10 @@ public final class LogSegment {
         BatchCursor cursor = cursor(indexes.positionOf(offset, records), limit);
         while (cursor.next()) {
             if (cursor.batch().lastOffset() >= offset) {
-                return RecentBatches.place(cursor.position(), cursor.sizeBytes());
+                return RecentBatches.location(cursor.position(), cursor.sizeBytes());
             }
         }
-        failIfDamaged(cursor);
+        failIfCorrupt(cursor);
         return RecentBatches.UNKNOWN;
     }
 
@@ -198,8 +198,8 @@ public final class LogSegment {
         return new BatchCursor(records, position, limit, LOOKUP_WINDOW.get());
     }
 
-    public void failIfDamaged(BatchCursor cursor) throws IOException {
-        String damage = cursor.damage();
+    public void failIfCorrupt(BatchCursor cursor) throws IOException {
+        String damage = cursor.corruption();
         if (damage != null) {
             throw new CorruptBatchException(
                     "No valid record batch at byte " + cursor.position() + " of " + records.path() + ": " + damage
@@ -235,8 +235,8 @@ public final class LogSegment {
     }
 
     /** Renames the files for deletion, ignoring any that are missing. Owner only. */
-    public void setAside(Path directory) throws IOException {
-        records.setAside(LogFiles.of(directory, baseOffset, LogFiles.RECORDS + LogFiles.DELETED));
+    public void renameForDeletion(Path directory) throws IOException {
+        records.renameForDeletion(LogFiles.of(directory, baseOffset, LogFiles.RECORDS + LogFiles.DELETED));
         indexes.rename(directory, LogFiles.DELETED);
     }
 

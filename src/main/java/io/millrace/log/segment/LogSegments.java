@@ -53,7 +53,7 @@ public final class LogSegments {
     }
 
     /** Returns the size of the sealed segments that start at or after an offset. */
-    public long fullBytesFrom(long offset) {
+    public long sealedBytesFrom(long offset) {
         LogSegment[] current = segments;
         long sum = 0;
         for (int i = 0; i < current.length - 1; i++) {
@@ -62,7 +62,7 @@ public final class LogSegments {
         return sum;
     }
 
-    /** As {@link #fullBytesFrom}, including the active segment. */
+    /** As {@link #sealedBytesFrom}, including the active segment. */
     public long bytesFrom(long offset) {
         long sum = 0;
         for (LogSegment segment : segments) {
@@ -72,7 +72,7 @@ public final class LogSegments {
     }
 
     /** Returns the number of sealed segments that start at or after an offset. */
-    public int fullSegmentsFrom(long offset) {
+    public int sealedSegmentsFrom(long offset) {
         LogSegment[] current = segments;
         int count = 0;
         for (int i = 0; i < current.length - 1; i++) {

@@ -42,13 +42,13 @@ final class OffsetIndex {
     }
 
     /** Reads the file and returns why it must be rebuilt (missing, truncated, out of order), if it must. */
-    Optional<String> damage() throws IOException {
-        return entries.damage();
+    Optional<String> corruption() throws IOException {
+        return entries.corruption();
     }
 
-    /** Sealed only: see {@link IndexEntries#dropZeros}. */
-    void dropZeros(int maxBytes) throws IOException {
-        entries.dropZeros(maxBytes);
+    /** Sealed only: see {@link IndexEntries#trimPreallocated}. */
+    void trimPreallocated(int maxBytes) throws IOException {
+        entries.trimPreallocated(maxBytes);
     }
 
     /** Makes a sealed index active again, without the zeros that Kafka preallocates. */
@@ -104,7 +104,7 @@ final class OffsetIndex {
     }
 
     /** Returns the offset of the first entry that points at or after {@code position}, if any. Any thread. */
-    OptionalLong offsetAtOrBehind(int position) throws IOException {
+    OptionalLong offsetAtOrAfter(int position) throws IOException {
         IndexEntries.Entry ceiling =
                 entries.search(IndexEntries.Field.VALUE, position - 1L).next();
         return ceiling == null ? OptionalLong.empty() : OptionalLong.of(baseOffset + ceiling.key());

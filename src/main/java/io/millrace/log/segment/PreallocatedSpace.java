@@ -23,11 +23,11 @@ final class PreallocatedSpace {
     /** The kernel's I/O unit, or a multiple of it. */
     static final int PAGE_BYTES = 4096;
 
-    private static final int PIECE_BYTES = 1 << 20;
+    private static final int CHUNK_BYTES = 1 << 20;
     private static final ByteBuffer ZEROS =
-            ByteBuffer.allocateDirect(PIECE_BYTES + PAGE_BYTES).alignedSlice(PAGE_BYTES);
+            ByteBuffer.allocateDirect(CHUNK_BYTES + PAGE_BYTES).alignedSlice(PAGE_BYTES);
 
-    private final ReentrantLock growth = new ReentrantLock(true);
+    private final ReentrantLock growthLock = new ReentrantLock(true);
 
     /** Everything from the log end to here is zeroed and allocated. A multiple of the page size. */
     private volatile int endExclusive;
@@ -52,7 +52,7 @@ final class PreallocatedSpace {
     }
 
     /** Returns the number of preallocated bytes after {@code position}. Any thread. */
-    int leftBehind(int position) {
+    int remainingAfter(int position) {
         return Math.max(0, endExclusive - position);
     }
 
@@ -63,7 +63,7 @@ final class PreallocatedSpace {
             overwrite(channel, bytes, position, end);
             return;
         }
-        growth.lock();
+        growthLock.lock();
         try {
             grownTo = end;
             long next = position;
@@ -71,7 +71,7 @@ final class PreallocatedSpace {
                 next += channel.write(bytes, next);
             }
         } finally {
-            growth.unlock();
+            growthLock.unlock();
         }
     }
 
@@ -109,10 +109,10 @@ final class PreallocatedSpace {
     }
 
     private boolean extend(FileChannel direct, int target) throws IOException {
-        growth.lock();
+        growthLock.lock();
         try {
             int from = Math.max(endExclusive, pageEnd(grownTo));
-            int sizeBytes = Math.min(PIECE_BYTES, (target - from) & -PAGE_BYTES);
+            int sizeBytes = Math.min(CHUNK_BYTES, (target - from) & -PAGE_BYTES);
             if (closed || sizeBytes <= 0) {
                 return false;
             }
@@ -123,17 +123,17 @@ final class PreallocatedSpace {
             endExclusive = from + sizeBytes;
             return true;
         } finally {
-            growth.unlock();
+            growthLock.unlock();
         }
     }
 
     /** Stops preallocation. No zeros are added after this returns, so the file can be truncated. Owner only. */
     void close() {
-        growth.lock();
+        growthLock.lock();
         try {
             closed = true;
         } finally {
-            growth.unlock();
+            growthLock.unlock();
         }
     }
 }

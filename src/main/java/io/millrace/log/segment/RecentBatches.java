@@ -17,7 +17,7 @@ public final class RecentBatches {
     private static final int SLOTS = 64;
 
     private final AtomicLongArray lastOffsets = new AtomicLongArray(SLOTS);
-    private final AtomicLongArray places = new AtomicLongArray(SLOTS);
+    private final AtomicLongArray locations = new AtomicLongArray(SLOTS);
     /** Whether the first batch added was the first of its segment. */
     private final boolean fromSegmentStart;
     /** The total number of batches added. Slot {@code count % SLOTS} is the next to be overwritten. */
@@ -32,7 +32,7 @@ public final class RecentBatches {
         long next = count;
         int slot = (int) (next % SLOTS);
         lastOffsets.setRelease(slot, lastOffset);
-        places.setRelease(slot, place(position, sizeBytes));
+        locations.setRelease(slot, location(position, sizeBytes));
         count = next + 1;
     }
 
@@ -46,7 +46,7 @@ public final class RecentBatches {
         for (long i = newest; i >= 0 && i > newest - SLOTS; i--) {
             int slot = (int) (i % SLOTS);
             long lastOffset = lastOffsets.getAcquire(slot);
-            long place = places.getAcquire(slot);
+            long place = locations.getAcquire(slot);
             // Entry i is overwritten while count == i + SLOTS, before that becomes visible in count.
             if (count >= i + SLOTS) {
                 return UNKNOWN;
@@ -60,15 +60,15 @@ public final class RecentBatches {
         return fromSegmentStart && newest < SLOTS - 1 ? found : UNKNOWN;
     }
 
-    static long place(int position, int sizeBytes) {
+    static long location(int position, int sizeBytes) {
         return (long) position << 32 | sizeBytes;
     }
 
-    public static int position(long place) {
-        return (int) (place >>> 32);
+    public static int position(long location) {
+        return (int) (location >>> 32);
     }
 
-    public static int sizeBytes(long place) {
-        return (int) place;
+    public static int sizeBytes(long location) {
+        return (int) location;
     }
 }

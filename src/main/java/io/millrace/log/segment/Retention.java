@@ -19,7 +19,7 @@ public final class Retention {
      * @param copiedEnd in a tiered topic, only segments entirely below it are deleted, except for those removed by
      *     DeleteRecords
      */
-    public static int expired(
+    public static int deletableCount(
             List<LogSegment> segments,
             long totalBytes,
             TopicConfig config,
@@ -42,7 +42,7 @@ public final class Retention {
             boolean belowStart = endOffset <= logStartOffset;
             boolean tooMuch = excessBytes >= sizeBytes && excessBytes > 0;
             boolean elsewhere = !config.tier().enabled() || endOffset <= copiedEnd;
-            if (!belowStart && !(elsewhere && (tooMuch || isOld(segment, config, nowMs)))) {
+            if (!belowStart && !(elsewhere && (tooMuch || isPastLocalRetention(segment, config, nowMs)))) {
                 return count;
             }
             excessBytes -= sizeBytes;
@@ -55,9 +55,10 @@ public final class Retention {
      * Returns the end offset of the leading sealed segments that are due for upload, by age or by the amount of newer
      * data.
      */
-    public static long copyDueEnd(List<LogSegment> segments, TopicConfig config, long nowMs) throws IOException {
-        long afterMs = config.tier().copyAfterMs(config);
-        long afterBytes = config.tier().copyAfterBytes(config);
+    public static long uploadableEndOffset(List<LogSegment> segments, TopicConfig config, long nowMs)
+            throws IOException {
+        long afterMs = config.tier().uploadAfterMs(config);
+        long afterBytes = config.tier().uploadAfterBytes(config);
         long behindBytes = segments.stream()
                 .mapToLong(segment -> segment.records().sizeBytes())
                 .sum();
@@ -73,7 +74,7 @@ public final class Retention {
     }
 
     /** Returns whether a segment has exceeded its local retention time. */
-    public static boolean isOld(LogSegment segment, TopicConfig config, long nowMs) throws IOException {
+    public static boolean isPastLocalRetention(LogSegment segment, TopicConfig config, long nowMs) throws IOException {
         long keptMs = config.tier().localRetentionMs(config);
         return config.cleanupDelete() && keptMs >= 0 && nowMs - newestMs(segment, config) > keptMs;
     }

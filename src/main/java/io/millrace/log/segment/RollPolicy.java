@@ -12,7 +12,7 @@ public final class RollPolicy {
      *
      * @param maxTimestampMs the largest timestamp to be appended; records without one do not trigger a time-based roll
      */
-    public static boolean due(
+    public static boolean shouldRoll(
             LogSegment active, TopicConfig config, int appendBytes, long lastOffset, long maxTimestampMs, long nowMs)
             throws IOException {
         int sizeBytes = active.records().sizeBytes();
@@ -23,7 +23,7 @@ public final class RollPolicy {
             return false;
         }
         return appendBytes > config.segmentBytes() - sizeBytes
-                || isOld(active, config, maxTimestampMs, nowMs)
+                || exceedsMaxAge(active, config, maxTimestampMs, nowMs)
                 || active.indexesAreFull();
     }
 
@@ -32,7 +32,7 @@ public final class RollPolicy {
         return offset - segment.baseOffset() <= Integer.MAX_VALUE;
     }
 
-    private static boolean isOld(LogSegment active, TopicConfig config, long maxTimestampMs, long nowMs) {
+    private static boolean exceedsMaxAge(LogSegment active, TopicConfig config, long maxTimestampMs, long nowMs) {
         long firstMs = active.firstTimestampMs();
         // Use record timestamps if present, so that replayed data rolls as it did originally.
         long ageMs = firstMs >= 0 ? maxTimestampMs - firstMs : nowMs - active.createdMs();
@@ -40,7 +40,7 @@ public final class RollPolicy {
     }
 
     /** Returns when a segment is due to roll by age, assuming that its records are as old as its file. */
-    public static long untilMs(LogSegment active, TopicConfig config) {
+    public static long rollDeadlineMs(LogSegment active, TopicConfig config) {
         long maxAgeMs = maxAgeMs(config);
         return maxAgeMs > Long.MAX_VALUE - active.createdMs() ? Long.MAX_VALUE : active.createdMs() + maxAgeMs;
     }
@@ -53,11 +53,12 @@ public final class RollPolicy {
     /**
      * Returns whether an idle active segment must roll because its records have exceeded the maximum compaction lag.
      */
-    public static boolean keepsFromCompaction(LogSegment active, TopicConfig config, long nowMs) throws IOException {
+    public static boolean shouldRollForCompaction(LogSegment active, TopicConfig config, long nowMs)
+            throws IOException {
         return config.cleanupCompact()
                 && config.maxCompactionLagMs() < Long.MAX_VALUE
                 && active.records().sizeBytes() > 0
-                && isOld(active, config, nowMs, nowMs);
+                && exceedsMaxAge(active, config, nowMs, nowMs);
     }
 
     /** Spreads the rolls of logs that were created together. Deterministic for each segment. */

@@ -27,10 +27,10 @@ public final class SegmentFile {
     /** Bytes that belong to the log; written by the owner. */
     private volatile int sizeBytes;
     /** Whether the file may hold bytes after {@link #sizeBytes} that must be truncated rather than overwritten. */
-    private boolean tailIsForeign;
+    private boolean tailNeedsTruncation;
 
     /** The preallocated zeros after {@link #sizeBytes}; written by the owner. */
-    private @Nullable PreallocatedSpace space;
+    private @Nullable PreallocatedSpace preallocated;
 
     public SegmentFile(OpenFiles files, Path path, int sizeBytes) {
         this(new CachedFile(files, path, true), sizeBytes);
@@ -106,27 +106,27 @@ public final class SegmentFile {
 
     /** Gives up the file's name before it is deleted or reused. Readers that hold a reference can continue. Owner. */
     public void detach() {
-        closeSpace();
+        stopPreallocation();
         file.detach(references.get() > 1);
     }
 
     /** Fsyncs the file; see {@link FileChannel#force}. */
-    public void force(boolean withMetadata) throws IOException {
-        file.force(withMetadata);
+    public void fsync(boolean withMetadata) throws IOException {
+        file.fsync(withMetadata);
     }
 
     /**
      * Writes {@code bytes} after the logical end, normally in one system call. They are invisible to readers until
-     * {@link #accept}. On failure the caller must call {@link #reject}.
+     * {@link #commitWrite}. On failure the caller must call {@link #rollBackWrite}.
      */
     public void write(ByteBuffer bytes) throws IOException {
-        if (tailIsForeign) {
-            cutTail();
+        if (tailNeedsTruncation) {
+            truncateTail();
         }
         FileChannel channel = file.pin();
         try {
-            if (space != null) {
-                space.write(channel, bytes, sizeBytes);
+            if (preallocated != null) {
+                preallocated.write(channel, bytes, sizeBytes);
             } else {
                 writeFully(channel, bytes, sizeBytes);
             }
@@ -143,22 +143,22 @@ public final class SegmentFile {
     }
 
     /** Makes the next {@code byteCount} written bytes part of the log. */
-    public void accept(int byteCount) {
+    public void commitWrite(int byteCount) {
         sizeBytes = Math.addExact(sizeBytes, byteCount);
     }
 
     /** Truncates the remains of a failed append, either now or before the next write. */
-    public void reject(Exception cause) {
-        tailIsForeign = true;
+    public void rollBackWrite(Exception cause) {
+        tailNeedsTruncation = true;
         try {
-            cutTail();
+            truncateTail();
         } catch (IOException stillThere) {
             cause.addSuppressed(stillThere);
         }
     }
 
-    private void cutTail() throws IOException {
-        closeSpace();
+    private void truncateTail() throws IOException {
+        stopPreallocation();
         FileChannel channel = file.pin();
         try {
             if (channel.size() > sizeBytes) {
@@ -167,13 +167,13 @@ public final class SegmentFile {
         } finally {
             file.unpinWritten();
         }
-        tailIsForeign = false;
+        tailNeedsTruncation = false;
     }
 
     /** Removes all bytes at and after {@code position}. On failure nothing is removed. */
     public void truncateTo(int position) throws IOException {
         Invariants.check(position <= sizeBytes, "position=%d size=%d", position, sizeBytes);
-        closeSpace();
+        stopPreallocation();
         FileChannel channel = file.pin();
         try {
             channel.truncate(position);
@@ -181,7 +181,7 @@ public final class SegmentFile {
             file.unpinWritten();
         }
         sizeBytes = position;
-        tailIsForeign = false;
+        tailNeedsTruncation = false;
     }
 
     /**
@@ -190,35 +190,35 @@ public final class SegmentFile {
      * @return whether the file may have shrunk, which becomes durable with the next fsync
      */
     public boolean trim() throws IOException {
-        closeSpace();
-        if (!tailIsForeign) {
+        stopPreallocation();
+        if (!tailNeedsTruncation) {
             return false;
         }
-        cutTail();
+        truncateTail();
         return true;
     }
 
     /** As {@link #trim}, and fsyncs the new length. */
-    public void trimForGood() throws IOException {
+    public void trimAndFsync() throws IOException {
         if (trim()) {
-            tailIsForeign = true; // If the fsync fails, the next call retries it.
-            force(false);
-            tailIsForeign = false;
+            tailNeedsTruncation = true; // If the fsync fails, the next call retries it.
+            fsync(false);
+            tailNeedsTruncation = false;
         }
     }
 
     /** Returns the preallocated bytes that remain for appends. Owner only. */
-    public int preparedBytes() {
-        return space == null ? 0 : space.leftBehind(sizeBytes);
+    public int preallocatedBytes() {
+        return preallocated == null ? 0 : preallocated.remainingAfter(sizeBytes);
     }
 
     /**
      * Returns a task that preallocates up to {@code target}; see {@link PreallocatedSpace}. Owner only. One worker must run
      * the task before the next is requested. Its failure is harmless.
      */
-    public Preparation prepare(int target) {
-        PreallocatedSpace present = space == null ? new PreallocatedSpace(sizeBytes) : space;
-        space = present;
+    public PreallocationTask preallocationTask(int target) {
+        PreallocatedSpace present = preallocated == null ? new PreallocatedSpace(sizeBytes) : preallocated;
+        preallocated = present;
         return () -> {
             if (retain()) {
                 try {
@@ -232,16 +232,16 @@ public final class SegmentFile {
 
     /** A task that blocks on disk I/O. */
     @FunctionalInterface
-    public interface Preparation {
+    public interface PreallocationTask {
         void run() throws IOException;
     }
 
     /** Stops preallocation. The existing zeros are truncated before the next append. Owner only. */
-    void closeSpace() {
-        if (space != null) {
-            space.close();
-            space = null;
-            tailIsForeign = true; // Until it is truncated.
+    void stopPreallocation() {
+        if (preallocated != null) {
+            preallocated.close();
+            preallocated = null;
+            tailNeedsTruncation = true; // Until it is truncated.
         }
     }
 
@@ -288,7 +288,7 @@ public final class SegmentFile {
     }
 
     /** As {@link #renameTo}, for a file that is being deleted and may already be missing. */
-    void setAside(Path target) throws IOException {
+    void renameForDeletion(Path target) throws IOException {
         try {
             renameTo(target);
         } catch (NoSuchFileException gone) {

@@ -1,9 +1,9 @@
 package io.millrace.log.segment;
 
-import io.millrace.log.record.RecordBatch;
 import io.millrace.log.file.FileOpener;
 import io.millrace.log.file.FsyncFailureGuard;
 import io.millrace.log.file.LogFiles;
+import io.millrace.log.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class SegmentIndexes {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentIndexes.class);
 
-    private enum Trust {
+    private enum CheckState {
         UNCHECKED,
         CHECKING,
         SOUND
@@ -35,21 +35,26 @@ public final class SegmentIndexes {
     private final long baseOffset;
     private final int maxBytes;
     private final int indexIntervalBytes;
-    private final AtomicReference<Trust> trust;
+    private final AtomicReference<CheckState> checkState;
     private final TransactionIndex transactions;
-    private final FsyncFailureGuard content = new FsyncFailureGuard();
+    private final FsyncFailureGuard fsyncGuard = new FsyncFailureGuard();
     private volatile OffsetIndex offsets;
     private volatile TimeIndex times;
 
     private SegmentIndexes(
-            Path directory, long baseOffset, String suffix, int maxBytes, int indexIntervalBytes, Trust trust) {
+            Path directory,
+            long baseOffset,
+            String suffix,
+            int maxBytes,
+            int indexIntervalBytes,
+            CheckState checkState) {
         Path offsetFile = LogFiles.of(directory, baseOffset, LogFiles.OFFSET_INDEX + suffix);
         Path timeFile = LogFiles.of(directory, baseOffset, LogFiles.TIME_INDEX + suffix);
-        boolean fresh = trust == Trust.SOUND;
+        boolean fresh = checkState == CheckState.SOUND;
         this.baseOffset = baseOffset;
         this.maxBytes = maxBytes;
         this.indexIntervalBytes = indexIntervalBytes;
-        this.trust = new AtomicReference<>(trust);
+        this.checkState = new AtomicReference<>(checkState);
         this.offsets = fresh
                 ? OffsetIndex.create(offsetFile, baseOffset, maxBytes)
                 : OffsetIndex.open(offsetFile, baseOffset, maxBytes);
@@ -62,17 +67,18 @@ public final class SegmentIndexes {
 
     /** Creates empty active indexes. */
     public static SegmentIndexes create(Path directory, long baseOffset, int maxBytes, int indexIntervalBytes) {
-        return new SegmentIndexes(directory, baseOffset, "", maxBytes, indexIntervalBytes, Trust.SOUND);
+        return new SegmentIndexes(directory, baseOffset, "", maxBytes, indexIntervalBytes, CheckState.SOUND);
     }
 
     /** Creates empty active indexes with the file names of an unfinished compaction. */
     public static SegmentIndexes createCleaned(Path directory, long baseOffset, int maxBytes, int indexIntervalBytes) {
-        return new SegmentIndexes(directory, baseOffset, LogFiles.CLEANED, maxBytes, indexIntervalBytes, Trust.SOUND);
+        return new SegmentIndexes(
+                directory, baseOffset, LogFiles.CLEANED, maxBytes, indexIntervalBytes, CheckState.SOUND);
     }
 
     /** Opens sealed indexes, whose files may be missing or corrupt. */
     public static SegmentIndexes open(Path directory, long baseOffset, int maxBytes, int indexIntervalBytes) {
-        return new SegmentIndexes(directory, baseOffset, "", maxBytes, indexIntervalBytes, Trust.UNCHECKED);
+        return new SegmentIndexes(directory, baseOffset, "", maxBytes, indexIntervalBytes, CheckState.UNCHECKED);
     }
 
     public TransactionIndex transactions() {
@@ -82,49 +88,49 @@ public final class SegmentIndexes {
     // --- Lookups: any thread ---
 
     /** Returns an offset above all batches before {@code position}, or empty if the index has none. */
-    public OptionalLong offsetAtOrBehind(int position, SegmentFile records) throws IOException {
-        return isSound(records) ? offsets.offsetAtOrBehind(position) : OptionalLong.empty();
+    public OptionalLong offsetAtOrAfter(int position, SegmentFile records) throws IOException {
+        return isValid(records) ? offsets.offsetAtOrAfter(position) : OptionalLong.empty();
     }
 
     /** Returns the position from which to scan for the batch that contains {@code offset}. */
     public int positionOf(long offset, SegmentFile records) throws IOException {
-        return isSound(records) ? offsets.lookup(offset) : 0;
+        return isValid(records) ? offsets.lookup(offset) : 0;
     }
 
     /** Returns a lower bound on the offset of the first record with a timestamp at or after {@code timestampMs}. */
     public long offsetBefore(long timestampMs, SegmentFile records) throws IOException {
-        return isSound(records) ? times.lookup(timestampMs).offset() : baseOffset;
+        return isValid(records) ? times.lookup(timestampMs).offset() : baseOffset;
     }
 
     /** Returns the largest timestamp in the time index, or -1. */
     long lastTimestampMs(SegmentFile records) throws IOException {
-        return isSound(records) ? times.lastEntry().timestampMs() : RecordBatch.NO_TIMESTAMP;
+        return isValid(records) ? times.lastEntry().timestampMs() : RecordBatch.NO_TIMESTAMP;
     }
 
-    private boolean isSound(SegmentFile records) throws IOException {
-        if (trust.get() == Trust.SOUND) {
+    private boolean isValid(SegmentFile records) throws IOException {
+        if (checkState.get() == CheckState.SOUND) {
             return true;
         }
-        if (!trust.compareAndSet(Trust.UNCHECKED, Trust.CHECKING)) {
-            return trust.get() == Trust.SOUND;
+        if (!checkState.compareAndSet(CheckState.UNCHECKED, CheckState.CHECKING)) {
+            return checkState.get() == CheckState.SOUND;
         }
         boolean sound = false;
         try {
-            Optional<String> damage = damage();
+            Optional<String> damage = corruption();
             if (damage.isPresent()) {
                 LOG.warn("Rebuilding the indexes of {}: an index {}", records.path(), damage.get());
                 rebuild(records);
             }
             sound = true;
         } finally {
-            trust.set(sound ? Trust.SOUND : Trust.UNCHECKED);
+            checkState.set(sound ? CheckState.SOUND : CheckState.UNCHECKED);
         }
         return true;
     }
 
-    private Optional<String> damage() throws IOException {
-        Optional<String> offsetDamage = offsets.damage();
-        return offsetDamage.isPresent() ? offsetDamage : times.damage();
+    private Optional<String> corruption() throws IOException {
+        Optional<String> offsetDamage = offsets.corruption();
+        return offsetDamage.isPresent() ? offsetDamage : times.corruption();
     }
 
     /** Builds new index files next to those in use. Reads only batch headers. */
@@ -136,9 +142,9 @@ public final class SegmentIndexes {
         ByteBuffer window = ByteBuffer.allocate(BatchCursor.SCAN_WINDOW_BYTES);
         BatchCursor cursor = new BatchCursor(records, 0, records.sizeBytes(), window);
         while (cursor.next()) {
-            scratch.note(cursor.batch(), cursor.position());
+            scratch.indexBatch(cursor.batch(), cursor.position());
         }
-        scratch.failIfDamaged(cursor);
+        scratch.failIfCorrupt(cursor);
         scratch.seal();
         offsets = fresh.offsets;
         times = fresh.times;
@@ -160,32 +166,32 @@ public final class SegmentIndexes {
         }
     }
 
-    boolean full() throws IOException {
+    boolean isFull() throws IOException {
         return offsets.isFull() || times.isFull();
     }
 
     /** Trims preallocated zeros from the index files of a sealed segment. Must be called before there are readers. */
-    public void dropZeros() throws IOException {
-        offsets.dropZeros(maxBytes);
-        times.dropZeros(maxBytes);
+    public void trimPreallocated() throws IOException {
+        offsets.trimPreallocated(maxBytes);
+        times.trimPreallocated(maxBytes);
     }
 
     /** Makes the indexes of a sealed segment appendable again, keeping their entries. Corrupt ones are cleared. */
     public void activate() throws IOException {
-        if (trust.get() == Trust.SOUND || damage().isEmpty()) {
+        if (checkState.get() == CheckState.SOUND || corruption().isEmpty()) {
             offsets.activate();
             times.activate();
         } else {
             clear();
         }
-        trust.set(Trust.SOUND);
+        checkState.set(CheckState.SOUND);
     }
 
     /** Clears the offset and time indexes for a rebuild and makes them active. */
     public void clear() throws IOException {
         offsets.clear();
         times.clear();
-        trust.set(Trust.SOUND);
+        checkState.set(CheckState.SOUND);
     }
 
     public long lastIndexedOffset() throws IOException {
@@ -215,17 +221,17 @@ public final class SegmentIndexes {
     }
 
     /** Fsyncs the index files. Any thread. */
-    public void force(FileOpener opener) throws IOException {
+    public void fsync(FileOpener opener) throws IOException {
         for (Path file : List.of(offsets.file(), times.file())) {
             if (Files.exists(file)) {
-                content.force(opener, file);
+                fsyncGuard.fsync(opener, file);
             }
         }
     }
 
     /** Rebuilds the indexes of a sealed segment after a failed fsync. */
     public void restore(SegmentFile records) {
-        content.restore(() -> rebuild(records));
+        fsyncGuard.restore(() -> rebuild(records));
     }
 
     void rename(Path directory, String suffix) throws IOException {

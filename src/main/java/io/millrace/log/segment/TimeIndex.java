@@ -52,13 +52,13 @@ public final class TimeIndex {
     }
 
     /** Reads the file and returns why it must be rebuilt (missing, truncated, out of order), if it must. */
-    Optional<String> damage() throws IOException {
-        return entries.damage();
+    Optional<String> corruption() throws IOException {
+        return entries.corruption();
     }
 
-    /** Sealed only: see {@link IndexEntries#dropZeros}. */
-    void dropZeros(int maxBytes) throws IOException {
-        entries.dropZeros(maxBytes);
+    /** Sealed only: see {@link IndexEntries#trimPreallocated}. */
+    void trimPreallocated(int maxBytes) throws IOException {
+        entries.trimPreallocated(maxBytes);
     }
 
     /** Makes a sealed index active again, without the zeros that Kafka preallocates. */

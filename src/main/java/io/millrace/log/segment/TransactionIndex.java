@@ -30,15 +30,15 @@ import org.jspecify.annotations.Nullable;
  * Older ones are read from the file. Changed by the partition's owner; reads are for any thread.
  */
 public final class TransactionIndex {
-    private static final int FIRST_ROOM = 4;
+    private static final int INITIAL_CAPACITY = 4;
     private static final int KEPT_ENTRIES = 64;
 
     private final long baseOffset;
     private volatile Path file;
     /** Loaded lazily. */
-    private final AtomicReference<@Nullable Entries> known = new AtomicReference<>();
+    private final AtomicReference<@Nullable Entries> cached = new AtomicReference<>();
 
-    private final FsyncFailureGuard content = new FsyncFailureGuard();
+    private final FsyncFailureGuard fsyncGuard = new FsyncFailureGuard();
 
     /** The entries that this object has fsynced. */
     private volatile @Nullable Entries forced;
@@ -86,7 +86,7 @@ public final class TransactionIndex {
         Entries with(AbortedTransaction added) {
             int held = count - first;
             AbortedTransaction[] grown =
-                    held < array.length ? array : Arrays.copyOf(array, Math.max(FIRST_ROOM, 2 * held));
+                    held < array.length ? array : Arrays.copyOf(array, Math.max(INITIAL_CAPACITY, 2 * held));
             grown[held] = added;
             return new Entries(grown, first, count + 1);
         }
@@ -122,7 +122,7 @@ public final class TransactionIndex {
      *
      * @param complete true if later segments cannot add to {@code transactions}
      */
-    public record Search(List<AbortedTransaction> transactions, boolean complete) {}
+    public record SearchResult(List<AbortedTransaction> transactions, boolean complete) {}
 
     /** Opens an index whose file may be missing, without reading it. */
     static TransactionIndex open(Path file, long baseOffset) {
@@ -132,12 +132,12 @@ public final class TransactionIndex {
     /** Creates the index of a new segment, without checking for a file. */
     static TransactionIndex create(Path file, long baseOffset) {
         TransactionIndex index = new TransactionIndex(file, baseOffset);
-        index.known.set(Entries.NONE);
+        index.cached.set(Entries.NONE);
         return index;
     }
 
     /** Reads the file and returns why it is corrupt, if it is. A missing file is valid. */
-    public Optional<String> damage() throws IOException {
+    public Optional<String> corruption() throws IOException {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
@@ -159,7 +159,7 @@ public final class TransactionIndex {
     }
 
     private Entries entries() throws IOException {
-        Entries now = known.get();
+        Entries now = cached.get();
         if (now != null) {
             return now;
         }
@@ -169,7 +169,7 @@ public final class TransactionIndex {
                 loaded = Entries.newest(onDisk::at, onDisk.count());
             }
         }
-        return Objects.requireNonNullElse(known.compareAndExchange(null, loaded), loaded);
+        return Objects.requireNonNullElse(cached.compareAndExchange(null, loaded), loaded);
     }
 
     /** Writes an entry to the file immediately. If the write fails, the entry is not added. */
@@ -184,7 +184,7 @@ public final class TransactionIndex {
                 baseOffset);
         Entries after = before.with(transaction);
         write(after, before.count);
-        known.set(after);
+        cached.set(after);
     }
 
     private void write(Entries entries, int from) throws IOException {
@@ -203,7 +203,7 @@ public final class TransactionIndex {
     }
 
     /** Aborted transactions that overlap {@code fromOffset} (inclusive) to {@code toOffset} (exclusive). Any thread. */
-    public Search search(long fromOffset, long toOffset) throws IOException {
+    public SearchResult search(long fromOffset, long toOffset) throws IOException {
         Entries entries = entries();
         if (entries.covers(fromOffset)) {
             return search(entries, entries.first, entries.count, fromOffset, toOffset);
@@ -218,7 +218,7 @@ public final class TransactionIndex {
         }
     }
 
-    private static Search search(Source source, int first, int count, long fromOffset, long toOffset)
+    private static SearchResult search(Source source, int first, int count, long fromOffset, long toOffset)
             throws IOException {
         List<AbortedTransaction> found = new ArrayList<>();
         for (int index = firstEndingAt(fromOffset, source, first, count); index < count; index++) {
@@ -227,10 +227,11 @@ public final class TransactionIndex {
                 found.add(entry);
             }
             if (entry.lastStableOffset() >= toOffset) {
-                return new Search(found, true); // Every transaction that ended later also started after the range.
+                return new SearchResult(
+                        found, true); // Every transaction that ended later also started after the range.
             }
         }
-        return new Search(found, false);
+        return new SearchResult(found, false);
     }
 
     /** Every entry. Any thread. */
@@ -250,21 +251,21 @@ public final class TransactionIndex {
             int kept = firstEndingAt(offsetExclusive, source, 0, before.count);
             after = Entries.of(source, Math.max(0, Math.min(before.first, kept - KEPT_ENTRIES)), kept);
         }
-        known.set(after);
+        cached.set(after);
         write(after, after.count);
     }
 
     /** Drops every entry and the file, to be rebuilt. */
     void clear() throws IOException {
-        known.set(Entries.NONE);
+        cached.set(Entries.NONE);
         Files.deleteIfExists(file);
     }
 
     /** Fsyncs the entries. Any thread. */
-    public void force(FileOpener opener) throws IOException {
-        Entries now = known.get();
+    public void fsync(FileOpener opener) throws IOException {
+        Entries now = cached.get();
         if (now != null && now.count > 0 && now != forced) {
-            content.force(opener, file);
+            fsyncGuard.fsync(opener, file);
             release(now);
         }
     }
@@ -273,14 +274,14 @@ public final class TransactionIndex {
     private void release(Entries synced) throws IOException {
         forced = synced;
         int first = synced.count - KEPT_ENTRIES;
-        Entries now = known.get();
+        Entries now = cached.get();
         // A truncation in the meantime has replaced the entry objects, and what follows it is not fsynced.
         if (now != null
                 && first > now.first
                 && now.count >= synced.count
                 && isSameEntry(now, synced, synced.count - 1)) {
             Entries kept = Entries.of(now, first, now.count);
-            if (known.compareAndSet(now, kept) && now == synced) {
+            if (cached.compareAndSet(now, kept) && now == synced) {
                 forced = kept;
             }
         }
@@ -292,14 +293,14 @@ public final class TransactionIndex {
     }
 
     /** The number of entries on the heap. */
-    int heldCount() {
-        Entries now = known.get();
+    int onHeapCount() {
+        Entries now = cached.get();
         return now == null ? 0 : now.count - now.first;
     }
 
     /** Rewrites the entries after a failed fsync. */
     public void restore() {
-        content.restore(() -> {
+        fsyncGuard.restore(() -> {
             Entries entries = entries();
             write(entries, entries.first);
         });

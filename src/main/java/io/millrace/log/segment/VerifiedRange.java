@@ -10,29 +10,29 @@ import java.util.concurrent.atomic.AtomicLong;
  * with sequential reads. Any other range must be verified again.
  */
 public final class VerifiedRange {
-    private final int foundBytes;
+    private final int preexistingBytes;
 
     /** The start position in the upper 32 bits, and the exclusive end in the lower 32. */
     private final AtomicLong range = new AtomicLong();
 
-    /** Creates a tracker in which the first {@code foundBytes} are unverified. */
-    VerifiedRange(int foundBytes) {
-        this.foundBytes = foundBytes;
+    /** Creates a tracker in which the first {@code preexistingBytes} are unverified. */
+    VerifiedRange(int preexistingBytes) {
+        this.preexistingBytes = preexistingBytes;
     }
 
     /** End of the bytes that this process has not written. */
-    public int foundBytes() {
-        return foundBytes;
+    public int preexistingBytes() {
+        return preexistingBytes;
     }
 
     public boolean contains(int from, int to) {
-        int end = Math.min(to, foundBytes);
+        int end = Math.min(to, preexistingBytes);
         long known = range.get();
-        return from >= end || (from >= first(known) && end <= behind(known));
+        return from >= end || (from >= startOf(known) && end <= endOf(known));
     }
 
     public boolean containsAll() {
-        return contains(0, foundBytes);
+        return contains(0, preexistingBytes);
     }
 
     public void add(int from, int to) {
@@ -41,22 +41,22 @@ public final class VerifiedRange {
 
     /** Returns the union of the ranges if they touch, otherwise the longer one. */
     private static long union(long known, long added) {
-        boolean touch = first(added) <= behind(known) && first(known) <= behind(added);
+        boolean touch = startOf(added) <= endOf(known) && startOf(known) <= endOf(added);
         if (touch) {
-            return pack(Math.min(first(known), first(added)), Math.max(behind(known), behind(added)));
+            return pack(Math.min(startOf(known), startOf(added)), Math.max(endOf(known), endOf(added)));
         }
-        return behind(added) - first(added) > behind(known) - first(known) ? added : known;
+        return endOf(added) - startOf(added) > endOf(known) - startOf(known) ? added : known;
     }
 
     private static long pack(int from, int to) {
         return (long) from << Integer.SIZE | to;
     }
 
-    private static int first(long packed) {
+    private static int startOf(long packed) {
         return (int) (packed >>> Integer.SIZE);
     }
 
-    private static int behind(long packed) {
+    private static int endOf(long packed) {
         return (int) packed;
     }
 }

@@ -4,12 +4,12 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.controller.AclDecisions;
 import io.millrace.metadata.controller.RoleDecisions;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.common.OperationError;
-import io.millrace.common.Outcome;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.AclSet;
@@ -31,26 +31,26 @@ import java.util.function.Predicate;
 public final class AccessService {
     private final MetadataCommands metadata;
     private final ClusterView cluster;
-    private final AclAuthorizer control;
+    private final AclAuthorizer authorizer;
 
-    public AccessService(MetadataCommands metadata, ClusterView cluster, AclAuthorizer control) {
+    public AccessService(MetadataCommands metadata, ClusterView cluster, AclAuthorizer authorizer) {
         this.metadata = metadata;
         this.cluster = cluster;
-        this.control = control;
+        this.authorizer = authorizer;
     }
 
     /** Returns whether authorization is enabled on this broker. */
-    public boolean isOn() {
-        return control.isOn();
+    public boolean isEnabled() {
+        return authorizer.isEnabled();
     }
 
-    public List<AclEntry> rules() {
+    public List<AclEntry> acls() {
         return index().all();
     }
 
     /** Returns the ACLs, indexed for authorization. */
     public AclSet index() {
-        return cluster.image().security().rules();
+        return cluster.image().security().acls();
     }
 
     public Roles roles() {
@@ -58,28 +58,28 @@ public final class AccessService {
     }
 
     /** Adds ACLs, including those that grant a role, and returns how many are new. */
-    public Future<Outcome<Integer>> add(List<AclEntry> rules) {
-        Map<String, List<String>> given = rules.stream()
+    public Future<Outcome<Integer>> add(List<AclEntry> acls) {
+        Map<String, List<String>> given = acls.stream()
                 .flatMap(rule -> RoleMember.of(rule).stream())
                 .collect(groupingBy(RoleMember::role, mapping(RoleMember::member, toList())));
         return given.entrySet().stream()
-                .flatMap(role -> complaint(role.getKey(), role.getValue()).stream())
+                .flatMap(role -> validateMembers(role.getKey(), role.getValue()).stream())
                 .findFirst()
                 .<Future<Outcome<Integer>>>map(
                         operationError -> Future.succeededFuture(new Outcome.Refused<>(operationError)))
-                .orElseGet(() -> metadata.submit(state -> AclDecisions.add(state, rules)));
+                .orElseGet(() -> metadata.submit(state -> AclDecisions.add(state, acls)));
     }
 
     /** Adds and removes members of a role, and returns the resulting members. */
     public Future<Outcome<Set<String>>> alterRole(String role, List<String> gets, List<String> loses) {
-        return complaint(role, gets)
+        return validateMembers(role, gets)
                 .<Future<Outcome<Set<String>>>>map(
                         operationError -> Future.succeededFuture(new Outcome.Refused<>(operationError)))
                 .orElseGet(() -> metadata.submit(state -> RoleDecisions.alter(state, role, gets, loses)));
     }
 
     /** Returns the reason why the members cannot be added to the role, if any. */
-    private Optional<OperationError> complaint(String role, List<String> gets) {
+    private Optional<OperationError> validateMembers(String role, List<String> gets) {
         Set<String> members = new HashSet<>(roles().of(role));
         members.addAll(gets);
         return members.size() > Roles.MAX_MEMBERS
@@ -106,6 +106,6 @@ public final class AccessService {
 
     /** Explains the authorization decision for a caller; empty if authorization is disabled. */
     public Optional<AuthorizationDecision> explain(Caller caller, Operation operation, ResourceKind kind, String name) {
-        return control.explain(caller, operation, kind, name);
+        return authorizer.explain(caller, operation, kind, name);
     }
 }

@@ -2,7 +2,7 @@ package io.millrace.metadata.controller;
 
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
-import io.millrace.metadata.MetadataChange.AccessRuled;
+import io.millrace.metadata.MetadataChange.AclsChanged;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.AclSet;
 import io.millrace.security.access.ResourcePattern;
@@ -23,14 +23,14 @@ public final class AclDecisions {
 
     /** Creates ACLs, leaving existing ones unchanged. The reply is the number created. */
     public static Decision<Integer> add(ClusterState state, List<AclEntry> wanted) {
-        AclSet rules = state.image().security().rules();
+        AclSet rules = state.image().security().acls();
         Map<ResourcePattern, Set<AclEntry>> after = new LinkedHashMap<>();
         RoleDecisions.Change roles = new RoleDecisions.Change(state);
         int added = 0;
         for (AclEntry rule : wanted) {
             Optional<RoleMember> member = RoleMember.of(rule);
             if (member.isPresent()) {
-                added += roles.give(member.get()) ? 1 : 0;
+                added += roles.grant(member.get()) ? 1 : 0;
                 continue;
             }
             added += after.computeIfAbsent(rule.pattern(), pattern -> new LinkedHashSet<>(rules.of(pattern)))
@@ -59,22 +59,22 @@ public final class AclDecisions {
             return removed;
         };
         Map<ResourcePattern, List<AclEntry>> after = new LinkedHashMap<>();
-        state.image().security().rules().byPattern().forEach((pattern, rules) -> {
+        state.image().security().acls().byPattern().forEach((pattern, rules) -> {
             List<AclEntry> kept = rules.stream().filter(isTaken.negate()).toList();
             if (kept.size() < rules.size()) {
                 after.put(pattern, kept);
             }
         });
         RoleDecisions.Change roles = new RoleDecisions.Change(state);
-        roles.takeWhere(isTaken);
+        roles.revokeMatching(isTaken);
         return new Decision<>(changes(after, roles), taken);
     }
 
     private static List<MetadataChange> changes(
             Map<ResourcePattern, ? extends Collection<AclEntry>> after, RoleDecisions.Change roles) {
         List<MetadataChange> changes = new ArrayList<>();
-        after.forEach((pattern, rules) -> changes.add(new AccessRuled(pattern, List.copyOf(rules))));
-        changes.addAll(roles.made());
+        after.forEach((pattern, rules) -> changes.add(new AclsChanged(pattern, List.copyOf(rules))));
+        changes.addAll(roles.toChanges());
         return changes;
     }
 }

@@ -2,6 +2,10 @@ package io.millrace.metadata.controller;
 
 import static io.millrace.metadata.BrokerRegistration.RESTORED;
 
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.text.Amounts;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.BrokerRegistration.State;
 import io.millrace.metadata.ClusterImage;
@@ -10,15 +14,11 @@ import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
 import io.millrace.metadata.MetadataChange.BrokerUnregistered;
-import io.millrace.metadata.MetadataChange.ClusterNamed;
+import io.millrace.metadata.MetadataChange.ClusterIdSet;
 import io.millrace.metadata.MetadataChange.PartitionChanged;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.metadata.controller.RegisterBroker.PreviousStop;
-import io.millrace.common.OperationError.Reason;
-import io.millrace.common.Outcome;
-import io.millrace.common.text.Amounts;
-import io.millrace.common.config.BrokerConfig;
+import io.millrace.metadata.controller.RegisterBroker.PreviousShutdown;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -39,12 +39,12 @@ public final class BrokerDecisions {
      * leaderless, and it leaves the ISR wherever it may have lost records.
      *
      * <p>A broker that starts without its disks is rejected if they may hold the only copy of a partition. After a
-     * cluster restore they do not; see {@link #lostBy}.
+     * cluster restore they do not; see {@link #partitionsLostBy}.
      */
     public Decision<Outcome<BrokerRegistration>> register(ClusterState state, RegisterBroker start) {
         String cluster = state.image().clusterId();
         if (!cluster.isEmpty() && !start.clusterId().isEmpty() && !cluster.equals(start.clusterId())) {
-            return refuse(
+            return reject(
                     Reason.INCONSISTENT_CLUSTER_ID,
                     ("The log directories of broker %d belong to cluster %s, but this is cluster %s. Set log.dirs"
                                     + " to different directories, or set 'cluster' to the addresses of the cluster that they belong"
@@ -56,9 +56,9 @@ public final class BrokerDecisions {
         if (before.isPresent() && before.get().incarnation().equals(start.incarnation())) {
             return new Decision<>(List.of(), Outcome.done(before.get()));
         }
-        int onlyHere = lostBy(state, start).size();
+        int onlyHere = partitionsLostBy(state, start).size();
         if (onlyHere > 0 && !before.map(BrokerRegistration::incarnation).equals(Optional.of(RESTORED))) {
-            return refuse(
+            return reject(
                     Reason.INVALID_REQUEST,
                     ("Broker %d is starting with new log directories, but its previous directories hold the only"
                                     + " up-to-date replicas of %s. Start it with the previous directories. If they are"
@@ -78,10 +78,10 @@ public final class BrokerDecisions {
                 before.map(BrokerRegistration::draining).orElse(false));
         List<MetadataChange> changes = new ArrayList<>();
         if (cluster.isEmpty() && !start.clusterId().isEmpty()) {
-            changes.add(new ClusterNamed(start.clusterId()));
+            changes.add(new ClusterIdSet(start.clusterId()));
         }
         changes.add(new BrokerRegistered(registered));
-        changes.addAll(partitionsOf(state.image(), start.nodeId(), start.previousStop()));
+        changes.addAll(partitionsOf(state.image(), start.nodeId(), start.previousShutdown()));
         return new Decision<>(changes, Outcome.done(registered));
     }
 
@@ -89,23 +89,23 @@ public final class BrokerDecisions {
      * Marks a starting broker as ready for the controller to unfence: it has applied the metadata and opened its
      * partitions.
      */
-    public static Decision<Boolean> ready(ClusterState state, int nodeId, UUID incarnation) {
-        return change(state, nodeId, incarnation, State.STARTING, State.FENCED);
+    public static Decision<Boolean> markReady(ClusterState state, int nodeId, UUID incarnation) {
+        return transition(state, nodeId, incarnation, State.STARTING, State.FENCED);
     }
 
     /**
      * Performs a controlled shutdown by moving leadership off the broker. Partitions with no other eligible leader
      * become leaderless now, so that other brokers do not direct clients to this one once it has stopped.
      */
-    public static Decision<Boolean> stop(ClusterState state, int nodeId, UUID incarnation) {
-        Decision<Boolean> stopping = change(state, nodeId, incarnation, State.ACTIVE, State.STOPPING);
+    public static Decision<Boolean> controlledShutdown(ClusterState state, int nodeId, UUID incarnation) {
+        Decision<Boolean> stopping = transition(state, nodeId, incarnation, State.ACTIVE, State.STOPPING);
         if (stopping.changes().isEmpty()) {
             return stopping;
         }
         List<MetadataChange> changes = new ArrayList<>(stopping.changes());
         Map<Integer, BrokerRegistration> brokers = new HashMap<>(state.image().brokers());
         changes.forEach(change -> brokers.put(nodeId, ((BrokerRegistered) change).broker()));
-        changes.addAll(settled(state.image(), nodeId, new Elections(brokers)));
+        changes.addAll(leaderAndIsrChanges(state.image(), nodeId, new Elections(brokers)));
         return new Decision<>(changes, true);
     }
 
@@ -113,14 +113,14 @@ public final class BrokerDecisions {
     public static Decision<Outcome<BrokerRegistration>> unregister(ClusterState state, int nodeId) {
         BrokerRegistration broker = state.image().brokers().get(nodeId);
         if (broker == null) {
-            return unknown(nodeId);
+            return unknownBroker(nodeId);
         }
         if (broker.state() != State.FENCED) {
-            return refuse(Reason.INVALID_REQUEST, "Broker " + nodeId + " is still running. Stop it first.");
+            return reject(Reason.INVALID_REQUEST, "Broker " + nodeId + " is still running. Stop it first.");
         }
         long replicas = replicasOn(state.image(), nodeId);
         if (replicas > 0) {
-            return refuse(
+            return reject(
                     Reason.INVALID_REQUEST,
                     "Broker %d still hosts replicas of %s. Reassign them first with 'millrace broker drain %d'."
                             .formatted(nodeId, Amounts.count(replicas, "partition"), nodeId));
@@ -137,8 +137,8 @@ public final class BrokerDecisions {
     }
 
     /** Returns the partitions whose only up-to-date replica was on the disks that the broker is starting without. */
-    public static List<String> lostBy(ClusterState state, RegisterBroker start) {
-        return start.previousStop() != PreviousStop.NONE
+    public static List<String> partitionsLostBy(ClusterState state, RegisterBroker start) {
+        return start.previousShutdown() != PreviousShutdown.NONE
                 ? List.of()
                 : state.image().topicsByName().values().stream()
                         .flatMap(topic -> topic.partitions().stream()
@@ -148,7 +148,7 @@ public final class BrokerDecisions {
                         .toList();
     }
 
-    private List<MetadataChange> partitionsOf(ClusterImage image, int nodeId, PreviousStop previousStop) {
+    private List<MetadataChange> partitionsOf(ClusterImage image, int nodeId, PreviousShutdown previousStop) {
         BrokerConfig config = EffectiveConfigs.ofBroker(startup, image);
         List<MetadataChange> changes = new ArrayList<>();
         for (TopicRegistration topic : image.topicsById().values()) {
@@ -156,8 +156,8 @@ public final class BrokerDecisions {
                     .noneMatch(partition -> partition.replicas().contains(nodeId))) {
                 continue;
             }
-            boolean mayHaveLost = previousStop == PreviousStop.NONE
-                    || (previousStop == PreviousStop.CRASHED
+            boolean mayHaveLost = previousStop == PreviousShutdown.NONE
+                    || (previousStop == PreviousShutdown.CRASHED
                             && !EffectiveConfigs.ofTopic(config, topic).flushBeforeAck());
             for (PartitionRegistration partition : topic.partitions()) {
                 if (partition.replicas().contains(nodeId)) {
@@ -183,18 +183,18 @@ public final class BrokerDecisions {
                 && others.size() < partition.isr().size();
         List<Integer> isr = leaves ? others : partition.isr();
         if (partition.leader() == nodeId) {
-            return Optional.of(partition.ledBy(PartitionRegistration.NO_LEADER, isr));
+            return Optional.of(partition.withLeader(PartitionRegistration.NO_LEADER, isr));
         }
         return leaves ? Optional.of(partition.withIsr(isr)) : Optional.empty();
     }
 
-    private static List<MetadataChange> settled(ClusterImage image, int nodeId, Elections elections) {
+    private static List<MetadataChange> leaderAndIsrChanges(ClusterImage image, int nodeId, Elections elections) {
         List<MetadataChange> changes = new ArrayList<>();
         for (TopicRegistration topic : image.topicsById().values()) {
             for (PartitionRegistration partition : topic.partitions()) {
                 if (partition.isr().contains(nodeId)) {
                     elections
-                            .settle(partition)
+                            .reconcile(partition)
                             .ifPresent(changed -> changes.add(new PartitionChanged(topic.id(), changed)));
                 }
             }
@@ -202,19 +202,20 @@ public final class BrokerDecisions {
         return changes;
     }
 
-    private static Decision<Boolean> change(ClusterState state, int nodeId, UUID incarnation, State from, State to) {
+    private static Decision<Boolean> transition(
+            ClusterState state, int nodeId, UUID incarnation, State from, State to) {
         BrokerRegistration broker = state.image().brokers().get(nodeId);
         if (broker == null || !broker.incarnation().equals(incarnation) || broker.state() != from) {
             return new Decision<>(List.of(), false);
         }
-        return new Decision<>(List.of(new BrokerRegistered(broker.in(to))), true);
+        return new Decision<>(List.of(new BrokerRegistered(broker.withState(to))), true);
     }
 
-    private static <T> Decision<Outcome<T>> unknown(int nodeId) {
-        return refuse(Reason.BROKER_ID_NOT_REGISTERED, "Broker " + nodeId + " is not registered in this cluster.");
+    private static <T> Decision<Outcome<T>> unknownBroker(int nodeId) {
+        return reject(Reason.BROKER_ID_NOT_REGISTERED, "Broker " + nodeId + " is not registered in this cluster.");
     }
 
-    private static <T> Decision<Outcome<T>> refuse(Reason reason, String message) {
+    private static <T> Decision<Outcome<T>> reject(Reason reason, String message) {
         return new Decision<>(List.of(), Outcome.refused(reason, message));
     }
 }

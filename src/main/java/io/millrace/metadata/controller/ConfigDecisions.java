@@ -1,5 +1,15 @@
 package io.millrace.metadata.controller;
 
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.ConfigValue;
+import io.millrace.common.config.GroupOverrides;
+import io.millrace.common.config.TopicConfig;
+import io.millrace.common.config.key.ConfigKey;
+import io.millrace.common.config.key.ConfigTable;
+import io.millrace.common.config.key.ConfigType;
+import io.millrace.common.text.WireStrings;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.metadata.MetadataChange;
@@ -13,16 +23,6 @@ import io.millrace.metadata.controller.AlterConfig.BrokerTarget;
 import io.millrace.metadata.controller.AlterConfig.ClientMetricsTarget;
 import io.millrace.metadata.controller.AlterConfig.GroupTarget;
 import io.millrace.metadata.controller.AlterConfig.TopicTarget;
-import io.millrace.common.OperationError.Reason;
-import io.millrace.common.Outcome;
-import io.millrace.common.text.WireStrings;
-import io.millrace.common.config.BrokerConfig;
-import io.millrace.common.config.ConfigValue;
-import io.millrace.common.config.GroupOverrides;
-import io.millrace.common.config.TopicConfig;
-import io.millrace.common.config.key.ConfigKey;
-import io.millrace.common.config.key.ConfigTable;
-import io.millrace.common.config.key.ConfigType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -63,14 +63,15 @@ final class ConfigDecisions {
                             + " characters long.");
         }
         Map<String, String> before = image.dynamicConfigs().clientMetrics().getOrDefault(name, Map.of());
-        Outcome<Map<String, String>> after = operate(
+        Outcome<Map<String, String>> after = applyOperations(
                 ConfigTable.CLIENT_METRICS,
                 before,
                 EffectiveConfigs.ofBroker(startup, image).clientMetrics(before),
                 command);
         if (after instanceof Outcome.Done<Map<String, String>> done) {
             for (Map.Entry<String, String> entry : done.value().entrySet()) {
-                Optional<String> complaint = ConfigTable.CLIENT_METRICS.complaint(entry.getKey(), entry.getValue());
+                Optional<String> complaint =
+                        ConfigTable.CLIENT_METRICS.validationError(entry.getKey(), entry.getValue());
                 if (complaint.isPresent()) {
                     return Outcome.refused(Reason.INVALID_CONFIG, complaint.get());
                 }
@@ -84,7 +85,7 @@ final class ConfigDecisions {
             return Outcome.refused(
                     Reason.INVALID_REQUEST, "Default configs are not supported for topics. Specify a topic name.");
         }
-        Optional<String> badName = TopicNames.complaint(name);
+        Optional<String> badName = TopicNames.validationError(name);
         if (badName.isPresent()) {
             return Outcome.refused(Reason.INVALID_TOPIC, badName.get());
         }
@@ -94,14 +95,14 @@ final class ConfigDecisions {
         }
         BrokerConfig broker = EffectiveConfigs.ofBroker(startup, image);
         Map<String, String> before = found.get().overrides();
-        Outcome<Map<String, String>> after = operate(
+        Outcome<Map<String, String>> after = applyOperations(
                 ConfigTable.TOPIC, before, TopicConfig.of(broker, before).describe(), command);
         if (after instanceof Outcome.Done<Map<String, String>> done) {
-            Optional<String> complaint = TopicConfig.complaint(broker, done.value())
-                    .or(() -> TopicDecisions.tieringComplaint(name, done.value()))
+            Optional<String> complaint = TopicConfig.validationError(broker, done.value())
+                    .or(() -> TopicDecisions.tieringError(name, done.value()))
                     .or(() -> TopicConfig.of(broker, done.value())
                             .tier()
-                            .complaintAfter(TopicConfig.of(broker, before).tier()));
+                            .transitionError(TopicConfig.of(broker, before).tier()));
             if (complaint.isPresent()) {
                 return Outcome.refused(Reason.INVALID_CONFIG, complaint.get());
             }
@@ -122,10 +123,10 @@ final class ConfigDecisions {
         }
         BrokerConfig broker = EffectiveConfigs.ofBroker(startup, image);
         Map<String, String> before = image.dynamicConfigs().groups().getOrDefault(groupId, Map.of());
-        Outcome<Map<String, String>> after = operate(
+        Outcome<Map<String, String>> after = applyOperations(
                 ConfigTable.GROUP, before, GroupOverrides.of(broker, before).describe(), command);
         if (after instanceof Outcome.Done<Map<String, String>> done) {
-            Optional<String> complaint = GroupOverrides.complaint(broker, done.value());
+            Optional<String> complaint = GroupOverrides.validationError(broker, done.value());
             if (complaint.isPresent()) {
                 return Outcome.refused(Reason.INVALID_CONFIG, complaint.get());
             }
@@ -141,9 +142,9 @@ final class ConfigDecisions {
             if (operation.kind() == ConfigOperation.Kind.DELETE) {
                 continue; // Any key can be deleted: an override may predate the current keys.
             }
-            Optional<ConfigKey> key = ConfigTable.ofNode(operation.key());
+            Optional<ConfigKey> key = ConfigTable.findBrokerKey(operation.key());
             if (key.isEmpty()) {
-                return Outcome.refused(Reason.INVALID_CONFIG, ConfigTable.BROKER.unknown(operation.key()));
+                return Outcome.refused(Reason.INVALID_CONFIG, ConfigTable.BROKER.unknownKeyMessage(operation.key()));
             }
             if (!key.get().isDynamic()) {
                 return Outcome.refused(
@@ -153,7 +154,7 @@ final class ConfigDecisions {
             }
         }
         Map<String, String> before = image.dynamicConfigs().brokers().getOrDefault(nodeId, Map.of());
-        Outcome<Map<String, String>> after = operate(
+        Outcome<Map<String, String>> after = applyOperations(
                 ConfigTable.BROKER,
                 before,
                 EffectiveConfigs.ofBroker(startup, image).describe(),
@@ -161,12 +162,12 @@ final class ConfigDecisions {
         if (after instanceof Outcome.Done<Map<String, String>> done) {
             for (Map.Entry<String, String> entry : done.value().entrySet()) {
                 Optional<String> complaint =
-                        ConfigTable.ofNode(entry.getKey()).flatMap(key -> key.complaint(entry.getValue()));
+                        ConfigTable.findBrokerKey(entry.getKey()).flatMap(key -> key.validationError(entry.getValue()));
                 if (complaint.isPresent()) {
                     return Outcome.refused(Reason.INVALID_REQUEST, complaint.get());
                 }
             }
-            Optional<String> tiered = newlyCompactedInStore(image, done.value());
+            Optional<String> tiered = newlyCompactedTieredTopic(image, done.value());
             if (tiered.isPresent()) {
                 return Outcome.refused(
                         Reason.INVALID_CONFIG,
@@ -182,17 +183,17 @@ final class ConfigDecisions {
      * Returns a topic with data in remote storage whose default cleanup policy these overrides would change to
      * compaction.
      */
-    private Optional<String> newlyCompactedInStore(ClusterImage image, Map<String, String> overrides) {
+    private Optional<String> newlyCompactedTieredTopic(ClusterImage image, Map<String, String> overrides) {
         BrokerConfig now = EffectiveConfigs.ofBroker(startup, image);
         BrokerConfig then = startup.withDynamic(overrides, Map.of());
-        if (TopicConfig.of(now, Map.of()).asksForCompaction()
-                || !TopicConfig.of(then, Map.of()).asksForCompaction()) {
+        if (TopicConfig.of(now, Map.of()).policyIncludesCompact()
+                || !TopicConfig.of(then, Map.of()).policyIncludesCompact()) {
             return Optional.empty();
         }
         return image.topicsByName().values().stream()
                 .filter(topic -> {
                     TopicConfig config = EffectiveConfigs.ofTopic(then, topic);
-                    return config.tier().enabled() && config.asksForCompaction();
+                    return config.tier().enabled() && config.policyIncludesCompact();
                 })
                 .map(TopicRegistration::name)
                 .min(String::compareTo);
@@ -202,7 +203,7 @@ final class ConfigDecisions {
      * Applies the operations to {@code before}. Append and subtract start from the effective value, which may be a
      * default.
      */
-    private static Outcome<Map<String, String>> operate(
+    private static Outcome<Map<String, String>> applyOperations(
             ConfigTable table, Map<String, String> before, List<ConfigValue> effective, AlterConfig command) {
         Map<String, String> after = new HashMap<>(command.replace() ? Map.of() : before);
         Set<String> seen = new HashSet<>();
@@ -228,7 +229,7 @@ final class ConfigDecisions {
             }
             String altered =
                     operation.kind() == ConfigOperation.Kind.SET ? value : listAfter(operation, value, effective);
-            Optional<String> tooLong = WireStrings.tooLong("The new value of " + operation.key(), altered);
+            Optional<String> tooLong = WireStrings.lengthError("The new value of " + operation.key(), altered);
             if (tooLong.isPresent()) {
                 return Outcome.refused(Reason.INVALID_CONFIG, tooLong.get());
             }

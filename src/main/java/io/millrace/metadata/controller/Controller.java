@@ -1,25 +1,25 @@
 package io.millrace.metadata.controller;
 
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.memory.HeapAccount;
+import io.millrace.common.memory.HeapBudget;
+import io.millrace.common.memory.HeapUse;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.PartitionChanged;
 import io.millrace.metadata.MetadataChange.PartitionsAdded;
-import io.millrace.metadata.MetadataChange.ProducerIdsClaimed;
+import io.millrace.metadata.MetadataChange.ProducerIdsAllocated;
 import io.millrace.metadata.MetadataChange.TopicCreated;
 import io.millrace.metadata.MetadataChange.TopicDeleted;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.placement.PartitionAdmission;
 import io.millrace.metadata.controller.placement.PartitionFootprint;
 import io.millrace.metadata.controller.placement.ReplicaLoad;
-import io.millrace.common.OperationError.Reason;
-import io.millrace.common.Outcome;
-import io.millrace.common.TopicId;
-import io.millrace.common.memory.HeapAccount;
-import io.millrace.common.memory.HeapBudget;
-import io.millrace.common.memory.HeapUse;
-import io.millrace.common.config.BrokerConfig;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -71,9 +71,10 @@ public final class Controller {
                 .mapToLong(command -> Math.max(command.assignments().size(), Math.max(command.partitions(), 1)))
                 .sum();
         if (partitions > MAX_PARTITIONS_PER_COMMAND) {
-            return refuseAll(commands, partitions);
+            return rejectAll(commands, partitions);
         }
-        Decision<List<Outcome<TopicCreated>>> decision = inTurn(state, commands, admitted(state, topics::create));
+        Decision<List<Outcome<TopicCreated>>> decision =
+                decideSequentially(state, commands, withAdmission(state, topics::create));
         List<Outcome<TopicRegistration>> reply = decision.reply().stream()
                 .map(outcome -> outcome.map(TopicCreated::topic))
                 .toList();
@@ -97,8 +98,8 @@ public final class Controller {
             Outcome<TopicRegistration> outcome = delete(state.image(), selector, repeated);
             reply.add(outcome);
             if (outcome instanceof Outcome.Done<TopicRegistration> done) {
-                changes.addAll(SoftDeleteDecisions.shelve(state, done.value()));
-                changes.add(new TopicDeleted(done.value().id(), done.value().nodes()));
+                changes.addAll(SoftDeleteDecisions.softDelete(state, done.value()));
+                changes.add(new TopicDeleted(done.value().id(), done.value().replicaBrokers()));
             }
         }
         return new Decision<>(changes, reply);
@@ -110,23 +111,23 @@ public final class Controller {
         long partitions =
                 commands.stream().mapToLong(command -> added(state, command)).sum();
         if (partitions > MAX_PARTITIONS_PER_COMMAND) {
-            return refuseAll(commands, partitions);
+            return rejectAll(commands, partitions);
         }
         Decision<List<Outcome<PartitionsAdded>>> decision =
-                inTurn(state, commands, admitted(state, topics::addPartitions));
+                decideSequentially(state, commands, withAdmission(state, topics::addPartitions));
         return validateOnly ? new Decision<>(List.of(), decision.reply()) : decision;
     }
 
     /** Alters configs. The reply has one outcome per command, in order. */
     public Decision<List<Outcome<MetadataChange>>> alterConfigs(
             ClusterState state, List<AlterConfig> commands, boolean validateOnly) {
-        Decision<List<Outcome<MetadataChange>>> decision = inTurn(state, commands, configs::alter);
+        Decision<List<Outcome<MetadataChange>>> decision = decideSequentially(state, commands, configs::alter);
         return validateOnly ? new Decision<>(List.of(), decision.reply()) : decision;
     }
 
     /** Reassigns partitions. The reply has one outcome per command, in order. */
     public Decision<List<Outcome<PartitionChanged>>> reassign(ClusterState state, List<AlterReassignment> commands) {
-        return inTurn(state, commands, admitted(state, ReassignmentDecisions::alter));
+        return decideSequentially(state, commands, withAdmission(state, ReassignmentDecisions::alter));
     }
 
     /** Restores a deleted topic from tiered storage. */
@@ -139,13 +140,13 @@ public final class Controller {
 
     /** Elects partition leaders. The reply has one outcome per command, in order. */
     public Decision<List<Outcome<PartitionChanged>>> electLeaders(ClusterState state, List<ElectLeader> commands) {
-        return inTurn(state, commands, ReassignmentDecisions::elect);
+        return decideSequentially(state, commands, ReassignmentDecisions::elect);
     }
 
     /** Allocates the next block of producer IDs. The reply is its first ID. */
-    public Decision<Long> claimProducerIds(ClusterState state) {
+    public Decision<Long> allocateProducerIds(ClusterState state) {
         long first = state.nextProducerId();
-        return new Decision<>(List.of(new ProducerIdsClaimed(first + PRODUCER_ID_BLOCK)), first);
+        return new Decision<>(List.of(new ProducerIdsAllocated(first + PRODUCER_ID_BLOCK)), first);
     }
 
     private Outcome<TopicRegistration> delete(ClusterImage image, TopicSelector selector, Set<TopicId> repeated) {
@@ -153,7 +154,7 @@ public final class Controller {
             return Outcome.refused(
                     Reason.TOPIC_DELETION_DISABLED, "Topic deletion is disabled: delete.topic.enable is false.");
         }
-        return selector.find(image).map(topic -> delete(topic, repeated)).orElseGet(() -> unknown(selector));
+        return selector.find(image).map(topic -> delete(topic, repeated)).orElseGet(() -> unknownTopic(selector));
     }
 
     private Outcome<TopicRegistration> delete(TopicRegistration topic, Set<TopicId> repeated) {
@@ -169,7 +170,7 @@ public final class Controller {
                 : Outcome.done(topic);
     }
 
-    private static Outcome<TopicRegistration> unknown(TopicSelector selector) {
+    private static Outcome<TopicRegistration> unknownTopic(TopicSelector selector) {
         if (selector instanceof TopicSelector.ById byId) {
             return Outcome.refused(Reason.UNKNOWN_TOPIC_ID, "Topic ID " + byId.id() + " does not exist.");
         }
@@ -194,14 +195,14 @@ public final class Controller {
      * Wraps a decision so that it also rejects the commands of a request whose new replicas would exceed the brokers'
      * heap limits.
      */
-    private <C, T extends MetadataChange> BiFunction<ClusterImage, C, Outcome<T>> admitted(
+    private <C, T extends MetadataChange> BiFunction<ClusterImage, C, Outcome<T>> withAdmission(
             ClusterState state, BiFunction<ClusterImage, C, Outcome<T>> decide) {
         PartitionAdmission admission = admission(state);
         return (image, command) -> admission.admit(image, decide.apply(image, command), change -> List.of(change));
     }
 
     /** Evaluates each command against the image left by the previous ones. */
-    private static <C, T extends MetadataChange> Decision<List<Outcome<T>>> inTurn(
+    private static <C, T extends MetadataChange> Decision<List<Outcome<T>>> decideSequentially(
             ClusterState state, List<C> commands, BiFunction<ClusterImage, C, Outcome<T>> decide) {
         ClusterState current = state;
         List<MetadataChange> changes = new ArrayList<>();
@@ -217,7 +218,7 @@ public final class Controller {
         return new Decision<>(changes, reply);
     }
 
-    private <T> Decision<List<Outcome<T>>> refuseAll(List<?> commands, long partitions) {
+    private <T> Decision<List<Outcome<T>>> rejectAll(List<?> commands, long partitions) {
         Outcome<T> refused = Outcome.refused(
                 Reason.POLICY_VIOLATION,
                 ("Too many partitions in one request: %d, but the maximum is %d. A broker can host at most %d"
@@ -226,7 +227,7 @@ public final class Controller {
                                 partitions,
                                 MAX_PARTITIONS_PER_COMMAND,
                                 PartitionFootprint.replicasIn(partitionHeap.limitBytes()),
-                                HeapUse.PARTITIONS.setting()));
+                                HeapUse.PARTITIONS.configKey()));
         return new Decision<>(
                 List.of(), commands.stream().map(command -> refused).toList());
     }

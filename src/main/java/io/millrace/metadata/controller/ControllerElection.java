@@ -19,11 +19,11 @@ public final class ControllerElection {
      * @param members the incarnations of the brokers that {@code self} sees as alive
      */
     public static List<MetadataChange> decide(ClusterState state, int self, Map<Integer, UUID> members) {
-        if (state.controllerEpoch() > 0 && able(state, state.image().controllerId(), members)) {
+        if (state.controllerEpoch() > 0 && isEligible(state, state.image().controllerId(), members)) {
             return List.of();
         }
-        boolean first = able(state, self, members)
-                && members.keySet().stream().noneMatch(other -> other < self && able(state, other, members));
+        boolean first = isEligible(state, self, members)
+                && members.keySet().stream().noneMatch(other -> other < self && isEligible(state, other, members));
         return first ? List.of(new ControllerElected(self, state.controllerEpoch() + 1)) : List.of();
     }
 
@@ -32,7 +32,7 @@ public final class ControllerElection {
         return state.controllerEpoch() > 0 && state.image().controllerId() == self;
     }
 
-    private static boolean able(ClusterState state, int node, Map<Integer, UUID> members) {
+    private static boolean isEligible(ClusterState state, int node, Map<Integer, UUID> members) {
         BrokerRegistration broker = state.image().brokers().get(node);
         return broker != null
                 && broker.state() != State.STOPPING

@@ -39,8 +39,8 @@ public final class ControllerTasks {
         List<MetadataChange> changes = new ArrayList<>();
         for (BrokerRegistration broker : state.image().brokers().values()) {
             boolean here = broker.incarnation().equals(members.get(broker.nodeId()));
-            BrokerRegistration changed =
-                    broker.in(nextState(broker.state(), here)).draining(isToDrain(state.image(), broker.nodeId()));
+            BrokerRegistration changed = broker.withState(nextState(broker.state(), here))
+                    .draining(shouldDrain(state.image(), broker.nodeId()));
             if (!changed.equals(broker)) {
                 brokers.put(changed.nodeId(), changed);
                 changes.add(new BrokerRegistered(changed));
@@ -50,13 +50,13 @@ public final class ControllerTasks {
         for (TopicRegistration topic : state.image().topicsById().values()) {
             for (PartitionRegistration partition : topic.partitions()) {
                 elections
-                        .settle(partition)
-                        .or(() -> elections.complete(partition))
+                        .reconcile(partition)
+                        .or(() -> elections.completeReassignment(partition))
                         .ifPresent(changed -> changes.add(new PartitionChanged(topic.id(), changed)));
             }
         }
-        changes.addAll(drainings(state.image(), changes));
-        changes.addAll(abandoned(state));
+        changes.addAll(drainChanges(state.image(), changes));
+        changes.addAll(clearAbandonedDeletions(state));
         return changes;
     }
 
@@ -72,7 +72,7 @@ public final class ControllerTasks {
         };
     }
 
-    private static boolean isToDrain(ClusterImage image, int nodeId) {
+    private static boolean shouldDrain(ClusterImage image, int nodeId) {
         String wish =
                 image.dynamicConfigs().brokers().getOrDefault(nodeId, Map.of()).get(DRAINING_KEY);
         return Boolean.parseBoolean(wish);
@@ -82,13 +82,13 @@ public final class ControllerTasks {
      * Reassigns partitions of draining brokers in batches. Partitions that already have a change in this run wait for
      * the next.
      */
-    private List<MetadataChange> drainings(ClusterImage image, List<MetadataChange> settled) {
+    private List<MetadataChange> drainChanges(ClusterImage image, List<MetadataChange> settled) {
         boolean any = image.brokers().values().stream().anyMatch(BrokerRegistration::draining);
         return any && settled.isEmpty() ? new DrainPlan(image).next(MAX_DRAINING_PARTITIONS) : List.of();
     }
 
     /** Stops tracking deleted topics for brokers that have left the cluster. */
-    private static List<MetadataChange> abandoned(ClusterState state) {
+    private static List<MetadataChange> clearAbandonedDeletions(ClusterState state) {
         List<MetadataChange> cleared = new ArrayList<>();
         state.deletedTopics()
                 .forEach((id, holders) -> holders.stream()
@@ -113,7 +113,7 @@ public final class ControllerTasks {
                 if (partition.leader() != node) {
                     List<PartitionChanged> wrong = elsewhere.computeIfAbsent(node, first -> new ArrayList<>());
                     elections
-                            .preferably(partition)
+                            .electPreferred(partition)
                             .ifPresent(changed -> wrong.add(new PartitionChanged(topic.id(), changed)));
                 }
             }

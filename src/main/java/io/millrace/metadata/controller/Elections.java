@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /**
  * Derives a partition's leader and ISR from the broker states. Immutable.
  *
- * <p>Leaders are elected from the ISR, except by {@link #uncleanly}. An inactive broker is removed from an ISR as long
+ * <p>Leaders are elected from the ISR, except by {@link #electUnclean}. An inactive broker is removed from an ISR as long
  * as an active member remains. If none does, the ISR is left unchanged, since any of its members may be the one that
  * returns.
  */
@@ -23,29 +23,29 @@ final class Elections {
     }
 
     /** Returns the partition as the broker states require it; empty if no change is needed. */
-    Optional<PartitionRegistration> settle(PartitionRegistration partition) {
+    Optional<PartitionRegistration> reconcile(PartitionRegistration partition) {
         List<Integer> active = partition.isr().stream().filter(this::active).toList();
         if (active.isEmpty()) {
             return partition.hasLeader()
-                    ? Optional.of(partition.ledBy(PartitionRegistration.NO_LEADER, partition.isr()))
+                    ? Optional.of(partition.withLeader(PartitionRegistration.NO_LEADER, partition.isr()))
                     : Optional.empty();
         }
         int best = best(partition, active);
         boolean stays = active.contains(partition.leader()) && (!draining(partition.leader()) || draining(best));
         if (!stays) {
-            return Optional.of(partition.ledBy(best, active));
+            return Optional.of(partition.withLeader(best, active));
         }
         return active.equals(partition.isr()) ? Optional.empty() : Optional.of(partition.withIsr(active));
     }
 
     /** Chooses the leader among the given in-sync replicas; no leader if none of them is active. */
-    int next(PartitionRegistration partition, List<Integer> inSync) {
+    int chooseLeader(PartitionRegistration partition, List<Integer> inSync) {
         List<Integer> active = inSync.stream().filter(this::active).toList();
         return active.isEmpty() ? PartitionRegistration.NO_LEADER : best(partition, active);
     }
 
     /** Returns the partition with its reassignment completed; empty until the new replicas have caught up. */
-    Optional<PartitionRegistration> complete(PartitionRegistration partition) {
+    Optional<PartitionRegistration> completeReassignment(PartitionRegistration partition) {
         List<Integer> isr = partition.isr().stream()
                 .filter(node -> !partition.removing().contains(node))
                 .toList();
@@ -57,39 +57,40 @@ final class Elections {
             return Optional.empty();
         }
         int leader = isr.contains(partition.leader()) ? partition.leader() : best(partition, isr);
-        return Optional.of(partition.on(partition.targetReplicas(), isr, leader, List.of(), List.of()));
+        return Optional.of(partition.withReplicas(partition.targetReplicas(), isr, leader, List.of(), List.of()));
     }
 
     /** Elects the preferred replica; empty if it already leads or is not eligible. */
-    Optional<PartitionRegistration> preferably(PartitionRegistration partition) {
+    Optional<PartitionRegistration> electPreferred(PartitionRegistration partition) {
         int preferred = partition.targetReplicas().get(0);
         boolean able = partition.leader() != preferred
                 && partition.isr().contains(preferred)
                 && active(preferred)
                 && !draining(preferred);
-        return able ? Optional.of(partition.ledBy(preferred, partition.isr())) : Optional.empty();
+        return able ? Optional.of(partition.withLeader(preferred, partition.isr())) : Optional.empty();
     }
 
     /** Elects an out-of-sync replica, which loses records; empty if no replica is active. */
-    Optional<PartitionRegistration> uncleanly(PartitionRegistration partition) {
-        return inOrder(partition)
+    Optional<PartitionRegistration> electUnclean(PartitionRegistration partition) {
+        return preferenceOrder(partition)
                 .filter(this::active)
                 .findFirst()
-                .map(survivor -> partition.ledBy(survivor, List.of(survivor)));
+                .map(survivor -> partition.withLeader(survivor, List.of(survivor)));
     }
 
-    private static Stream<Integer> inOrder(PartitionRegistration partition) {
+    private static Stream<Integer> preferenceOrder(PartitionRegistration partition) {
         return Stream.concat(partition.targetReplicas().stream(), partition.replicas().stream());
     }
 
     /** Returns the first candidate in preference order, choosing a draining broker only if all are draining. */
     private int best(PartitionRegistration partition, List<Integer> candidates) {
         Predicate<Integer> stays = node -> !draining(node);
-        return inOrder(partition)
+        return preferenceOrder(partition)
                 .filter(candidates::contains)
                 .filter(stays)
                 .findFirst()
-                .or(() -> inOrder(partition).filter(candidates::contains).findFirst())
+                .or(() ->
+                        preferenceOrder(partition).filter(candidates::contains).findFirst())
                 .orElseGet(() -> candidates.get(0));
     }
 

@@ -1,11 +1,11 @@
 package io.millrace.metadata.controller;
 
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
 import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
-import io.millrace.metadata.MetadataChange.LevelRaised;
-import io.millrace.common.OperationError.Reason;
-import io.millrace.common.Outcome;
+import io.millrace.metadata.MetadataChange.FeatureLevelRaised;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,14 +28,14 @@ public final class FeatureLevelDecisions {
     public static List<MetadataChange> raise(ClusterState state, Map<Integer, Integer> followed) {
         int all = followed.values().stream().mapToInt(Integer::intValue).min().orElse(0);
         boolean complete = followed.keySet().containsAll(state.image().brokers().keySet());
-        return complete && all >= ChangeKind.LEVEL.number() && all > state.level()
-                ? List.of(new LevelRaised(all))
+        return complete && all >= ChangeKind.LEVEL.number() && all > state.featureLevel()
+                ? List.of(new FeatureLevelRaised(all))
                 : List.of();
     }
 
     /** Returns a no-op change. Committing it proves that the state it was computed from was the latest. */
-    public static MetadataChange confirm(ClusterState state) {
-        return new LevelRaised(state.level());
+    public static MetadataChange noOpChange(ClusterState state) {
+        return new FeatureLevelRaised(state.featureLevel());
     }
 
     /**
@@ -44,30 +44,30 @@ public final class FeatureLevelDecisions {
      */
     public static Outcome<List<MetadataChange>> admit(
             ClusterState state, List<MetadataChange> changes, Map<Integer, Integer> followed) {
-        Optional<ChangeKind> unknown = firstUnknown(state, changes);
+        Optional<ChangeKind> unknown = firstUnsupported(state, changes);
         if (unknown.isEmpty()) {
             return Outcome.done(changes);
         }
         List<MetadataChange> behindLevel = new ArrayList<>(raise(state, followed));
         if (!behindLevel.isEmpty()
-                && firstUnknown(state.apply(behindLevel), changes).isEmpty()) {
+                && firstUnsupported(state.apply(behindLevel), changes).isEmpty()) {
             behindLevel.addAll(changes);
             return Outcome.done(behindLevel);
         }
-        return Outcome.refused(Reason.UNSUPPORTED_VERSION, sentence(state, unknown.get(), followed));
+        return Outcome.refused(Reason.UNSUPPORTED_VERSION, errorMessage(state, unknown.get(), followed));
     }
 
     /** A level increase needs no check itself, because it is made only if all brokers support it. */
-    private static Optional<ChangeKind> firstUnknown(ClusterState state, List<MetadataChange> changes) {
+    private static Optional<ChangeKind> firstUnsupported(ClusterState state, List<MetadataChange> changes) {
         return changes.stream()
-                .filter(change -> !(change instanceof LevelRaised))
+                .filter(change -> !(change instanceof FeatureLevelRaised))
                 .map(MetadataChange::kind)
                 .distinct()
-                .filter(kind -> !state.isFollowed(kind))
+                .filter(kind -> !state.isSupported(kind))
                 .findFirst();
     }
 
-    private static String sentence(ClusterState state, ChangeKind kind, Map<Integer, Integer> followed) {
+    private static String errorMessage(ClusterState state, ChangeKind kind, Map<Integer, Integer> followed) {
         List<Integer> older = followed.entrySet().stream()
                 .filter(member -> member.getValue() < kind.number())
                 .map(Map.Entry::getKey)

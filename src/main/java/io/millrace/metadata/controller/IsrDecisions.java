@@ -1,14 +1,14 @@
 package io.millrace.metadata.controller;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.TopicId;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.PartitionChanged;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.OperationError;
-import io.millrace.common.OperationError.Reason;
-import io.millrace.common.TopicId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -25,11 +25,11 @@ public final class IsrDecisions {
         Optional<PartitionRegistration> found =
                 state.image().topic(proposal.topicId()).flatMap(topic -> topic.partition(proposal.partition()));
         if (found.isEmpty()) {
-            return refuse(Reason.UNKNOWN_TOPIC_OR_PARTITION, "the partition was deleted");
+            return reject(Reason.UNKNOWN_TOPIC_OR_PARTITION, "the partition was deleted");
         }
         PartitionRegistration current = found.get();
         List<Integer> isr = proposal.isr().stream().map(IsrMember::nodeId).toList();
-        if (isRepetition(proposal, current, isr)) {
+        if (isRetry(proposal, current, isr)) {
             return unchanged(new IsrOutcome.Accepted(current));
         }
         if (current.leader() != proposal.leader()
@@ -38,12 +38,12 @@ public final class IsrDecisions {
             return unchanged(new IsrOutcome.Stale(current));
         }
         if (!isr.contains(proposal.leader()) || new HashSet<>(isr).size() != isr.size()) {
-            return refuse(Reason.INVALID_REQUEST, "the ISR must include the leader and must not contain duplicates");
+            return reject(Reason.INVALID_REQUEST, "the ISR must include the leader and must not contain duplicates");
         }
         for (IsrMember member : proposal.isr()) {
-            Optional<String> complaint = complaint(state.image().brokers(), current, member);
+            Optional<String> complaint = ineligibilityReason(state.image().brokers(), current, member);
             if (complaint.isPresent()) {
-                return refuse(Reason.INELIGIBLE_REPLICA, complaint.get());
+                return reject(Reason.INELIGIBLE_REPLICA, complaint.get());
             }
         }
         PartitionRegistration changed = current.withIsr(isr);
@@ -59,7 +59,7 @@ public final class IsrDecisions {
      *
      * @param lost tests whether the broker lost records of a topic's partition
      */
-    public static Decision<Boolean> withdraw(
+    public static Decision<Boolean> removeFromIsr(
             ClusterState state, int nodeId, BiPredicate<TopicRegistration, Integer> lost) {
         Elections elections = new Elections(state.image().brokers());
         List<MetadataChange> changes = new ArrayList<>();
@@ -69,28 +69,30 @@ public final class IsrDecisions {
                         partition.isr().stream().filter(node -> node != nodeId).toList();
                 boolean inSync = others.size() < partition.isr().size();
                 if (inSync && !others.isEmpty() && lost.test(topic, partition.partition())) {
-                    int leader = partition.leader() == nodeId ? elections.next(partition, others) : partition.leader();
-                    changes.add(new PartitionChanged(topic.id(), partition.ledBy(leader, others)));
+                    int leader = partition.leader() == nodeId
+                            ? elections.chooseLeader(partition, others)
+                            : partition.leader();
+                    changes.add(new PartitionChanged(topic.id(), partition.withLeader(leader, others)));
                 }
             }
         }
         return new Decision<>(changes, !changes.isEmpty());
     }
 
-    /** Like {@link #withdraw(ClusterState, int, BiPredicate)}, for one partition. */
-    public static Decision<Boolean> withdraw(ClusterState state, int nodeId, TopicId topicId, int partition) {
-        return withdraw(state, nodeId, (topic, number) -> topic.id().equals(topicId) && number == partition);
+    /** Like {@link #removeFromIsr(ClusterState, int, BiPredicate)}, for one partition. */
+    public static Decision<Boolean> removeFromIsr(ClusterState state, int nodeId, TopicId topicId, int partition) {
+        return removeFromIsr(state, nodeId, (topic, number) -> topic.id().equals(topicId) && number == partition);
     }
 
     /** Returns whether this is a retry of a proposal that has already been committed. */
-    private static boolean isRepetition(IsrProposal proposal, PartitionRegistration current, List<Integer> isr) {
+    private static boolean isRetry(IsrProposal proposal, PartitionRegistration current, List<Integer> isr) {
         return current.leader() == proposal.leader()
                 && current.leaderEpoch() == proposal.leaderEpoch()
                 && current.partitionEpoch() == proposal.partitionEpoch() + 1
                 && current.isr().equals(isr);
     }
 
-    private static Optional<String> complaint(
+    private static Optional<String> ineligibilityReason(
             Map<Integer, BrokerRegistration> brokers, PartitionRegistration partition, IsrMember member) {
         int node = member.nodeId();
         BrokerRegistration broker = brokers.get(node);
@@ -114,7 +116,7 @@ public final class IsrDecisions {
         return new Decision<>(List.of(), outcome);
     }
 
-    private static Decision<IsrOutcome> refuse(Reason reason, String message) {
-        return unchanged(new IsrOutcome.Refused(new OperationError(reason, message)));
+    private static Decision<IsrOutcome> reject(Reason reason, String message) {
+        return unchanged(new IsrOutcome.Rejected(new OperationError(reason, message)));
     }
 }

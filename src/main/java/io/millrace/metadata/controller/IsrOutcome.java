@@ -1,7 +1,7 @@
 package io.millrace.metadata.controller;
 
-import io.millrace.metadata.PartitionRegistration;
 import io.millrace.common.OperationError;
+import io.millrace.metadata.PartitionRegistration;
 
 /** The result of an {@link IsrProposal}. Immutable. */
 public sealed interface IsrOutcome {
@@ -18,5 +18,5 @@ public sealed interface IsrOutcome {
      * This call changed nothing: a proposed member is fenced, has restarted or is no longer a replica, the partition
      * was deleted, or the proposal cannot be processed now.
      */
-    record Refused(OperationError refusal) implements IsrOutcome {}
+    record Rejected(OperationError error) implements IsrOutcome {}
 }

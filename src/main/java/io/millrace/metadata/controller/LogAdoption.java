@@ -1,5 +1,6 @@
 package io.millrace.metadata.controller;
 
+import io.millrace.common.TopicId;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.InternalTopics;
@@ -10,7 +11,6 @@ import io.millrace.metadata.MetadataChange.TopicCreated;
 import io.millrace.metadata.MetadataChange.TopicDeleted;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.TopicId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -62,7 +62,7 @@ public final class LogAdoption {
         Map<String, List<FoundLog>> byTopic = new TreeMap<>();
         for (FoundLog log : found) {
             stillThere.add(log.topicId());
-            if (isOfATopic(state, log.topicId(), log.topic())) {
+            if (belongsToKnownTopic(state, log.topicId(), log.topic())) {
                 byTopic.computeIfAbsent(log.topic(), name -> new ArrayList<>()).add(log);
             }
         }
@@ -86,7 +86,7 @@ public final class LogAdoption {
     public static Decision<List<String>> leaveStrays(ClusterState state, List<FoundLog> found, int nodeId) {
         Map<TopicId, String> strays = new HashMap<>();
         for (FoundLog log : found) {
-            if (isOfATopic(state, log.topicId(), log.topic())
+            if (belongsToKnownTopic(state, log.topicId(), log.topic())
                     && !log.topicId().equals(TopicId.ZERO)
                     && state.image().topic(log.topicId()).isEmpty()) {
                 strays.put(log.topicId(), log.topic());
@@ -100,21 +100,21 @@ public final class LogAdoption {
     }
 
     /** Returns the safe configs for a topic whose real configs are unknown. */
-    private static Map<String, String> untilKnown(String topic) {
-        return InternalTopics.contains(topic) && !InternalTopics.keepsAll(topic) ? KEEP_LATEST : KEEP_ALL;
+    private static Map<String, String> safeConfigs(String topic) {
+        return InternalTopics.contains(topic) && !InternalTopics.retainsAllRecords(topic) ? KEEP_LATEST : KEEP_ALL;
     }
 
     /**
      * Returns whether the topic was adopted without its configs, by this or an older version, and has not been
      * configured since.
      */
-    public static boolean lacksSettings(TopicRegistration topic) {
+    public static boolean lacksConfigs(TopicRegistration topic) {
         return topic.overrides().isEmpty()
-                || topic.overrides().equals(untilKnown(topic.name()))
+                || topic.overrides().equals(safeConfigs(topic.name()))
                 || (InternalTopics.contains(topic.name()) && topic.overrides().equals(KEEP_LATEST));
     }
 
-    private static boolean isOfATopic(ClusterState state, TopicId id, String topic) {
+    private static boolean belongsToKnownTopic(ClusterState state, TopicId id, String topic) {
         return !state.deletedTopics().containsKey(id) && !topic.equals(KAFKA_METADATA_LOG);
     }
 
@@ -126,7 +126,7 @@ public final class LogAdoption {
         if (known == null) {
             TopicId adoptedId = id.equals(TopicId.ZERO) ? freshIds.get() : id;
             return List.of(new TopicCreated(
-                    new TopicRegistration(adoptedId, name, untilKnown(name), partitions(0, count, nodeId, logs))));
+                    new TopicRegistration(adoptedId, name, safeConfigs(name), partitions(0, count, nodeId, logs))));
         }
         int present = known.partitions().size();
         boolean same = id.equals(known.id()) || id.equals(TopicId.ZERO);

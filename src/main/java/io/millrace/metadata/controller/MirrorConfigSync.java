@@ -1,14 +1,14 @@
 package io.millrace.metadata.controller;
 
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.GroupOverrides;
+import io.millrace.common.config.TopicConfig;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.GroupConfigChanged;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.config.BrokerConfig;
-import io.millrace.common.config.GroupOverrides;
-import io.millrace.common.config.TopicConfig;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,10 +27,11 @@ import java.util.function.Function;
  */
 public final class MirrorConfigSync {
     /** Always synced, because otherwise the mirror would accept or retain different records than the source. */
-    private static final Set<String> ALWAYS = Set.of("max.message.bytes", "cleanup.policy", "message.timestamp.type");
+    private static final Set<String> ALWAYS_SYNCED =
+            Set.of("max.message.bytes", "cleanup.policy", "message.timestamp.type");
 
     /** Never synced, because they refer to the source's brokers. */
-    private static final Set<String> NEVER =
+    private static final Set<String> NEVER_SYNCED =
             Set.of("leader.replication.throttled.replicas", "follower.replication.throttled.replicas");
 
     private final BrokerConfig startup;
@@ -39,12 +40,12 @@ public final class MirrorConfigSync {
         this.startup = startup;
     }
 
-    Map<String, String> atFirst(ClusterImage image, SourceTopic topic) {
-        return with(image, Map.of(), topic, topic.settings().keySet());
+    Map<String, String> initialConfigs(ClusterImage image, SourceTopic topic) {
+        return with(image, Map.of(), topic, topic.configs().keySet());
     }
 
-    Map<String, String> later(ClusterImage image, TopicRegistration here, SourceTopic topic) {
-        Set<String> follow = new TreeSet<>(ALWAYS);
+    Map<String, String> syncedConfigs(ClusterImage image, TopicRegistration here, SourceTopic topic) {
+        Set<String> follow = new TreeSet<>(ALWAYS_SYNCED);
         follow.addAll(topic.changed());
         return with(image, here.overrides(), topic, follow);
     }
@@ -57,8 +58,8 @@ public final class MirrorConfigSync {
         Map<String, String> after = new HashMap<>(before);
         Map<String, String> wanted = new TreeMap<>();
         for (String name : names) {
-            String value = topic.settings().get(name);
-            if (value == null || NEVER.contains(name) || !defaults.containsKey(name)) {
+            String value = topic.configs().get(name);
+            if (value == null || NEVER_SYNCED.contains(name) || !defaults.containsKey(name)) {
                 continue;
             }
             if (Optional.of(value).equals(defaults.get(name))) {
@@ -67,7 +68,7 @@ public final class MirrorConfigSync {
                 wanted.put(name, value);
             }
         }
-        putValid(after, wanted, overrides -> TopicConfig.complaint(broker, overrides));
+        putValid(after, wanted, overrides -> TopicConfig.validationError(broker, overrides));
         return after;
     }
 
@@ -115,24 +116,24 @@ public final class MirrorConfigSync {
      */
     public List<String> unsupported(ClusterImage image, SourceTopic topic, Set<String> explicit) {
         BrokerConfig broker = EffectiveConfigs.ofBroker(startup, image);
-        Map<String, String> overrides = atFirst(image, topic);
+        Map<String, String> overrides = initialConfigs(image, topic);
         Map<String, Optional<String>> applied = effective(broker, overrides);
         List<String> unsupported = new ArrayList<>();
-        new TreeMap<>(topic.settings()).forEach((name, value) -> {
-            if (NEVER.contains(name) || !applied.containsKey(name)) {
+        new TreeMap<>(topic.configs()).forEach((name, value) -> {
+            if (NEVER_SYNCED.contains(name) || !applied.containsKey(name)) {
                 if (explicit.contains(name) && !value.isEmpty()) {
                     unsupported.add("%s=%s (%s)"
                             .formatted(
                                     name,
                                     value,
-                                    NEVER.contains(name)
+                                    NEVER_SYNCED.contains(name)
                                             ? "refers to brokers of the source cluster"
                                             : "not supported by Millrace"));
                 }
             } else if (!overrides.containsKey(name) && !Optional.of(value).equals(applied.get(name))) {
                 Map<String, String> tried = new HashMap<>(overrides);
                 tried.put(name, value);
-                TopicConfig.complaint(broker, tried)
+                TopicConfig.validationError(broker, tried)
                         .ifPresent(error -> unsupported.add("%s=%s (%s)".formatted(name, value, error)));
             }
         });
@@ -143,22 +144,22 @@ public final class MirrorConfigSync {
     public List<String> differences(ClusterImage image, TopicRegistration here, SourceTopic topic) {
         BrokerConfig broker = EffectiveConfigs.ofBroker(startup, image);
         Map<String, Optional<String>> actual = effective(broker, here.overrides());
-        Map<String, Optional<String>> expected = effective(broker, atFirst(image, topic));
-        return topic.settings().keySet().stream()
-                .filter(name -> !NEVER.contains(name) && !Objects.equals(actual.get(name), expected.get(name)))
+        Map<String, Optional<String>> expected = effective(broker, initialConfigs(image, topic));
+        return topic.configs().keySet().stream()
+                .filter(name -> !NEVER_SYNCED.contains(name) && !Objects.equals(actual.get(name), expected.get(name)))
                 .sorted()
                 .map(name -> "%s is %s in this cluster and %s in the source cluster"
                         .formatted(
                                 name,
                                 actual.getOrDefault(name, Optional.empty()).orElse("not set"),
-                                topic.settings().get(name)))
+                                topic.configs().get(name)))
                 .toList();
     }
 
     /** The configs of a source group that cannot be applied here, with the validation error of each. */
-    public Map<String, String> unsupportedOfGroup(ClusterImage image, Map<String, String> configs) {
+    public Map<String, String> unsupportedGroupConfigs(ClusterImage image, Map<String, String> configs) {
         BrokerConfig broker = EffectiveConfigs.ofBroker(startup, image);
-        return putValid(new HashMap<>(), configs, overrides -> GroupOverrides.complaint(broker, overrides));
+        return putValid(new HashMap<>(), configs, overrides -> GroupOverrides.validationError(broker, overrides));
     }
 
     /**
@@ -175,8 +176,9 @@ public final class MirrorConfigSync {
             Map<String, String> before = state.image().dynamicConfigs().groups().getOrDefault(group, Map.of());
             Map<String, String> after = new HashMap<>(before);
             after.keySet().removeIf(name -> obsolete.test(group, name));
-            putValid(after, configs, overrides -> GroupOverrides.complaint(broker, overrides));
-            if (!after.equals(before) && GroupOverrides.complaint(broker, after).isEmpty()) {
+            putValid(after, configs, overrides -> GroupOverrides.validationError(broker, overrides));
+            if (!after.equals(before)
+                    && GroupOverrides.validationError(broker, after).isEmpty()) {
                 changes.add(new GroupConfigChanged(group, after));
             }
         });

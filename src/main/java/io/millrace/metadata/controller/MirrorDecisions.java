@@ -1,5 +1,11 @@
 package io.millrace.metadata.controller;
 
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.memory.HeapAccount;
+import io.millrace.common.memory.HeapBudget;
+import io.millrace.common.memory.HeapUse;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
@@ -17,12 +23,6 @@ import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.placement.PartitionAdmission;
 import io.millrace.metadata.controller.placement.ReplicaLoad;
 import io.millrace.metadata.controller.placement.ReplicaPlacement;
-import io.millrace.common.OperationError.Reason;
-import io.millrace.common.Outcome;
-import io.millrace.common.memory.HeapAccount;
-import io.millrace.common.memory.HeapBudget;
-import io.millrace.common.memory.HeapUse;
-import io.millrace.common.config.BrokerConfig;
 import io.millrace.security.access.AclEntry;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -42,14 +42,14 @@ public final class MirrorDecisions {
      * The leader epoch increase on promotion. If the source stays alive, its later epochs remain lower, so records from
      * the two clusters cannot be confused.
      */
-    public static final int TERMS_APART = MirrorTopic.EPOCH_GAP;
+    public static final int PROMOTION_EPOCH_GAP = MirrorTopic.EPOCH_GAP;
 
     /** Limits the length so that the name fits into messages about the link. */
     private static final Pattern LINK_NAME = Pattern.compile("[a-zA-Z0-9._-]{1,100}");
 
     private static final int PRODUCER_ID_SPACES = 1 << 22;
 
-    private final MirrorConfigSync settings;
+    private final MirrorConfigSync configSync;
     private final HeapAccount partitionHeap;
     private final int nodeId;
 
@@ -61,11 +61,11 @@ public final class MirrorDecisions {
     public MirrorDecisions(BrokerConfig startup, HeapBudget heap) {
         this.partitionHeap = heap.account(HeapUse.PARTITIONS);
         this.nodeId = startup.nodeId();
-        this.settings = new MirrorConfigSync(startup);
+        this.configSync = new MirrorConfigSync(startup);
     }
 
-    public MirrorConfigSync settings() {
-        return settings;
+    public MirrorConfigSync configSync() {
+        return configSync;
     }
 
     /** Creates a link, or changes its source and filters. */
@@ -87,15 +87,16 @@ public final class MirrorDecisions {
             ClusterState state, String name, UnaryOperator<MirrorLink> change) {
         MirrorLink before = state.image().mirrors().links().get(name);
         if (before == null) {
-            return refuse(Reason.INVALID_REQUEST, "Link '" + name + "' does not exist.");
+            return reject(Reason.INVALID_REQUEST, "Link '" + name + "' does not exist.");
         }
         MirrorLink after = change.apply(before);
-        Optional<String> dropped = following(state.image(), name).stream()
+        Optional<String> dropped = mirroringTopics(state.image(), name).stream()
                 .map(TopicRegistration::name)
-                .filter(topic -> before.topics().takes(topic) && !after.topics().takes(topic))
+                .filter(topic ->
+                        before.topics().matches(topic) && !after.topics().matches(topic))
                 .findFirst();
         return dropped.isPresent()
-                ? refuse(
+                ? reject(
                         Reason.POLICY_VIOLATION,
                         "The new topic filter excludes %s, which the link '%s' is mirroring. Promote or delete that topic first."
                                 .formatted(dropped.get(), name))
@@ -104,17 +105,17 @@ public final class MirrorDecisions {
 
     private static Decision<Outcome<MirrorLink>> store(ClusterState state, MirrorLink wanted) {
         if (!LINK_NAME.matcher(wanted.name()).matches()) {
-            return refuse(
+            return reject(
                     Reason.INVALID_REQUEST,
                     "Link name '" + wanted.name()
                             + "' is invalid: it must consist of 1 to 100 letters, digits, '.', '_' and '-'.");
         }
         Optional<String> complaint = wanted.topics()
-                .complaint()
-                .or(() -> wanted.groups().complaint())
+                .validationError()
+                .or(() -> wanted.groups().validationError())
                 .or(() -> ownAddress(state, wanted));
         if (complaint.isPresent()) {
-            return refuse(Reason.INVALID_REQUEST, complaint.get());
+            return reject(Reason.INVALID_REQUEST, complaint.get());
         }
         MirrorLink before = state.image().mirrors().links().get(wanted.name());
         return new Decision<>(
@@ -157,24 +158,24 @@ public final class MirrorDecisions {
 
     /** Chooses a producer ID range such that local producers never get an ID that appears in mirrored records. */
     private static long producerIds(ClusterState state, RandomGenerator random) {
-        long space = state.nextProducerId() / MirrorLink.OWN_PRODUCER_IDS;
+        long space = state.nextProducerId() / MirrorLink.PRODUCER_ID_RANGE_SIZE;
         long chosen = space > 0 ? space : 1 + random.nextInt(PRODUCER_ID_SPACES - 1);
-        return chosen * MirrorLink.OWN_PRODUCER_IDS;
+        return chosen * MirrorLink.PRODUCER_ID_RANGE_SIZE;
     }
 
     /** Deletes a link that no longer mirrors any topic. */
     public Decision<Outcome<MirrorLink>> unlink(ClusterState state, String name) {
         MirrorLink link = state.image().mirrors().links().get(name);
         if (link == null) {
-            return refuse(Reason.INVALID_REQUEST, "Link '" + name + "' does not exist.");
+            return reject(Reason.INVALID_REQUEST, "Link '" + name + "' does not exist.");
         }
-        List<String> following = following(state.image(), name).stream()
+        List<String> following = mirroringTopics(state.image(), name).stream()
                 .map(TopicRegistration::name)
                 .sorted()
                 .toList();
         return following.isEmpty()
                 ? new Decision<>(List.of(new MirrorUnlinked(name)), Outcome.done(link))
-                : refuse(
+                : reject(
                         Reason.POLICY_VIOLATION,
                         ("Link '%s' still has mirror topics (%d, including %s). Promote them with 'millrace mirror"
                                         + " promote' or delete them first.")
@@ -182,10 +183,10 @@ public final class MirrorDecisions {
     }
 
     /** Returns the topics that currently replicate through the link. */
-    public static List<TopicRegistration> following(ClusterImage image, String link) {
+    public static List<TopicRegistration> mirroringTopics(ClusterImage image, String link) {
         return image.mirrors().topics().entrySet().stream()
                 .filter(entry ->
-                        entry.getValue().follows() && entry.getValue().link().equals(link))
+                        entry.getValue().mirroring() && entry.getValue().link().equals(link))
                 .flatMap(entry -> image.topic(entry.getKey()).stream())
                 .toList();
     }
@@ -218,7 +219,7 @@ public final class MirrorDecisions {
     }
 
     /** Returns why a topic is intentionally not mirrored: it was promoted, or deleted locally. */
-    public static Optional<String> staysAway(ClusterImage image, String link, SourceTopic topic) {
+    public static Optional<String> skipReason(ClusterImage image, String link, SourceTopic topic) {
         if (image.topic(topic.id()).isPresent()) {
             return image.mirrors().sourceOf(topic.id()).isPresent()
                     ? Optional.empty()
@@ -238,18 +239,18 @@ public final class MirrorDecisions {
         MirrorTopic known = image.mirrors().topics().get(topic.id());
         TopicRegistration here = image.topicsByName().get(topic.name());
         if (here != null && !here.id().equals(topic.id())) {
-            return Outcome.refused(Reason.TOPIC_ALREADY_EXISTS, anotherIsHere(image, link, here));
+            return Outcome.refused(Reason.TOPIC_ALREADY_EXISTS, nameConflictMessage(image, link, here));
         }
-        if (known != null && known.follows() && here != null) {
+        if (known != null && known.mirroring() && here != null) {
             return known.link().equals(link)
-                    ? followChanges(image, here, topic)
+                    ? syncWithSource(image, here, topic)
                     : Outcome.refused(
                             Reason.TOPIC_ALREADY_EXISTS,
                             topic.name() + " is already mirrored by link '" + known.link() + "'.");
         }
         if (here != null) {
             return existing
-                    ? turn(image, link, here, topic)
+                    ? convertToMirror(image, link, here, topic)
                     : Outcome.done(List.of()); // Promoted, so no longer a mirror.
         }
         return known != null && known.link().equals(link) && !existing
@@ -257,7 +258,7 @@ public final class MirrorDecisions {
                 : create(image, link, topic);
     }
 
-    private static String anotherIsHere(ClusterImage image, String link, TopicRegistration here) {
+    private static String nameConflictMessage(ClusterImage image, String link, TopicRegistration here) {
         return image.mirrors()
                 .sourceOf(here.id())
                 .filter(source -> source.name().equals(link))
@@ -271,7 +272,7 @@ public final class MirrorDecisions {
     }
 
     private Outcome<List<MetadataChange>> create(ClusterImage image, String link, SourceTopic topic) {
-        Optional<String> badName = TopicNames.complaint(topic.name());
+        Optional<String> badName = TopicNames.validationError(topic.name());
         if (badName.isPresent()) {
             return Outcome.refused(Reason.INVALID_TOPIC, badName.get());
         }
@@ -283,14 +284,14 @@ public final class MirrorDecisions {
                 .place(topic.name(), 0, topic.partitions(), replicas)
                 .map(partitions -> List.of(
                         new TopicCreated(new TopicRegistration(
-                                topic.id(), topic.name(), settings.atFirst(image, topic), partitions)),
+                                topic.id(), topic.name(), configSync.initialConfigs(image, topic), partitions)),
                         new MirrorTopicChanged(topic.id(), new MirrorTopic(link, true))));
     }
 
     /** Turns a local topic into a mirror of the source, starting with its next leader epoch. */
-    private Outcome<List<MetadataChange>> turn(
+    private Outcome<List<MetadataChange>> convertToMirror(
             ClusterImage image, String link, TopicRegistration here, SourceTopic topic) {
-        if (topic.settings().containsKey(MirrorLink.SETTING)) {
+        if (topic.configs().containsKey(MirrorLink.TOPIC_CONFIG_KEY)) {
             return Outcome.refused(
                     Reason.POLICY_VIOLATION,
                     ("%s is also a mirror topic in the source cluster, so it would be read-only in both clusters."
@@ -298,7 +299,7 @@ public final class MirrorDecisions {
                             .formatted(here.name(), here.name()));
         }
         boolean stored = here.partitions().stream()
-                .flatMap(partition -> image.tier(here.id(), partition.partition()).stream())
+                .flatMap(partition -> image.remoteLogRange(here.id(), partition.partition()).stream())
                 .anyMatch(mark -> !mark.isEmpty());
         if (stored) {
             return Outcome.refused(
@@ -318,21 +319,22 @@ public final class MirrorDecisions {
         List<MetadataChange> changes = new ArrayList<>();
         changes.add(new MirrorTopicChanged(here.id(), new MirrorTopic(link, true)));
         here.partitions()
-                .forEach(partition ->
-                        changes.add(new PartitionChanged(here.id(), partition.behindEpoch(partition.leaderEpoch()))));
-        if (!topic.settings().isEmpty()) {
-            changes.add(new TopicConfigChanged(here.id(), settings.atFirst(image, topic)));
+                .forEach(partition -> changes.add(
+                        new PartitionChanged(here.id(), partition.withEpochAfter(partition.leaderEpoch()))));
+        if (!topic.configs().isEmpty()) {
+            changes.add(new TopicConfigChanged(here.id(), configSync.initialConfigs(image, topic)));
         }
-        Outcome<List<MetadataChange>> more = morePartitions(image, here, topic.partitions());
+        Outcome<List<MetadataChange>> more = addPartitions(image, here, topic.partitions());
         return more.map(added -> {
             changes.addAll(added);
             return changes;
         });
     }
 
-    private Outcome<List<MetadataChange>> followChanges(ClusterImage image, TopicRegistration here, SourceTopic topic) {
-        Map<String, String> overrides = settings.later(image, here, topic);
-        return morePartitions(image, here, topic.partitions()).map(added -> {
+    private Outcome<List<MetadataChange>> syncWithSource(
+            ClusterImage image, TopicRegistration here, SourceTopic topic) {
+        Map<String, String> overrides = configSync.syncedConfigs(image, here, topic);
+        return addPartitions(image, here, topic.partitions()).map(added -> {
             List<MetadataChange> changes = new ArrayList<>(added);
             if (!overrides.equals(here.overrides())) {
                 changes.add(new TopicConfigChanged(here.id(), overrides));
@@ -341,7 +343,7 @@ public final class MirrorDecisions {
         });
     }
 
-    private static Outcome<List<MetadataChange>> morePartitions(ClusterImage image, TopicRegistration here, int count) {
+    private static Outcome<List<MetadataChange>> addPartitions(ClusterImage image, TopicRegistration here, int count) {
         int present = here.partitions().size();
         if (count <= present) {
             return Outcome.done(List.of());
@@ -359,7 +361,7 @@ public final class MirrorDecisions {
      * treated as invalid, and consumers that have seen the higher epoch would wait for it forever. The reply is the
      * number of epochs raised.
      */
-    public static Decision<Integer> raiseTerms(ClusterState state, List<SourceLeaderEpoch> seen) {
+    public static Decision<Integer> raiseLeaderEpochs(ClusterState state, List<SourceLeaderEpoch> seen) {
         List<MetadataChange> changes = new ArrayList<>();
         for (SourceLeaderEpoch term : seen) {
             state.image()
@@ -369,7 +371,7 @@ public final class MirrorDecisions {
                     .flatMap(topic -> topic.partition(term.partition()))
                     .filter(partition -> partition.leaderEpoch() < term.leaderEpoch())
                     .ifPresent(partition -> changes.add(
-                            new PartitionChanged(term.topicId(), partition.behindEpoch(term.leaderEpoch() - 1))));
+                            new PartitionChanged(term.topicId(), partition.withEpochAfter(term.leaderEpoch() - 1))));
         }
         return new Decision<>(changes, changes.size());
     }
@@ -383,14 +385,15 @@ public final class MirrorDecisions {
     public static Decision<List<String>> promote(ClusterState state, String link, Predicate<String> topics) {
         List<MetadataChange> changes = new ArrayList<>();
         List<String> promoted = new ArrayList<>();
-        List<TopicRegistration> following = following(state.image(), link);
+        List<TopicRegistration> following = mirroringTopics(state.image(), link);
         for (TopicRegistration topic : following) {
             if (topics.test(topic.name())) {
                 promoted.add(topic.name());
                 changes.add(new MirrorTopicChanged(topic.id(), new MirrorTopic(link, false)));
                 topic.partitions()
                         .forEach(partition -> changes.add(new PartitionChanged(
-                                topic.id(), partition.behindEpoch(partition.leaderEpoch() + TERMS_APART - 1))));
+                                topic.id(),
+                                partition.withEpochAfter(partition.leaderEpoch() + PROMOTION_EPOCH_GAP - 1))));
             }
         }
         MirrorLink known = state.image().mirrors().links().get(link);
@@ -405,7 +408,7 @@ public final class MirrorDecisions {
         return new Decision<>(changes, promoted);
     }
 
-    private static <T> Decision<Outcome<T>> refuse(Reason reason, String message) {
+    private static <T> Decision<Outcome<T>> reject(Reason reason, String message) {
         return new Decision<>(List.of(), Outcome.refused(reason, message));
     }
 }

@@ -37,7 +37,7 @@ public final class QuorumLossDecisions {
      *
      * @param lost some, but not all, of the registered brokers
      */
-    public static Decision<Losses> goOnWithout(ClusterState state, Set<Integer> lost) {
+    public static Decision<Losses> removeLostBrokers(ClusterState state, Set<Integer> lost) {
         List<Integer> left =
                 new ArrayList<>(new TreeSet<>(state.image().brokers().keySet()));
         left.removeAll(lost);
@@ -60,14 +60,14 @@ public final class QuorumLossDecisions {
                     List<Integer> heir = List.of(left.get(partition.partition() % left.size()));
                     changes.add(new PartitionChanged(
                             topic.id(),
-                            partition.on(heir, heir, PartitionRegistration.NO_LEADER, List.of(), List.of())));
+                            partition.withReplicas(heir, heir, PartitionRegistration.NO_LEADER, List.of(), List.of())));
                 } else if (inSync.isEmpty()) {
                     behind.add(name);
                     changes.add(new PartitionChanged(
-                            topic.id(), partition.ledBy(PartitionRegistration.NO_LEADER, List.of(copies.get(0)))));
+                            topic.id(), partition.withLeader(PartitionRegistration.NO_LEADER, List.of(copies.get(0)))));
                 } else {
-                    changes.add(
-                            new PartitionChanged(topic.id(), partition.ledBy(PartitionRegistration.NO_LEADER, inSync)));
+                    changes.add(new PartitionChanged(
+                            topic.id(), partition.withLeader(PartitionRegistration.NO_LEADER, inSync)));
                 }
             }
         }

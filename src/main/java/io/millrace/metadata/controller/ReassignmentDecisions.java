@@ -1,11 +1,11 @@
 package io.millrace.metadata.controller;
 
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.MetadataChange.PartitionChanged;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.OperationError.Reason;
-import io.millrace.common.Outcome;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -21,10 +21,10 @@ final class ReassignmentDecisions {
         Optional<TopicRegistration> topic = image.topic(command.topic());
         Optional<PartitionRegistration> partition = partition(topic, command.partition());
         if (topic.isEmpty() || partition.isEmpty()) {
-            return unknown(command.topic(), command.partition());
+            return unknownPartition(command.topic(), command.partition());
         }
         Outcome<PartitionRegistration> changed = command.replicas().isPresent()
-                ? move(image, partition.get(), command.replicas().get(), command.anyCount())
+                ? move(image, partition.get(), command.replicas().get(), command.allowReplicaCountChange())
                 : cancel(image, partition.get());
         return changed.map(registration -> new PartitionChanged(topic.get().id(), registration));
     }
@@ -34,7 +34,7 @@ final class ReassignmentDecisions {
         Optional<TopicRegistration> topic = image.topic(command.topic());
         Optional<PartitionRegistration> found = partition(topic, command.partition());
         if (topic.isEmpty() || found.isEmpty()) {
-            return unknown(command.topic(), command.partition());
+            return unknownPartition(command.topic(), command.partition());
         }
         PartitionRegistration partition = found.get();
         Elections elections = new Elections(image.brokers());
@@ -52,7 +52,7 @@ final class ReassignmentDecisions {
                     "The preferred replica, broker " + preferred + ", is already the leader.");
         }
         return elections
-                .preferably(partition)
+                .electPreferred(partition)
                 .<Outcome<PartitionRegistration>>map(Outcome::done)
                 .orElseGet(() -> Outcome.refused(
                         Reason.PREFERRED_LEADER_NOT_AVAILABLE,
@@ -67,8 +67,8 @@ final class ReassignmentDecisions {
                     "The partition already has a leader, broker " + partition.leader() + ".");
         }
         return elections
-                .settle(partition)
-                .or(() -> elections.uncleanly(partition))
+                .reconcile(partition)
+                .or(() -> elections.electUnclean(partition))
                 .<Outcome<PartitionRegistration>>map(Outcome::done)
                 .orElseGet(() -> Outcome.refused(
                         Reason.ELIGIBLE_LEADERS_NOT_AVAILABLE,
@@ -77,7 +77,7 @@ final class ReassignmentDecisions {
 
     private static Outcome<PartitionRegistration> move(
             ClusterImage image, PartitionRegistration partition, List<Integer> target, boolean anyCount) {
-        String complaint = complaint(image, target);
+        String complaint = validationError(image, target);
         if (!complaint.isEmpty()) {
             return Outcome.refused(Reason.INVALID_REPLICA_ASSIGNMENT, complaint);
         }
@@ -91,7 +91,8 @@ final class ReassignmentDecisions {
         List<Integer> adding = without(target, settled);
         List<Integer> removing = without(partition.replicas(), target);
         List<Integer> all = Stream.concat(target.stream(), removing.stream()).toList();
-        PartitionRegistration moving = partition.on(all, partition.isr(), partition.leader(), adding, removing);
+        PartitionRegistration moving =
+                partition.withReplicas(all, partition.isr(), partition.leader(), adding, removing);
         return Outcome.done(moving);
     }
 
@@ -109,18 +110,18 @@ final class ReassignmentDecisions {
         }
         List<Integer> replicas = without(partition.replicas(), partition.adding());
         int leader = isr.contains(partition.leader()) ? partition.leader() : PartitionRegistration.NO_LEADER;
-        PartitionRegistration back = partition.on(replicas, isr, leader, List.of(), List.of());
+        PartitionRegistration back = partition.withReplicas(replicas, isr, leader, List.of(), List.of());
         if (back.hasLeader() || !partition.hasLeader()) {
             return Outcome.done(back);
         }
         int elected = new Elections(image.brokers())
-                .settle(back)
+                .reconcile(back)
                 .map(PartitionRegistration::leader)
                 .orElse(PartitionRegistration.NO_LEADER);
-        return Outcome.done(partition.on(replicas, isr, elected, List.of(), List.of()));
+        return Outcome.done(partition.withReplicas(replicas, isr, elected, List.of(), List.of()));
     }
 
-    private static String complaint(ClusterImage image, List<Integer> target) {
+    private static String validationError(ClusterImage image, List<Integer> target) {
         if (target.isEmpty()) {
             return "The replica list is empty.";
         }
@@ -143,7 +144,7 @@ final class ReassignmentDecisions {
         return topic.flatMap(found -> found.partition(partition));
     }
 
-    private static Outcome<PartitionChanged> unknown(String topic, int partition) {
+    private static Outcome<PartitionChanged> unknownPartition(String topic, int partition) {
         return Outcome.refused(
                 Reason.UNKNOWN_TOPIC_OR_PARTITION, "Partition " + topic + "-" + partition + " does not exist.");
     }

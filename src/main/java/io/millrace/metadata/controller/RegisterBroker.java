@@ -17,13 +17,13 @@ public record RegisterBroker(
         String clusterId,
         List<Endpoint> endpoints,
         Optional<String> rack,
-        PreviousStop previousStop) {
+        PreviousShutdown previousShutdown) {
     public RegisterBroker {
         endpoints = List.copyOf(endpoints);
     }
 
     /** How the previous process ended, which determines what is on its disks. */
-    public enum PreviousStop {
+    public enum PreviousShutdown {
         /** It wrote the clean shutdown marker, so everything is on disk. */
         CLEAN,
         /** It wrote no marker, so only flushed data is known to be on disk. */

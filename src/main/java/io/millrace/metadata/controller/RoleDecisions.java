@@ -23,9 +23,9 @@ public final class RoleDecisions {
     public static Decision<Set<String>> alter(
             ClusterState state, String role, Collection<String> gets, Collection<String> loses) {
         Change change = new Change(state);
-        gets.forEach(member -> change.give(new RoleMember(role, member)));
-        loses.forEach(member -> change.take(new RoleMember(role, member)));
-        return new Decision<>(change.made(), Set.copyOf(change.of(role)));
+        gets.forEach(member -> change.grant(new RoleMember(role, member)));
+        loses.forEach(member -> change.revoke(new RoleMember(role, member)));
+        return new Decision<>(change.toChanges(), Set.copyOf(change.membersOf(role)));
     }
 
     /** Accumulates changes to role membership. Confined to one decision. */
@@ -34,32 +34,32 @@ public final class RoleDecisions {
         private final Map<String, Set<String>> after = new TreeMap<>();
 
         Change(ClusterState state) {
-            before = state.image().security().rules().roles();
+            before = state.image().security().acls().roles();
         }
 
-        private Set<String> of(String role) {
+        private Set<String> membersOf(String role) {
             return after.computeIfAbsent(role, name -> new TreeSet<>(before.of(name)));
         }
 
         /** Grants the role, and returns whether the member did not have it before. */
-        boolean give(RoleMember member) {
-            return of(member.role()).add(member.member());
+        boolean grant(RoleMember member) {
+            return membersOf(member.role()).add(member.member());
         }
 
-        private void take(RoleMember member) {
-            of(member.role()).remove(member.member());
+        private void revoke(RoleMember member) {
+            membersOf(member.role()).remove(member.member());
         }
 
         /** Revokes the role assignments whose ACL form matches the filter. */
-        void takeWhere(Predicate<AclEntry> gone) {
+        void revokeMatching(Predicate<AclEntry> gone) {
             before.members()
                     .forEach((role, members) -> members.stream()
                             .map(member -> new RoleMember(role, member))
-                            .filter(member -> gone.test(member.asRule()))
-                            .forEach(this::take));
+                            .filter(member -> gone.test(member.toAcl()))
+                            .forEach(this::revoke));
         }
 
-        List<MetadataChange> made() {
+        List<MetadataChange> toChanges() {
             List<MetadataChange> changes = new ArrayList<>();
             after.forEach((role, members) -> {
                 if (!members.equals(before.of(role))) {

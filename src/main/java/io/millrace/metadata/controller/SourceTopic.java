@@ -7,7 +7,7 @@ import java.util.Set;
 /**
  * A topic in the source cluster that is to be mirrored. Immutable.
  *
- * @param settings its effective configs at the source, by Kafka config name, including broker defaults
+ * @param configs its effective configs at the source, by Kafka config name, including broker defaults
  * @param changed the names of the configs that changed at the source since the last poll
  */
 public record SourceTopic(
@@ -15,10 +15,10 @@ public record SourceTopic(
         String name,
         int partitions,
         int replicationFactor,
-        Map<String, String> settings,
+        Map<String, String> configs,
         Set<String> changed) {
     public SourceTopic {
-        settings = Map.copyOf(settings);
+        configs = Map.copyOf(configs);
         changed = Set.copyOf(changed);
     }
 }

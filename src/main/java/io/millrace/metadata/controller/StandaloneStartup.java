@@ -1,19 +1,19 @@
 package io.millrace.metadata.controller;
 
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
-import io.millrace.metadata.MetadataChange.ClusterNamed;
+import io.millrace.metadata.MetadataChange.ClusterIdSet;
 import io.millrace.metadata.MetadataChange.PartitionChanged;
-import io.millrace.metadata.MetadataChange.ProducerIdsClaimed;
+import io.millrace.metadata.MetadataChange.ProducerIdsAllocated;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.LogAdoption.FoundLog;
-import io.millrace.common.OperationError.Reason;
-import io.millrace.common.Outcome;
-import io.millrace.common.TopicId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -54,44 +54,44 @@ public final class StandaloneStartup {
         }
         List<MetadataChange> changes = new ArrayList<>();
         if (known.isEmpty()) {
-            changes.add(new ClusterNamed(clusterId));
+            changes.add(new ClusterIdSet(clusterId));
         }
         if (!node.equals(state.image().brokers().get(node.nodeId()))) {
             changes.add(new BrokerRegistered(node));
         }
         if (!stoppedCleanly) {
-            changes.addAll(newTerms(state.image(), node.nodeId()));
+            changes.addAll(bumpLeaderEpochs(state.image(), node.nodeId()));
         }
-        changes.addAll(laterTerms(state.apply(changes).image(), found));
+        changes.addAll(raiseEpochsToLogs(state.apply(changes).image(), found));
         long seen = found.stream().mapToLong(FoundLog::highestProducerId).max().orElse(-1);
         if (seen >= state.nextProducerId()) {
-            changes.add(new ProducerIdsClaimed(seen + 1));
+            changes.add(new ProducerIdsAllocated(seen + 1));
         }
         Decision<List<String>> adoption = LogAdoption.decide(state, found, node.nodeId(), () -> TopicId.random(random));
         changes.addAll(adoption.changes());
         return Outcome.done(new Decision<>(changes, adoption.reply()));
     }
 
-    private static List<PartitionChanged> newTerms(ClusterImage image, int nodeId) {
+    private static List<PartitionChanged> bumpLeaderEpochs(ClusterImage image, int nodeId) {
         List<PartitionChanged> terms = new ArrayList<>();
         for (TopicRegistration topic : image.topicsByName().values()) {
             for (PartitionRegistration partition : topic.partitions()) {
                 if (partition.leader() == nodeId) {
-                    terms.add(new PartitionChanged(topic.id(), partition.ledBy(nodeId, partition.isr())));
+                    terms.add(new PartitionChanged(topic.id(), partition.withLeader(nodeId, partition.isr())));
                 }
             }
         }
         return terms;
     }
 
-    private static List<PartitionChanged> laterTerms(ClusterImage image, List<FoundLog> found) {
+    private static List<PartitionChanged> raiseEpochsToLogs(ClusterImage image, List<FoundLog> found) {
         List<PartitionChanged> terms = new ArrayList<>();
         for (FoundLog log : found) {
             image.topic(log.topicId())
                     .flatMap(topic -> topic.partition(log.partition()))
                     .filter(partition -> partition.leaderEpoch() < log.latestLeaderEpoch())
                     .ifPresent(partition -> terms.add(
-                            new PartitionChanged(log.topicId(), partition.behindEpoch(log.latestLeaderEpoch()))));
+                            new PartitionChanged(log.topicId(), partition.withEpochAfter(log.latestLeaderEpoch()))));
         }
         return terms;
     }

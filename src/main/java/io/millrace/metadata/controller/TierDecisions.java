@@ -1,7 +1,6 @@
 package io.millrace.metadata.controller;
 
 import io.millrace.common.PartitionId;
-
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.TierChanged;
@@ -21,7 +20,7 @@ public final class TierDecisions {
     public static Decision<Boolean> change(ClusterState state, TierProposal proposal) {
         Optional<PartitionRegistration> partition =
                 state.image().topic(proposal.topicId()).flatMap(topic -> topic.partition(proposal.partition()));
-        Optional<RemoteLogRange> now = state.image().tier(proposal.topicId(), proposal.partition());
+        Optional<RemoteLogRange> now = state.image().remoteLogRange(proposal.topicId(), proposal.partition());
         RemoteLogRange after = proposal.after();
         if (partition.isPresent() && now.equals(Optional.of(after))) {
             return new Decision<>(List.of(), true);
@@ -44,7 +43,7 @@ public final class TierDecisions {
      * Clears a partition's remote storage state after its leader reports that no objects remain. The reply is whether
      * that is in effect.
      */
-    public static Decision<Boolean> end(
+    public static Decision<Boolean> clear(
             ClusterState state, PartitionId key, int leader, int leaderEpoch, RemoteLogRange last) {
         boolean leads = state.image()
                 .topic(key.topicId())
@@ -57,7 +56,7 @@ public final class TierDecisions {
     }
 
     /** Clears the state of deleted topics' partitions whose objects have been removed. */
-    public static Decision<Boolean> forget(ClusterState state, List<PartitionId> swept) {
+    public static Decision<Boolean> clearDeleted(ClusterState state, List<PartitionId> swept) {
         List<MetadataChange> changes = swept.stream()
                 .filter(key -> state.image().topic(key.topicId()).isEmpty())
                 .filter(key -> state.image().tiers().containsKey(key))

@@ -1,7 +1,7 @@
 package io.millrace.metadata.controller;
 
-import io.millrace.metadata.RemoteLogRange;
 import io.millrace.common.TopicId;
+import io.millrace.metadata.RemoteLogRange;
 import java.util.Optional;
 
 /**

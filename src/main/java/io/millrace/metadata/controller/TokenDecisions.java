@@ -1,10 +1,10 @@
 package io.millrace.metadata.controller;
 
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.TokenChanged;
-import io.millrace.common.OperationError.Reason;
-import io.millrace.common.Outcome;
 import io.millrace.security.delegation.DelegationToken;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +12,7 @@ import java.util.Optional;
 /** Evaluates delegation token requests. Pure. */
 public final class TokenDecisions {
     /** The limit per requester. Any authenticated principal can create tokens, and every broker stores them. */
-    static final int MOST_OF_ONE = 10_000;
+    static final int MAX_PER_REQUESTER = 10_000;
 
     private TokenDecisions() {}
 
@@ -21,7 +21,7 @@ public final class TokenDecisions {
         long own = tokens(state).stream()
                 .filter(other -> other.requester().equals(token.requester()))
                 .count();
-        if (own >= MOST_OF_ONE) {
+        if (own >= MAX_PER_REQUESTER) {
             return new Decision<>(
                     List.of(),
                     Outcome.refused(
@@ -38,7 +38,7 @@ public final class TokenDecisions {
      * @param principal the requester
      * @param untilMs empty to expire the token immediately
      */
-    public static Decision<Outcome<Long>> extend(
+    public static Decision<Outcome<Long>> changeExpiry(
             ClusterState state, String id, String principal, Optional<Long> untilMs, long nowMs) {
         DelegationToken token = state.image().security().tokens().byId().get(id);
         if (token == null) {
@@ -49,7 +49,7 @@ public final class TokenDecisions {
             return new Decision<>(
                     List.of(), Outcome.refused(Reason.TOKEN_EXPIRED, "The delegation token has expired."));
         }
-        if (!token.belongsTo(principal)) {
+        if (!token.isOwnerOrRenewer(principal)) {
             return new Decision<>(
                     List.of(),
                     Outcome.refused(
@@ -59,7 +59,7 @@ public final class TokenDecisions {
         if (untilMs.isEmpty()) {
             return new Decision<>(List.of(new TokenChanged(id, Optional.empty())), Outcome.done(nowMs));
         }
-        DelegationToken extended = token.until(untilMs.get());
+        DelegationToken extended = token.withExpiry(untilMs.get());
         return new Decision<>(List.of(new TokenChanged(id, Optional.of(extended))), Outcome.done(extended.expiryMs()));
     }
 
@@ -73,7 +73,7 @@ public final class TokenDecisions {
     }
 
     /** Expires the tokens that act on behalf of a deleted user. */
-    static List<MetadataChange> endThoseOf(ClusterState state, String user) {
+    static List<MetadataChange> expireTokensOf(ClusterState state, String user) {
         return tokens(state).stream()
                 .filter(token -> token.user().equals(Optional.of(user)))
                 .<MetadataChange>map(token -> new TokenChanged(token.id(), Optional.empty()))

@@ -1,5 +1,12 @@
 package io.millrace.metadata.controller;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.TopicConfig;
+import io.millrace.common.text.Amounts;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.metadata.InternalTopics;
@@ -11,13 +18,6 @@ import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicNames;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.placement.ReplicaPlacement;
-import io.millrace.common.OperationError;
-import io.millrace.common.OperationError.Reason;
-import io.millrace.common.Outcome;
-import io.millrace.common.TopicId;
-import io.millrace.common.text.Amounts;
-import io.millrace.common.config.BrokerConfig;
-import io.millrace.common.config.TopicConfig;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,16 +36,16 @@ final class TopicDecisions {
     }
 
     Outcome<TopicCreated> create(ClusterImage image, CreateTopic command) {
-        Optional<OperationError> unusable = unusable(image, command.name());
+        Optional<OperationError> unusable = validateName(image, command.name());
         if (unusable.isPresent()) {
             return new Outcome.Refused<>(unusable.get());
         }
         Outcome<Map<String, String>> configs = configs(image, command.configs());
         if (configs instanceof Outcome.Refused<Map<String, String>> refused) {
-            return new Outcome.Refused<>(refused.refusal());
+            return new Outcome.Refused<>(refused.error());
         }
         Map<String, String> overrides = ((Outcome.Done<Map<String, String>>) configs).value();
-        Optional<String> misplaced = tieringComplaint(command.name(), overrides);
+        Optional<String> misplaced = tieringError(command.name(), overrides);
         if (misplaced.isPresent()) {
             return Outcome.refused(Reason.INVALID_CONFIG, misplaced.get());
         }
@@ -55,7 +55,7 @@ final class TopicDecisions {
     }
 
     /** Returns why a topic with this name cannot use the tiered storage that its configs enable; normally empty. */
-    static Optional<String> tieringComplaint(String name, Map<String, String> overrides) {
+    static Optional<String> tieringError(String name, Map<String, String> overrides) {
         return InternalTopics.isReplayed(name)
                         && Boolean.parseBoolean(overrides
                                 .getOrDefault("remote.storage.enable", "")
@@ -67,8 +67,8 @@ final class TopicDecisions {
     }
 
     /** Returns why the name cannot be used for a new topic; empty if it can. */
-    static Optional<OperationError> unusable(ClusterImage image, String name) {
-        Optional<String> badName = TopicNames.complaint(name);
+    static Optional<OperationError> validateName(ClusterImage image, String name) {
+        Optional<String> badName = TopicNames.validationError(name);
         if (badName.isPresent()) {
             return Optional.of(new OperationError(Reason.INVALID_TOPIC, badName.get()));
         }
@@ -129,7 +129,7 @@ final class TopicDecisions {
         return epoch == 0
                 ? added
                 : added.stream()
-                        .map(partition -> partition.behindEpoch(epoch - 1))
+                        .map(partition -> partition.withEpochAfter(epoch - 1))
                         .toList();
     }
 
@@ -150,7 +150,7 @@ final class TopicDecisions {
             }
             overrides.put(operation.key(), operation.value().get());
         }
-        Optional<String> complaint = TopicConfig.complaint(EffectiveConfigs.ofBroker(startup, image), overrides);
+        Optional<String> complaint = TopicConfig.validationError(EffectiveConfigs.ofBroker(startup, image), overrides);
         return complaint
                 .<Outcome<Map<String, String>>>map(text -> Outcome.refused(Reason.INVALID_CONFIG, text))
                 .orElseGet(() -> Outcome.done(overrides));

@@ -1,8 +1,8 @@
 package io.millrace.metadata.controller;
 
+import io.millrace.common.TopicId;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.TopicId;
 import java.util.Optional;
 
 /** Identifies a topic in a command, by name or by ID. Immutable. */

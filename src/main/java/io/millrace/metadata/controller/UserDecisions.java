@@ -1,11 +1,11 @@
 package io.millrace.metadata.controller;
 
+import io.millrace.common.Secret;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
-import io.millrace.metadata.MetadataChange.SecretShared;
-import io.millrace.metadata.MetadataChange.SessionsEnded;
+import io.millrace.metadata.MetadataChange.SessionsRevoked;
+import io.millrace.metadata.MetadataChange.SharedSecretSet;
 import io.millrace.metadata.MetadataChange.UserChanged;
-import io.millrace.common.Secret;
 import io.millrace.security.login.RevokedSessions;
 import io.millrace.security.login.ScramCredential;
 import io.millrace.security.login.Users;
@@ -44,7 +44,7 @@ public final class UserDecisions {
                 users = users.with(change.user(), credentials);
                 changes.add(new UserChanged(change.user(), credentials));
                 if (credentials.isEmpty()) {
-                    changes.addAll(TokenDecisions.endThoseOf(state, change.user()));
+                    changes.addAll(TokenDecisions.expireTokensOf(state, change.user()));
                 }
             }
         }
@@ -60,11 +60,11 @@ public final class UserDecisions {
      * @param owner the owner of the sessions, as identified in {@link RevokedSessions}
      * @param endMs the expiry time of that session
      */
-    public static Decision<Boolean> endSessions(ClusterState state, String owner, long endMs, long nowMs) {
-        RevokedSessions before = state.image().security().users().ended();
-        return before.lastMs(owner) >= endMs
+    public static Decision<Boolean> revokeSessions(ClusterState state, String owner, long endMs, long nowMs) {
+        RevokedSessions before = state.image().security().users().revokedSessions();
+        return before.revokedUntilMs(owner) >= endMs
                 ? new Decision<>(List.of(), false)
-                : new Decision<>(List.of(new SessionsEnded(before.with(owner, endMs, nowMs))), true);
+                : new Decision<>(List.of(new SessionsRevoked(before.with(owner, endMs, nowMs))), true);
     }
 
     /**
@@ -72,7 +72,7 @@ public final class UserDecisions {
      *
      * @param random must be cryptographically secure
      */
-    public static Decision<Boolean> share(ClusterState state, RandomGenerator random) {
+    public static Decision<Boolean> ensureSharedSecret(ClusterState state, RandomGenerator random) {
         List<MetadataChange> changes = secret(state.image().security().users(), random);
         return new Decision<>(changes, !changes.isEmpty());
     }
@@ -83,6 +83,6 @@ public final class UserDecisions {
         }
         byte[] secret = new byte[SECRET_BYTES];
         random.nextBytes(secret);
-        return List.of(new SecretShared(Secret.of(HexFormat.of().formatHex(secret))));
+        return List.of(new SharedSecretSet(Secret.of(HexFormat.of().formatHex(secret))));
     }
 }

@@ -1,6 +1,6 @@
 package io.millrace.metadata.log;
 
-import io.millrace.metadata.MetadataChange.AccessRuled;
+import io.millrace.metadata.MetadataChange.AclsChanged;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
@@ -16,39 +16,39 @@ import java.io.IOException;
 final class AclFields {
     private AclFields() {}
 
-    static void write(DataOutput out, AccessRuled ruled) throws IOException {
+    static void write(DataOutput out, AclsChanged ruled) throws IOException {
         ResourcePattern pattern = ruled.pattern();
         out.writeByte(pattern.kind().code());
         out.writeUTF(pattern.name());
         out.writeBoolean(pattern.prefixed());
-        Fields.writeList(out, ruled.rules(), AclFields::writeRule);
+        Fields.writeList(out, ruled.acls(), AclFields::writeAcl);
     }
 
-    private static void writeRule(DataOutput out, AclEntry rule) throws IOException {
+    private static void writeAcl(DataOutput out, AclEntry rule) throws IOException {
         out.writeUTF(rule.principal());
         out.writeUTF(rule.host());
         out.writeByte(rule.operation().code());
         out.writeBoolean(rule.allows());
     }
 
-    static AccessRuled read(DataInput in) throws IOException {
+    static AclsChanged read(DataInput in) throws IOException {
         ResourcePattern pattern = new ResourcePattern(
-                ResourceKind.of(in.readByte()).orElseThrow(() -> newer("resource type")),
+                ResourceKind.of(in.readByte()).orElseThrow(() -> newerVersionError("resource type")),
                 in.readUTF(),
                 in.readBoolean());
-        return new AccessRuled(pattern, Fields.readList(in, rules -> readRule(rules, pattern)));
+        return new AclsChanged(pattern, Fields.readList(in, rules -> readAcl(rules, pattern)));
     }
 
-    private static AclEntry readRule(DataInput in, ResourcePattern pattern) throws IOException {
+    private static AclEntry readAcl(DataInput in, ResourcePattern pattern) throws IOException {
         return new AclEntry(
                 pattern,
                 in.readUTF(),
                 in.readUTF(),
-                Operation.of(in.readByte()).orElseThrow(() -> newer("operation")),
+                Operation.of(in.readByte()).orElseThrow(() -> newerVersionError("operation")),
                 in.readBoolean());
     }
 
-    private static IOException newer(String what) {
+    private static IOException newerVersionError(String what) {
         return new NewerVersionException("an ACL with an unknown " + what + " was");
     }
 }

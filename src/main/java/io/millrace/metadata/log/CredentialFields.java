@@ -15,7 +15,7 @@ final class CredentialFields {
 
     static void write(DataOutput out, ScramCredential credential) throws IOException {
         out.writeByte(credential.mechanism().code());
-        out.writeInt(credential.rounds());
+        out.writeInt(credential.iterations());
         writeBytes(out, credential.salt());
         writeBytes(out, credential.storedKey());
         writeBytes(out, credential.serverKey());

@@ -20,14 +20,14 @@ import java.util.Set;
 final class EntryFields {
     private EntryFields() {}
 
-    static void writeStamp(DataOutput out, EntryId entryId) throws IOException {
+    static void writeEntryId(DataOutput out, EntryId entryId) throws IOException {
         out.writeLong(entryId.term());
         out.writeLong(entryId.version());
-        out.writeInt(entryId.writer());
+        out.writeInt(entryId.proposer());
         out.writeLong(entryId.sequence());
     }
 
-    static EntryId readStamp(DataInput in) throws IOException {
+    static EntryId readEntryId(DataInput in) throws IOException {
         return new EntryId(in.readLong(), in.readLong(), in.readInt(), in.readLong());
     }
 
@@ -62,13 +62,13 @@ final class EntryFields {
     }
 
     static void writeEntry(DataOutput out, Entry entry) throws IOException {
-        writeStamp(out, entry.stamp());
-        writeStamp(out, entry.base());
+        writeEntryId(out, entry.id());
+        writeEntryId(out, entry.base());
         writeVoters(out, entry.voters());
         writeChanges(out, entry.changes());
     }
 
     static Entry readEntry(DataInputStream in) throws IOException {
-        return new Entry(readStamp(in), readStamp(in), readVoters(in), readChanges(in));
+        return new Entry(readEntryId(in), readEntryId(in), readVoters(in), readChanges(in));
     }
 }

@@ -1,24 +1,24 @@
 package io.millrace.metadata.log;
 
+import io.millrace.common.Secret;
 import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ImportedKafkaMetadata;
 import io.millrace.metadata.MetadataChange;
-import io.millrace.metadata.MetadataChange.AccessRuled;
+import io.millrace.metadata.MetadataChange.AclsChanged;
 import io.millrace.metadata.MetadataChange.ClientMetricsChanged;
-import io.millrace.metadata.MetadataChange.JournalsElect;
-import io.millrace.metadata.MetadataChange.KafkaTakenOver;
-import io.millrace.metadata.MetadataChange.LevelRaised;
+import io.millrace.metadata.MetadataChange.FeatureLevelRaised;
+import io.millrace.metadata.MetadataChange.KafkaImported;
 import io.millrace.metadata.MetadataChange.MirrorLinked;
 import io.millrace.metadata.MetadataChange.MirrorTopicChanged;
 import io.millrace.metadata.MetadataChange.MirrorUnlinked;
+import io.millrace.metadata.MetadataChange.QuorumElectionsEnabled;
 import io.millrace.metadata.MetadataChange.QuotaChanged;
 import io.millrace.metadata.MetadataChange.RoleChanged;
-import io.millrace.metadata.MetadataChange.SecretShared;
+import io.millrace.metadata.MetadataChange.SharedSecretSet;
 import io.millrace.metadata.MetadataChange.TierChanged;
 import io.millrace.metadata.MetadataChange.TokenChanged;
-import io.millrace.metadata.MetadataChange.TopicShelved;
+import io.millrace.metadata.MetadataChange.TopicSoftDeleted;
 import io.millrace.metadata.MetadataChange.UserChanged;
-import io.millrace.common.Secret;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -33,15 +33,15 @@ final class FeatureChangeCodec {
 
     static void write(DataOutput out, MetadataChange change) throws IOException {
         out.writeByte(change.kind().number());
-        if (change instanceof KafkaTakenOver taken) {
-            out.writeUTF(taken.legacy().source());
-            Fields.writeList(out, taken.legacy().records(), Fields::writeKafkaRecord);
+        if (change instanceof KafkaImported taken) {
+            out.writeUTF(taken.imported().source());
+            Fields.writeList(out, taken.imported().records(), Fields::writeKafkaRecord);
         } else if (change instanceof UserChanged user) {
             out.writeUTF(user.user());
             Fields.writeList(out, user.credentials(), CredentialFields::write);
-        } else if (change instanceof SecretShared shared) {
+        } else if (change instanceof SharedSecretSet shared) {
             out.writeUTF(shared.secret().reveal());
-        } else if (change instanceof AccessRuled ruled) {
+        } else if (change instanceof AclsChanged ruled) {
             AclFields.write(out, ruled);
         } else if (change instanceof QuotaChanged quota) {
             QuotaFields.write(out, quota);
@@ -53,7 +53,7 @@ final class FeatureChangeCodec {
             Fields.writeList(out, role.members().stream().sorted().toList(), DataOutput::writeUTF);
         } else if (change instanceof TokenChanged token) {
             TokenFields.write(out, token);
-        } else if (change instanceof LevelRaised raised) {
+        } else if (change instanceof FeatureLevelRaised raised) {
             out.writeInt(raised.level());
         } else if (change instanceof MirrorLinked linked) {
             MirrorFields.write(out, linked.link());
@@ -61,48 +61,48 @@ final class FeatureChangeCodec {
             out.writeUTF(unlinked.name());
         } else if (change instanceof MirrorTopicChanged mirror) {
             Fields.writeTopicId(out, mirror.topicId());
-            MirrorFields.write(out, mirror.as());
+            MirrorFields.write(out, mirror.mirror());
         } else if (change instanceof TierChanged tier) {
             TierFields.write(out, tier);
-        } else if (change instanceof TopicShelved shelved) {
+        } else if (change instanceof TopicSoftDeleted shelved) {
             TierFields.write(out, shelved);
         }
     }
 
     static MetadataChange read(byte number, DataInput in) throws IOException {
-        ChangeKind kind = ChangeKind.numbered(number)
+        ChangeKind kind = ChangeKind.forNumber(number)
                 .orElseThrow(() -> new NewerVersionException("a metadata record of type " + number + " was"));
         return switch (kind) {
             case FIRST, STREAMS_GROUPS, TERM_CHECKS, BACKUP_BUNDLES ->
                 throw new IOException("unexpected metadata record type " + number);
             case KAFKA_TAKEN_OVER ->
-                new KafkaTakenOver(
+                new KafkaImported(
                         new ImportedKafkaMetadata(in.readUTF(), Fields.readList(in, Fields::readKafkaRecord)));
             case USER -> new UserChanged(in.readUTF(), Fields.readList(in, CredentialFields::read));
-            case SHARED_SECRET -> new SecretShared(Secret.of(in.readUTF()));
+            case SHARED_SECRET -> new SharedSecretSet(Secret.of(in.readUTF()));
             case ACCESS_RULE -> AclFields.read(in);
             case QUOTA -> QuotaFields.read(in);
             case CLIENT_METRICS -> new ClientMetricsChanged(in.readUTF(), Fields.readConfigs(in));
             case ROLE -> new RoleChanged(in.readUTF(), Set.copyOf(Fields.readList(in, DataInput::readUTF)));
             case DELEGATION_TOKEN -> TokenFields.read(in);
             case LEVEL -> level(in.readInt());
-            case JOURNALS_ELECT -> new JournalsElect();
+            case JOURNALS_ELECT -> new QuorumElectionsEnabled();
             case MIRROR_LINK -> new MirrorLinked(MirrorFields.readLink(in));
             case MIRROR_LINK_OPTIONS ->
                 new MirrorLinked(MirrorFields.readLink(in).with(MirrorFields.readOptions(in)));
             case MIRROR_LINK_END -> new MirrorUnlinked(in.readUTF());
             case TIER -> TierFields.read(in);
-            case SHELVED_TOPIC -> TierFields.readShelved(in);
+            case SHELVED_TOPIC -> TierFields.readSoftDeleted(in);
             case MIRROR_TOPIC -> new MirrorTopicChanged(Fields.readTopicId(in), MirrorFields.readTopic(in));
         };
     }
 
     /** Rejects an unsupported level, because later changes may be of kinds that this version cannot apply. */
-    private static LevelRaised level(int level) throws NewerVersionException {
+    private static FeatureLevelRaised level(int level) throws NewerVersionException {
         if (level > ChangeKind.HIGHEST) {
             throw new NewerVersionException("the cluster is at feature level " + level
                     + ", but this version supports only levels up to " + ChangeKind.HIGHEST + ": the metadata was");
         }
-        return new LevelRaised(level);
+        return new FeatureLevelRaised(level);
     }
 }

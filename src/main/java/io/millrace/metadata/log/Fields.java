@@ -1,10 +1,10 @@
 package io.millrace.metadata.log;
 
+import io.millrace.common.TopicId;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.BrokerRegistration.Endpoint;
 import io.millrace.metadata.KafkaRecord;
 import io.millrace.metadata.PartitionRegistration;
-import io.millrace.common.TopicId;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -109,7 +109,7 @@ final class Fields {
     }
 
     /** Reads the old partition format, which predates reassignments. */
-    static PartitionRegistration readSettledPartition(DataInput in) throws IOException {
+    static PartitionRegistration readLegacyPartition(DataInput in) throws IOException {
         return new PartitionRegistration(
                 in.readInt(),
                 in.readInt(),

@@ -1,13 +1,13 @@
 package io.millrace.metadata.log;
 
+import io.millrace.common.EmbeddedMessage;
+import io.millrace.common.FileErrorMessages;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.quorum.Entry;
 import io.millrace.metadata.quorum.EntryId;
 import io.millrace.metadata.quorum.MetadataLog;
 import io.millrace.metadata.quorum.MetadataLogState;
-import io.millrace.common.EmbeddedMessage;
-import io.millrace.common.FileErrorMessages;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -43,12 +43,12 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
      * Space preallocated with zeros after the end of a cluster member's metadata log; enough for thousands of commits.
      * A broker with a full disk must still replicate metadata, or it could not even hand over its leaderships.
      */
-    private static final int SPARE_BYTES = 1 << 20;
+    private static final int PREALLOCATE_BYTES = 1 << 20;
 
-    private static final String ALONE =
+    private static final String STANDALONE_ADVICE =
             "Restore it from a backup, or move it out of the directory to start with empty metadata. In"
                     + " that case, topics are imported from the log directories, but their configs are lost.";
-    private static final String AMONG_OTHERS =
+    private static final String CLUSTER_ADVICE =
             "Move it out of the directory and restart the broker, which then replicates the metadata from"
                     + " the other voters. Do not restore an older backup: the cluster could lose the entries that"
                     + " the backup lacks.";
@@ -59,10 +59,10 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
 
     private final MetadataLogLock lock;
     private final long compactionMinBytes;
-    private final int spareBytes;
+    private final int preallocateBytes;
     private FileChannel channel;
     private MetadataLogState tail;
-    private long promisedTerm;
+    private long votedTerm;
     private long snapshotEnd;
     private long end;
     /** The file size, including preallocated space. */
@@ -76,15 +76,16 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
             Path path,
             MetadataLogLock lock,
             long compactionMinBytes,
-            int spareBytes,
+            int preallocateBytes,
             FileChannel channel,
             ClusterState empty) {
         this.path = path;
-        this.spareBytes = spareBytes;
+        this.preallocateBytes = preallocateBytes;
         this.lock = lock;
         this.compactionMinBytes = compactionMinBytes;
         this.channel = channel;
-        this.advice = empty.image().controllerId() == MetadataLogState.NO_CONTROLLER ? AMONG_OTHERS : ALONE;
+        this.advice =
+                empty.image().controllerId() == MetadataLogState.NO_CONTROLLER ? CLUSTER_ADVICE : STANDALONE_ADVICE;
         this.tail = new MetadataLogState(EntryId.NONE, Set.of(), empty);
     }
 
@@ -95,7 +96,7 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
      * @throws IOException with a user-facing message if the file is unreadable, corrupt or in use
      */
     public static FileMetadataLog open(Path directory) throws IOException {
-        return open(directory, MetadataLogState.BLANK.state(), COMPACTION_MIN_BYTES, SPARE_BYTES);
+        return open(directory, MetadataLogState.EMPTY.state(), COMPACTION_MIN_BYTES, PREALLOCATE_BYTES);
     }
 
     /** Like {@link #open(Path)}, with the initial state for an empty log. */
@@ -111,11 +112,11 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
         return open(directory, empty, compactionMinBytes, 0);
     }
 
-    private static FileMetadataLog open(Path directory, ClusterState empty, long compactionMinBytes, int spareBytes)
-            throws IOException {
+    private static FileMetadataLog open(
+            Path directory, ClusterState empty, long compactionMinBytes, int preallocateBytes) throws IOException {
         MetadataLogLock lock = lock(directory);
         try {
-            return open(directory.resolve(FILE_NAME), lock, empty, compactionMinBytes, spareBytes);
+            return open(directory.resolve(FILE_NAME), lock, empty, compactionMinBytes, preallocateBytes);
         } catch (IOException failed) {
             lock.close();
             throw failed;
@@ -131,18 +132,18 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
     private static MetadataLogLock lock(Path directory) throws IOException {
         try {
             Files.createDirectories(directory);
-            return MetadataLogLock.take(directory);
+            return MetadataLogLock.acquire(directory);
         } catch (FileSystemException unusable) {
             throw new IOException(
                     "Cannot use the data directory " + directory.toAbsolutePath() + ": "
-                            + FileErrorMessages.of(unusable)
+                            + FileErrorMessages.describe(unusable)
                             + ". It must be a directory that is writable by this user. Set log.dirs to use a different one.",
                     unusable);
         }
     }
 
     private static FileMetadataLog open(
-            Path path, MetadataLogLock lock, ClusterState empty, long compactionMinBytes, int spareBytes)
+            Path path, MetadataLogLock lock, ClusterState empty, long compactionMinBytes, int preallocateBytes)
             throws IOException {
         if (!Files.exists(path)) {
             MetadataLogSnapshot.write(path, new MetadataLogState(EntryId.NONE, Set.of(), empty), 0)
@@ -151,10 +152,10 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
         }
         OwnerOnlyPermissions.restrict(path);
         FileChannel channel = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
-        FileMetadataLog journal = new FileMetadataLog(path, lock, compactionMinBytes, spareBytes, channel, empty);
+        FileMetadataLog journal = new FileMetadataLog(path, lock, compactionMinBytes, preallocateBytes, channel, empty);
         try {
             journal.replay(Files.readAllBytes(path));
-            journal.keepSpare();
+            journal.preallocate();
         } catch (IOException failed) {
             channel.close();
             throw failed;
@@ -173,8 +174,8 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
     }
 
     @Override
-    public long promisedTerm() {
-        return promisedTerm;
+    public long votedTerm() {
+        return votedTerm;
     }
 
     /**
@@ -193,20 +194,20 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
     @Override
     public void append(Entry entry) throws IOException {
         MetadataLogState next = tail.with(entry);
-        write(new MetadataLogFrame.Stamped(entry));
+        write(new MetadataLogFrame.Replicated(entry));
         tail = next;
         compactWhenLarge();
     }
 
     @Override
-    public void promise(long term) throws IOException {
-        write(new MetadataLogFrame.Promise(term));
-        promisedTerm = term;
+    public void recordVote(long term) throws IOException {
+        write(new MetadataLogFrame.Vote(term));
+        votedTerm = term;
         compactWhenLarge();
     }
 
     @Override
-    public void install(MetadataLogState history) throws IOException {
+    public void installSnapshot(MetadataLogState history) throws IOException {
         repair();
         rewrite(history);
         repair();
@@ -221,7 +222,7 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
         channel.force(false);
         tailUnknown = false;
         end += frameBytes;
-        keepSpare();
+        preallocate();
     }
 
     /** Returns whether the last write failed. */
@@ -230,13 +231,13 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
     }
 
     /** Extends the preallocated space. A full disk here does not fail the preceding commit. */
-    private void keepSpare() {
+    private void preallocate() {
         allocated = Math.max(allocated, end);
-        if (allocated - end >= spareBytes / 2) {
+        if (allocated - end >= preallocateBytes / 2) {
             return;
         }
         try {
-            ByteBuffer zeros = ByteBuffer.allocate((int) (end + spareBytes - allocated));
+            ByteBuffer zeros = ByteBuffer.allocate((int) (end + preallocateBytes - allocated));
             while (zeros.hasRemaining()) {
                 allocated += channel.write(zeros, allocated);
             }
@@ -272,7 +273,7 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
         int position = MetadataLogSnapshot.HEADER_BYTES;
         Optional<MetadataLogFrame.Located> located = decode(file, position);
         while (located.isPresent()) {
-            take(located.get().frame(), position);
+            applyFrame(located.get().frame(), position);
             position = located.get().nextPosition();
             located = decode(file, position);
         }
@@ -281,13 +282,13 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
             throw unusable("is corrupt at byte " + position + ", inside its snapshot");
         }
         allocated = file.length;
-        if (position < file.length && !(spareBytes > 0 && isSpare(file, position))) {
-            cutTail(file, position);
+        if (position < file.length && !(preallocateBytes > 0 && isPreallocated(file, position))) {
+            truncateTail(file, position);
             allocated = position;
         }
     }
 
-    private static boolean isSpare(byte[] file, int position) {
+    private static boolean isPreallocated(byte[] file, int position) {
         for (int next = position; next < file.length; next++) {
             if (file[next] != 0) {
                 return false;
@@ -301,32 +302,32 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
             return MetadataLogFrame.decode(file, position);
         } catch (IOException unknown) {
             throw new IOException(
-                    path + " at byte " + position + ": " + EmbeddedMessage.ended(unknown.getMessage()), unknown);
+                    path + " at byte " + position + ": " + EmbeddedMessage.asSentence(unknown.getMessage()), unknown);
         }
     }
 
-    private void take(MetadataLogFrame frame, int position) throws IOException {
+    private void applyFrame(MetadataLogFrame frame, int position) throws IOException {
         if (frame instanceof MetadataLogFrame.Snapshot part) {
-            ClusterState state = tail.state().apply(part.changes()).at(part.version());
+            ClusterState state = tail.state().apply(part.changes()).withVersion(part.version());
             tail = standalone(state);
         } else if (frame instanceof MetadataLogFrame.Summary summary) {
             tail = new MetadataLogState(
                     summary.last(),
                     summary.voters(),
-                    tail.state().at(summary.last().version()));
-            promisedTerm = summary.promisedTerm();
-        } else if (frame instanceof MetadataLogFrame.Promise promise) {
-            promisedTerm = promise.term();
+                    tail.state().withVersion(summary.last().version()));
+            votedTerm = summary.votedTerm();
+        } else if (frame instanceof MetadataLogFrame.Vote promise) {
+            votedTerm = promise.term();
         } else if (frame instanceof MetadataLogFrame.Commit commit) {
             if (commit.version() != tail.last().version() + 1) {
                 throw unusable("has version %d out of order after entry %s at byte %d"
                         .formatted(commit.version(), tail.last(), position));
             }
             tail = withCommit(tail, commit.changes());
-        } else if (frame instanceof MetadataLogFrame.Stamped stamped) {
+        } else if (frame instanceof MetadataLogFrame.Replicated stamped) {
             if (!stamped.entry().base().equals(tail.last())) {
                 throw unusable("has entry %s out of order after entry %s at byte %d"
-                        .formatted(stamped.entry().stamp(), tail.last(), position));
+                        .formatted(stamped.entry().id(), tail.last(), position));
             }
             tail = tail.with(stamped.entry());
         }
@@ -344,7 +345,7 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
         return new MetadataLogState(last, state.image().brokers().keySet(), state);
     }
 
-    private void cutTail(byte[] file, int position) throws IOException {
+    private void truncateTail(byte[] file, int position) throws IOException {
         for (int later = position + 1; later < file.length; later++) {
             if (MetadataLogFrame.decode(file, later).isPresent()) {
                 throw unusable("is corrupt at byte " + position + ", before a valid entry at byte " + later);
@@ -382,7 +383,7 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
     /** Replaces the file with a snapshot of the given state. {@link #repair} makes the replacement durable. */
     private void rewrite(MetadataLogState history) throws IOException {
         FileChannel replaced = channel;
-        channel = MetadataLogSnapshot.write(path, history, promisedTerm);
+        channel = MetadataLogSnapshot.write(path, history, votedTerm);
         tail = history;
         renameUnsynced = true;
         tailUnknown = false;

@@ -38,14 +38,14 @@ public final class MetadataBackupCodec {
      * @throws IOException if the bytes are corrupt or were written by a newer version
      */
     public static ClusterState of(byte[] bytes) throws IOException {
-        ClusterState state = MetadataLogState.BLANK.state();
+        ClusterState state = MetadataLogState.EMPTY.state();
         int position = 0;
         while (position < bytes.length) {
             Optional<MetadataLogFrame.Located> located = MetadataLogFrame.decode(bytes, position);
             if (located.isEmpty() || !(located.get().frame() instanceof MetadataLogFrame.Snapshot part)) {
                 throw new IOException("The metadata backup is corrupt at byte " + position + ".");
             }
-            state = state.apply(part.changes()).at(part.version());
+            state = state.apply(part.changes()).withVersion(part.version());
             position = located.get().nextPosition();
         }
         return state;
@@ -57,10 +57,11 @@ public final class MetadataBackupCodec {
      *
      * @param directory the first log directory, which must not have a metadata log yet
      */
-    public static void begin(Path directory, ClusterState state) throws IOException {
+    public static void initializeLog(Path directory, ClusterState state) throws IOException {
         try (FileMetadataLog journal = FileMetadataLog.open(directory)) {
             EntryId last = new EntryId(0, state.image().version(), 0, 0);
-            journal.install(new MetadataLogState(last, state.image().brokers().keySet(), state));
+            journal.installSnapshot(
+                    new MetadataLogState(last, state.image().brokers().keySet(), state));
         }
     }
 }

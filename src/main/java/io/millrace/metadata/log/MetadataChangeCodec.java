@@ -5,15 +5,15 @@ import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
 import io.millrace.metadata.MetadataChange.BrokerUnregistered;
-import io.millrace.metadata.MetadataChange.ClusterNamed;
+import io.millrace.metadata.MetadataChange.ClusterIdSet;
 import io.millrace.metadata.MetadataChange.ControllerElected;
 import io.millrace.metadata.MetadataChange.DeletedTopicCleared;
 import io.millrace.metadata.MetadataChange.DeletedTopicForgotten;
 import io.millrace.metadata.MetadataChange.GroupConfigChanged;
 import io.millrace.metadata.MetadataChange.PartitionChanged;
 import io.millrace.metadata.MetadataChange.PartitionsAdded;
-import io.millrace.metadata.MetadataChange.ProducerIdsClaimed;
-import io.millrace.metadata.MetadataChange.SessionsEnded;
+import io.millrace.metadata.MetadataChange.ProducerIdsAllocated;
+import io.millrace.metadata.MetadataChange.SessionsRevoked;
 import io.millrace.metadata.MetadataChange.TopicConfigChanged;
 import io.millrace.metadata.MetadataChange.TopicCreated;
 import io.millrace.metadata.MetadataChange.TopicDeleted;
@@ -30,7 +30,7 @@ import java.util.Map;
  * no longer written. Newer kinds are in {@link FeatureChangeCodec}. Stateless.
  */
 final class MetadataChangeCodec {
-    private static final byte CLUSTER_NAMED = 1;
+    private static final byte CLUSTER_ID_SET = 1;
     private static final byte TOPIC_CREATED = 2;
     private static final byte PARTITIONS_ADDED = 3;
     private static final byte PARTITION_CHANGED = 4;
@@ -39,7 +39,7 @@ final class MetadataChangeCodec {
     private static final byte TOPIC_CONFIG_CHANGED = 7;
     private static final byte BROKER_CONFIG_CHANGED = 8;
     private static final byte BROKER_REGISTERED = 9;
-    private static final byte PRODUCER_IDS_CLAIMED = 10;
+    private static final byte PRODUCER_IDS_ALLOCATED = 10;
     private static final byte TOPIC_CREATED_2 = 11;
     private static final byte PARTITIONS_ADDED_2 = 12;
     private static final byte PARTITION_CHANGED_2 = 13;
@@ -54,13 +54,13 @@ final class MetadataChangeCodec {
      * Revoked sessions are stored as the configs of a node ID that cannot exist. Older versions retain and ignore them,
      * so logging out works before all brokers are upgraded.
      */
-    private static final int NODE_OF_SESSIONS = -2;
+    private static final int SESSIONS_NODE_ID = -2;
 
     private MetadataChangeCodec() {}
 
     static void write(DataOutput out, MetadataChange change) throws IOException {
-        if (change instanceof ClusterNamed named) {
-            out.writeByte(CLUSTER_NAMED);
+        if (change instanceof ClusterIdSet named) {
+            out.writeByte(CLUSTER_ID_SET);
             out.writeUTF(named.clusterId());
         } else if (change instanceof TopicCreated created) {
             out.writeByte(TOPIC_CREATED_2);
@@ -96,10 +96,10 @@ final class MetadataChangeCodec {
             out.writeByte(BROKER_CONFIG_CHANGED);
             out.writeInt(config.nodeId());
             Fields.writeConfigs(out, config.overrides());
-        } else if (change instanceof SessionsEnded sessions) {
+        } else if (change instanceof SessionsRevoked sessions) {
             out.writeByte(BROKER_CONFIG_CHANGED);
-            out.writeInt(NODE_OF_SESSIONS);
-            Fields.writeConfigs(out, SessionFields.settings(sessions.ended()));
+            out.writeInt(SESSIONS_NODE_ID);
+            Fields.writeConfigs(out, SessionFields.toConfigs(sessions.revoked()));
         } else if (change instanceof GroupConfigChanged config) {
             out.writeByte(GROUP_CONFIG_CHANGED);
             out.writeUTF(config.groupId());
@@ -114,8 +114,8 @@ final class MetadataChangeCodec {
             out.writeByte(CONTROLLER_ELECTED);
             out.writeInt(elected.nodeId());
             out.writeInt(elected.controllerEpoch());
-        } else if (change instanceof ProducerIdsClaimed claimed) {
-            out.writeByte(PRODUCER_IDS_CLAIMED);
+        } else if (change instanceof ProducerIdsAllocated claimed) {
+            out.writeByte(PRODUCER_IDS_ALLOCATED);
             out.writeLong(claimed.nextProducerId());
         } else {
             FeatureChangeCodec.write(out, change);
@@ -125,13 +125,13 @@ final class MetadataChangeCodec {
     static MetadataChange read(DataInput in) throws IOException {
         byte kind = in.readByte();
         return switch (kind) {
-            case CLUSTER_NAMED -> new ClusterNamed(in.readUTF());
+            case CLUSTER_ID_SET -> new ClusterIdSet(in.readUTF());
             case TOPIC_CREATED ->
                 new TopicCreated(new TopicRegistration(
                         Fields.readTopicId(in),
                         in.readUTF(),
                         Fields.readConfigs(in),
-                        Fields.readList(in, Fields::readSettledPartition)));
+                        Fields.readList(in, Fields::readLegacyPartition)));
             case TOPIC_CREATED_2 ->
                 new TopicCreated(new TopicRegistration(
                         Fields.readTopicId(in),
@@ -139,10 +139,10 @@ final class MetadataChangeCodec {
                         Fields.readConfigs(in),
                         Fields.readList(in, Fields::readPartition)));
             case PARTITIONS_ADDED ->
-                new PartitionsAdded(Fields.readTopicId(in), Fields.readList(in, Fields::readSettledPartition));
+                new PartitionsAdded(Fields.readTopicId(in), Fields.readList(in, Fields::readLegacyPartition));
             case PARTITIONS_ADDED_2 ->
                 new PartitionsAdded(Fields.readTopicId(in), Fields.readList(in, Fields::readPartition));
-            case PARTITION_CHANGED -> new PartitionChanged(Fields.readTopicId(in), Fields.readSettledPartition(in));
+            case PARTITION_CHANGED -> new PartitionChanged(Fields.readTopicId(in), Fields.readLegacyPartition(in));
             case PARTITION_CHANGED_2 -> new PartitionChanged(Fields.readTopicId(in), Fields.readPartition(in));
             case TOPIC_DELETED -> new TopicDeleted(Fields.readTopicId(in), List.of());
             case TOPIC_DELETED_2 -> new TopicDeleted(Fields.readTopicId(in), Fields.readList(in, DataInput::readInt));
@@ -152,8 +152,8 @@ final class MetadataChangeCodec {
             case BROKER_CONFIG_CHANGED -> {
                 int node = in.readInt();
                 Map<String, String> configs = Fields.readConfigs(in);
-                yield node == NODE_OF_SESSIONS
-                        ? new SessionsEnded(SessionFields.ended(configs))
+                yield node == SESSIONS_NODE_ID
+                        ? new SessionsRevoked(SessionFields.fromConfigs(configs))
                         : new BrokerConfigChanged(node, configs);
             }
             case GROUP_CONFIG_CHANGED -> new GroupConfigChanged(in.readUTF(), Fields.readConfigs(in));
@@ -163,7 +163,7 @@ final class MetadataChangeCodec {
             case BROKER_REGISTERED_2 -> new BrokerRegistered(Fields.readBroker(in));
             case BROKER_UNREGISTERED -> new BrokerUnregistered(in.readInt());
             case CONTROLLER_ELECTED -> new ControllerElected(in.readInt(), in.readInt());
-            case PRODUCER_IDS_CLAIMED -> new ProducerIdsClaimed(in.readLong());
+            case PRODUCER_IDS_ALLOCATED -> new ProducerIdsAllocated(in.readLong());
             default -> FeatureChangeCodec.read(kind, in);
         };
     }

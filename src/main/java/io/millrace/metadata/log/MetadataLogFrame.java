@@ -42,13 +42,13 @@ sealed interface MetadataLogFrame {
     record Commit(long version, List<MetadataChange> changes) implements MetadataLogFrame {}
 
     /** An entry replicated by the metadata quorum. */
-    record Stamped(Entry entry) implements MetadataLogFrame {}
+    record Replicated(Entry entry) implements MetadataLogFrame {}
 
     /** This broker's vote in a term. */
-    record Promise(long term) implements MetadataLogFrame {}
+    record Vote(long term) implements MetadataLogFrame {}
 
     /** The quorum state, which the image in a snapshot does not include. */
-    record Summary(EntryId last, Set<Integer> voters, long promisedTerm) implements MetadataLogFrame {}
+    record Summary(EntryId last, Set<Integer> voters, long votedTerm) implements MetadataLogFrame {}
 
     /** A decoded frame and the file position of the next one. */
     record Located(MetadataLogFrame frame, int nextPosition) {}
@@ -71,17 +71,17 @@ sealed interface MetadataLogFrame {
             out.writeByte(2);
             out.writeLong(commit.version());
             EntryFields.writeChanges(out, commit.changes());
-        } else if (this instanceof Stamped stamped) {
+        } else if (this instanceof Replicated stamped) {
             out.writeByte(3);
             EntryFields.writeEntry(out, stamped.entry());
-        } else if (this instanceof Promise promise) {
+        } else if (this instanceof Vote promise) {
             out.writeByte(4);
             out.writeLong(promise.term());
         } else if (this instanceof Summary summary) {
             out.writeByte(5);
-            EntryFields.writeStamp(out, summary.last());
+            EntryFields.writeEntryId(out, summary.last());
             EntryFields.writeVoters(out, summary.voters());
-            out.writeLong(summary.promisedTerm());
+            out.writeLong(summary.votedTerm());
         }
     }
 
@@ -90,9 +90,9 @@ sealed interface MetadataLogFrame {
         return switch (kind) {
             case 1 -> new Snapshot(in.readLong(), EntryFields.readChanges(in));
             case 2 -> new Commit(in.readLong(), EntryFields.readChanges(in));
-            case 3 -> new Stamped(EntryFields.readEntry(in));
-            case 4 -> new Promise(in.readLong());
-            case 5 -> new Summary(EntryFields.readStamp(in), EntryFields.readVoters(in), in.readLong());
+            case 3 -> new Replicated(EntryFields.readEntry(in));
+            case 4 -> new Vote(in.readLong());
+            case 5 -> new Summary(EntryFields.readEntryId(in), EntryFields.readVoters(in), in.readLong());
             default -> throw new NewerVersionException("a frame of type " + kind + " was");
         };
     }

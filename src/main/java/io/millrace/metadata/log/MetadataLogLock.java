@@ -27,7 +27,7 @@ final class MetadataLogLock implements AutoCloseable {
      *
      * @throws IOException with a user-facing message if another process holds it
      */
-    static MetadataLogLock take(Path directory) throws IOException {
+    static MetadataLogLock acquire(Path directory) throws IOException {
         FileChannel channel =
                 FileChannel.open(directory.resolve(FILE_NAME), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {

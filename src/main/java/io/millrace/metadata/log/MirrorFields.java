@@ -1,6 +1,6 @@
 package io.millrace.metadata.log;
 
-import io.millrace.metadata.MetadataChange.AccessRuled;
+import io.millrace.metadata.MetadataChange.AclsChanged;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.MirrorOptions;
 import io.millrace.metadata.MirrorTopic;
@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /** Serializes mirror links and mirror topics. Stateless. */
 final class MirrorFields {
     private static final byte OWN = 0;
-    private static final byte FOLLOWS = 1;
+    private static final byte MIRRORING = 1;
 
     private MirrorFields() {}
 
@@ -35,9 +35,9 @@ final class MirrorFields {
         out.writeBoolean(options.paused());
         out.writeLong(options.maxBytesPerSecond());
         out.writeBoolean(options.syncsAcls());
-        List<AccessRuled> acls = options.sourceAcls().stream()
+        List<AclsChanged> acls = options.sourceAcls().stream()
                 .sorted(Comparator.comparing(AclEntry::toString))
-                .map(acl -> new AccessRuled(acl.pattern(), List.of(acl)))
+                .map(acl -> new AclsChanged(acl.pattern(), List.of(acl)))
                 .toList();
         Fields.writeList(out, acls, AclFields::write);
     }
@@ -48,7 +48,7 @@ final class MirrorFields {
                 in.readLong(),
                 in.readBoolean(),
                 Fields.readList(in, AclFields::read).stream()
-                        .flatMap(acls -> acls.rules().stream())
+                        .flatMap(acls -> acls.acls().stream())
                         .collect(Collectors.toSet()));
     }
 
@@ -57,8 +57,8 @@ final class MirrorFields {
     }
 
     private static void write(DataOutput out, NameFilter filter) throws IOException {
-        Fields.writeList(out, filter.wanted(), DataOutput::writeUTF);
-        Fields.writeList(out, filter.unwanted(), DataOutput::writeUTF);
+        Fields.writeList(out, filter.includes(), DataOutput::writeUTF);
+        Fields.writeList(out, filter.excludes(), DataOutput::writeUTF);
     }
 
     private static NameFilter readFilter(DataInput in) throws IOException {
@@ -67,15 +67,15 @@ final class MirrorFields {
 
     static void write(DataOutput out, MirrorTopic topic) throws IOException {
         out.writeUTF(topic.link());
-        out.writeByte(topic.follows() ? FOLLOWS : OWN);
+        out.writeByte(topic.mirroring() ? MIRRORING : OWN);
     }
 
     static MirrorTopic readTopic(DataInput in) throws IOException {
         String link = in.readUTF();
         byte state = in.readByte();
-        if (state != OWN && state != FOLLOWS) {
+        if (state != OWN && state != MIRRORING) {
             throw new IOException("mirror state " + state + " was written by a newer version");
         }
-        return new MirrorTopic(link, state == FOLLOWS);
+        return new MirrorTopic(link, state == MIRRORING);
     }
 }

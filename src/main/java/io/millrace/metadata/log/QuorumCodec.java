@@ -16,25 +16,25 @@ import java.util.Set;
 /** Serializes quorum messages and the entries in the head register: a kind byte, then the fields. Stateless. */
 public final class QuorumCodec {
     private static final byte ENTRY = 1;
-    private static final byte APPEND = 11;
-    private static final byte APPENDED = 12;
-    private static final byte REFUSED = 13;
-    private static final byte PREPARE = 14;
-    private static final byte PROMISED = 15;
-    private static final byte FETCH = 16;
-    private static final byte HISTORY = 17;
-    private static final byte EFFECTIVE = 18;
+    private static final byte APPEND_REQUEST = 11;
+    private static final byte APPEND_RESPONSE = 12;
+    private static final byte REJECTED = 13;
+    private static final byte VOTE_REQUEST = 14;
+    private static final byte VOTE_RESPONSE = 15;
+    private static final byte FETCH_SNAPSHOT = 16;
+    private static final byte SNAPSHOT = 17;
+    private static final byte COMMIT_NOTICE = 18;
 
     // These kinds are sent only to brokers that support leader election.
-    private static final byte ELECTED_APPEND = 19;
-    private static final byte ELECTED_PREPARE = 20;
-    private static final byte ELECTED_EFFECTIVE = 21;
-    private static final byte CANVASS = 22;
-    private static final byte POLLED = 23;
-    private static final byte BEAT = 24;
-    private static final byte FOLLOWS = 25;
-    private static final byte ASK = 26;
-    private static final byte VOUCHED = 27;
+    private static final byte ELECTED_APPEND_REQUEST = 19;
+    private static final byte ELECTED_VOTE_REQUEST = 20;
+    private static final byte ELECTED_COMMIT_NOTICE = 21;
+    private static final byte PRE_VOTE_REQUEST = 22;
+    private static final byte PRE_VOTE_RESPONSE = 23;
+    private static final byte HEARTBEAT = 24;
+    private static final byte HEARTBEAT_RESPONSE = 25;
+    private static final byte BOOTSTRAP_REQUEST = 26;
+    private static final byte BOOTSTRAP_RESPONSE = 27;
     private static final byte PROPOSE = 28;
     private static final byte RESIGNED = 29;
 
@@ -53,7 +53,7 @@ public final class QuorumCodec {
     public static Entry decodeEntry(byte[] bytes) throws IOException {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
         if (in.readByte() != ENTRY) {
-            throw newer("the CP register value");
+            throw newerVersionError("the CP register value");
         }
         return EntryFields.readEntry(in);
     }
@@ -65,63 +65,63 @@ public final class QuorumCodec {
     }
 
     private static void write(DataOutputStream out, Message message) throws IOException {
-        if (message instanceof Message.Append append) {
-            out.writeByte(append.elected() ? ELECTED_APPEND : APPEND);
+        if (message instanceof Message.AppendRequest append) {
+            out.writeByte(append.elected() ? ELECTED_APPEND_REQUEST : APPEND_REQUEST);
             EntryFields.writeEntry(out, append.entry());
-        } else if (message instanceof Message.Appended appended) {
-            out.writeByte(APPENDED);
-            EntryFields.writeStamp(out, appended.last());
-        } else if (message instanceof Message.Refused refused) {
-            out.writeByte(REFUSED);
-            out.writeLong(refused.promisedTerm());
-        } else if (message instanceof Message.Prepare prepare) {
-            out.writeByte(prepare.elected() ? ELECTED_PREPARE : PREPARE);
+        } else if (message instanceof Message.AppendResponse appended) {
+            out.writeByte(APPEND_RESPONSE);
+            EntryFields.writeEntryId(out, appended.last());
+        } else if (message instanceof Message.Rejected refused) {
+            out.writeByte(REJECTED);
+            out.writeLong(refused.votedTerm());
+        } else if (message instanceof Message.VoteRequest prepare) {
+            out.writeByte(prepare.elected() ? ELECTED_VOTE_REQUEST : VOTE_REQUEST);
             out.writeLong(prepare.term());
-        } else if (message instanceof Message.Promised promised) {
-            out.writeByte(PROMISED);
-            writePromised(out, promised);
-        } else if (message instanceof Message.Fetch) {
-            out.writeByte(FETCH);
-        } else if (message instanceof Message.History history) {
-            out.writeByte(HISTORY);
-            writeHistory(out, history);
-        } else if (message instanceof Message.Effective effective) {
-            out.writeByte(effective.elected() ? ELECTED_EFFECTIVE : EFFECTIVE);
-            EntryFields.writeStamp(out, effective.last());
+        } else if (message instanceof Message.VoteResponse promised) {
+            out.writeByte(VOTE_RESPONSE);
+            writeVoteResponse(out, promised);
+        } else if (message instanceof Message.FetchSnapshot) {
+            out.writeByte(FETCH_SNAPSHOT);
+        } else if (message instanceof Message.Snapshot history) {
+            out.writeByte(SNAPSHOT);
+            writeSnapshot(out, history);
+        } else if (message instanceof Message.CommitNotice effective) {
+            out.writeByte(effective.elected() ? ELECTED_COMMIT_NOTICE : COMMIT_NOTICE);
+            EntryFields.writeEntryId(out, effective.last());
             out.writeLong(effective.term());
         } else {
-            writeOfElections(out, message);
+            writeElectionMessage(out, message);
         }
     }
 
-    private static void writeOfElections(DataOutput out, Message message) throws IOException {
-        if (message instanceof Message.Canvass) {
-            out.writeByte(CANVASS);
-        } else if (message instanceof Message.Polled polled) {
-            out.writeByte(POLLED);
+    private static void writeElectionMessage(DataOutput out, Message message) throws IOException {
+        if (message instanceof Message.PreVoteRequest) {
+            out.writeByte(PRE_VOTE_REQUEST);
+        } else if (message instanceof Message.PreVoteResponse polled) {
+            out.writeByte(PRE_VOTE_RESPONSE);
             out.writeLong(polled.term());
-            writePromised(out, polled.standing());
-        } else if (message instanceof Message.Beat beat) {
-            out.writeByte(BEAT);
+            writeVoteResponse(out, polled.logStatus());
+        } else if (message instanceof Message.Heartbeat beat) {
+            out.writeByte(HEARTBEAT);
             out.writeLong(beat.term());
             out.writeLong(beat.number());
-            EntryFields.writeStamp(out, beat.effective());
-        } else if (message instanceof Message.Follows follows) {
-            out.writeByte(FOLLOWS);
+            EntryFields.writeEntryId(out, beat.committed());
+        } else if (message instanceof Message.HeartbeatResponse follows) {
+            out.writeByte(HEARTBEAT_RESPONSE);
             out.writeLong(follows.term());
             out.writeLong(follows.number());
-            EntryFields.writeStamp(out, follows.last());
-        } else if (message instanceof Message.Ask ask) {
-            out.writeByte(ASK);
+            EntryFields.writeEntryId(out, follows.last());
+        } else if (message instanceof Message.BootstrapRequest ask) {
+            out.writeByte(BOOTSTRAP_REQUEST);
             out.writeLong(ask.nonce());
-        } else if (message instanceof Message.Vouched vouched) {
-            out.writeByte(VOUCHED);
+        } else if (message instanceof Message.BootstrapResponse vouched) {
+            out.writeByte(BOOTSTRAP_RESPONSE);
             out.writeLong(vouched.nonce());
-            writeHistory(out, vouched.history());
+            writeSnapshot(out, vouched.snapshot());
         } else if (message instanceof Message.Propose propose) {
             out.writeByte(PROPOSE);
             EntryFields.writeEntry(out, propose.entry());
-            out.writeBoolean(propose.passedOn());
+            out.writeBoolean(propose.forwarded());
         } else if (message instanceof Message.Resigned resigned) {
             out.writeByte(RESIGNED);
             out.writeLong(resigned.term());
@@ -131,67 +131,68 @@ public final class QuorumCodec {
     public static Message decodeMessage(byte[] bytes) throws IOException {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
         return switch (in.readByte()) {
-            case APPEND -> new Message.Append(EntryFields.readEntry(in), false);
-            case ELECTED_APPEND -> new Message.Append(EntryFields.readEntry(in), true);
-            case APPENDED -> new Message.Appended(EntryFields.readStamp(in));
-            case REFUSED -> new Message.Refused(in.readLong());
-            case PREPARE -> new Message.Prepare(in.readLong(), false);
-            case ELECTED_PREPARE -> new Message.Prepare(in.readLong(), true);
-            case PROMISED -> readPromised(in);
-            case FETCH -> new Message.Fetch();
-            case HISTORY -> readHistory(in);
-            case EFFECTIVE -> new Message.Effective(EntryFields.readStamp(in), in.readLong(), false);
-            case ELECTED_EFFECTIVE -> new Message.Effective(EntryFields.readStamp(in), in.readLong(), true);
-            case CANVASS -> new Message.Canvass();
-            case POLLED -> new Message.Polled(in.readLong(), readPromised(in));
-            case BEAT -> new Message.Beat(in.readLong(), in.readLong(), EntryFields.readStamp(in));
-            case FOLLOWS -> new Message.Follows(in.readLong(), in.readLong(), EntryFields.readStamp(in));
-            case ASK -> new Message.Ask(in.readLong());
-            case VOUCHED -> new Message.Vouched(in.readLong(), readHistory(in));
+            case APPEND_REQUEST -> new Message.AppendRequest(EntryFields.readEntry(in), false);
+            case ELECTED_APPEND_REQUEST -> new Message.AppendRequest(EntryFields.readEntry(in), true);
+            case APPEND_RESPONSE -> new Message.AppendResponse(EntryFields.readEntryId(in));
+            case REJECTED -> new Message.Rejected(in.readLong());
+            case VOTE_REQUEST -> new Message.VoteRequest(in.readLong(), false);
+            case ELECTED_VOTE_REQUEST -> new Message.VoteRequest(in.readLong(), true);
+            case VOTE_RESPONSE -> readVoteResponse(in);
+            case FETCH_SNAPSHOT -> new Message.FetchSnapshot();
+            case SNAPSHOT -> readSnapshot(in);
+            case COMMIT_NOTICE -> new Message.CommitNotice(EntryFields.readEntryId(in), in.readLong(), false);
+            case ELECTED_COMMIT_NOTICE -> new Message.CommitNotice(EntryFields.readEntryId(in), in.readLong(), true);
+            case PRE_VOTE_REQUEST -> new Message.PreVoteRequest();
+            case PRE_VOTE_RESPONSE -> new Message.PreVoteResponse(in.readLong(), readVoteResponse(in));
+            case HEARTBEAT -> new Message.Heartbeat(in.readLong(), in.readLong(), EntryFields.readEntryId(in));
+            case HEARTBEAT_RESPONSE ->
+                new Message.HeartbeatResponse(in.readLong(), in.readLong(), EntryFields.readEntryId(in));
+            case BOOTSTRAP_REQUEST -> new Message.BootstrapRequest(in.readLong());
+            case BOOTSTRAP_RESPONSE -> new Message.BootstrapResponse(in.readLong(), readSnapshot(in));
             case PROPOSE -> new Message.Propose(EntryFields.readEntry(in), in.readBoolean());
             case RESIGNED -> new Message.Resigned(in.readLong());
-            default -> throw newer("a metadata quorum message");
+            default -> throw newerVersionError("a metadata quorum message");
         };
     }
 
-    private static void writePromised(DataOutput out, Message.Promised promised) throws IOException {
+    private static void writeVoteResponse(DataOutput out, Message.VoteResponse promised) throws IOException {
         out.writeLong(promised.term());
-        EntryFields.writeStamp(out, promised.last());
+        EntryFields.writeEntryId(out, promised.last());
         EntryFields.writeVoters(out, promised.voters());
         out.writeUTF(promised.clusterId());
         out.writeBoolean(promised.changed());
     }
 
-    private static Message.Promised readPromised(DataInputStream in) throws IOException {
-        return new Message.Promised(
-                in.readLong(), EntryFields.readStamp(in), EntryFields.readVoters(in), in.readUTF(), in.readBoolean());
+    private static Message.VoteResponse readVoteResponse(DataInputStream in) throws IOException {
+        return new Message.VoteResponse(
+                in.readLong(), EntryFields.readEntryId(in), EntryFields.readVoters(in), in.readUTF(), in.readBoolean());
     }
 
-    private static void writeHistory(DataOutput out, Message.History history) throws IOException {
-        writeJournal(out, history.journal());
-        EntryFields.writeStamp(out, history.effective());
-        Fields.writeList(out, history.recent(), EntryFields::writeStamp);
+    private static void writeSnapshot(DataOutput out, Message.Snapshot history) throws IOException {
+        writeLogState(out, history.logState());
+        EntryFields.writeEntryId(out, history.committed());
+        Fields.writeList(out, history.recent(), EntryFields::writeEntryId);
     }
 
-    private static Message.History readHistory(DataInputStream in) throws IOException {
-        return new Message.History(
-                readJournal(in), EntryFields.readStamp(in), Fields.readList(in, EntryFields::readStamp));
+    private static Message.Snapshot readSnapshot(DataInputStream in) throws IOException {
+        return new Message.Snapshot(
+                readLogState(in), EntryFields.readEntryId(in), Fields.readList(in, EntryFields::readEntryId));
     }
 
-    private static void writeJournal(DataOutput out, MetadataLogState journal) throws IOException {
-        EntryFields.writeStamp(out, journal.last());
+    private static void writeLogState(DataOutput out, MetadataLogState journal) throws IOException {
+        EntryFields.writeEntryId(out, journal.last());
         EntryFields.writeVoters(out, journal.voters());
         EntryFields.writeChanges(out, journal.state().toChanges());
     }
 
-    private static MetadataLogState readJournal(DataInputStream in) throws IOException {
-        EntryId last = EntryFields.readStamp(in);
+    private static MetadataLogState readLogState(DataInputStream in) throws IOException {
+        EntryId last = EntryFields.readEntryId(in);
         Set<Integer> voters = EntryFields.readVoters(in);
         ClusterState state = ClusterState.empty(MetadataLogState.NO_CONTROLLER).apply(EntryFields.readChanges(in));
-        return new MetadataLogState(last, voters, state.at(last.version()));
+        return new MetadataLogState(last, voters, state.withVersion(last.version()));
     }
 
-    private static IOException newer(String where) {
+    private static IOException newerVersionError(String where) {
         return new NewerVersionException(where + " was");
     }
 }

@@ -18,12 +18,12 @@ final class QuotaFields {
 
     static void write(DataOutput out, QuotaChanged quota) throws IOException {
         Fields.writeList(out, List.copyOf(quota.entity().names().entrySet()), (to, part) -> {
-            to.writeUTF(part.getKey().word());
+            to.writeUTF(part.getKey().kafkaName());
             to.writeBoolean(part.getValue().isPresent());
             to.writeUTF(part.getValue().orElse(""));
         });
         Fields.writeList(out, List.copyOf(quota.limits().entrySet()), (to, limit) -> {
-            to.writeUTF(limit.getKey().word());
+            to.writeUTF(limit.getKey().kafkaName());
             to.writeDouble(limit.getValue());
         });
     }
@@ -41,17 +41,17 @@ final class QuotaFields {
     }
 
     private static Map.Entry<QuotaEntityType, Optional<String>> readName(DataInput in) throws IOException {
-        QuotaEntityType subject = QuotaEntityType.named(in.readUTF()).orElseThrow(QuotaFields::newer);
+        QuotaEntityType subject = QuotaEntityType.forName(in.readUTF()).orElseThrow(QuotaFields::newerVersionError);
         boolean named = in.readBoolean();
         String name = in.readUTF();
         return Map.entry(subject, named ? Optional.of(name) : Optional.empty());
     }
 
     private static Map.Entry<QuotaKind, Double> readLimit(DataInput in) throws IOException {
-        return Map.entry(QuotaKind.named(in.readUTF()).orElseThrow(QuotaFields::newer), in.readDouble());
+        return Map.entry(QuotaKind.forName(in.readUTF()).orElseThrow(QuotaFields::newerVersionError), in.readDouble());
     }
 
-    private static IOException newer() {
+    private static IOException newerVersionError() {
         return new NewerVersionException("a quota of an unknown type was");
     }
 }

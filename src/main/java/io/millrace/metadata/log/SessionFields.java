@@ -9,15 +9,15 @@ import java.util.Map;
 final class SessionFields {
     private SessionFields() {}
 
-    static Map<String, String> settings(RevokedSessions ended) {
+    static Map<String, String> toConfigs(RevokedSessions fromConfigs) {
         Map<String, String> settings = new HashMap<>();
-        ended.untilMs().forEach((user, lastMs) -> settings.put(user, Long.toString(lastMs)));
+        fromConfigs.untilMs().forEach((user, lastMs) -> settings.put(user, Long.toString(lastMs)));
         return settings;
     }
 
-    static RevokedSessions ended(Map<String, String> settings) throws IOException {
+    static RevokedSessions fromConfigs(Map<String, String> toConfigs) throws IOException {
         Map<String, Long> untilMs = new HashMap<>();
-        for (Map.Entry<String, String> setting : settings.entrySet()) {
+        for (Map.Entry<String, String> setting : toConfigs.entrySet()) {
             try {
                 untilMs.put(setting.getKey(), Long.valueOf(setting.getValue()));
             } catch (NumberFormatException damaged) {

@@ -15,13 +15,13 @@ import java.util.List;
  * The metadata store of a standalone broker, backed only by the local metadata log. Owned by the controller's worker.
  */
 public final class StandaloneClusterStore implements ClusterStore {
-    private final FileMetadataLog journal;
+    private final FileMetadataLog metadataLog;
     /** Published to other threads through {@link #state}. */
     private volatile ClusterState state;
 
-    private StandaloneClusterStore(FileMetadataLog journal) {
-        this.journal = journal;
-        this.state = journal.state();
+    private StandaloneClusterStore(FileMetadataLog metadataLog) {
+        this.metadataLog = metadataLog;
+        this.state = metadataLog.state();
     }
 
     /** Returns whether the log directory contains a metadata log. */
@@ -57,12 +57,12 @@ public final class StandaloneClusterStore implements ClusterStore {
         if (state.image().version() != expectedVersion) {
             return new Conflict(state);
         }
-        state = journal.append(changes);
+        state = metadataLog.append(changes);
         return new Committed(state);
     }
 
     @Override
     public void close() throws IOException {
-        journal.close();
+        metadataLog.close();
     }
 }

@@ -1,11 +1,11 @@
 package io.millrace.metadata.log;
 
+import io.millrace.common.TopicId;
 import io.millrace.metadata.MetadataChange.TierChanged;
-import io.millrace.metadata.MetadataChange.TopicShelved;
+import io.millrace.metadata.MetadataChange.TopicSoftDeleted;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.metadata.SoftDeletedTopic;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.TopicId;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -18,10 +18,10 @@ final class TierFields {
     static void write(DataOutput out, TierChanged change) throws IOException {
         Fields.writeTopicId(out, change.topicId());
         out.writeInt(change.partition());
-        out.writeBoolean(change.mark().isPresent());
-        if (change.mark().isPresent()) {
-            RemoteLogRange mark = change.mark().get();
-            out.writeInt(mark.term());
+        out.writeBoolean(change.range().isPresent());
+        if (change.range().isPresent()) {
+            RemoteLogRange mark = change.range().get();
+            out.writeInt(mark.leaderEpoch());
             out.writeLong(mark.sequence());
             out.writeLong(mark.random());
             out.writeLong(mark.startOffset());
@@ -35,33 +35,33 @@ final class TierFields {
     static TierChanged read(DataInput in) throws IOException {
         TopicId topicId = Fields.readTopicId(in);
         int partition = in.readInt();
-        return new TierChanged(topicId, partition, in.readBoolean() ? Optional.of(readMark(in)) : Optional.empty());
+        return new TierChanged(topicId, partition, in.readBoolean() ? Optional.of(readRange(in)) : Optional.empty());
     }
 
-    static void write(DataOutput out, TopicShelved change) throws IOException {
+    static void write(DataOutput out, TopicSoftDeleted change) throws IOException {
         Fields.writeTopicId(out, change.topicId());
-        out.writeBoolean(change.as().isPresent());
-        if (change.as().isPresent()) {
-            TopicRegistration topic = change.as().get().topic();
-            out.writeLong(change.as().get().untilMs());
+        out.writeBoolean(change.softDeleted().isPresent());
+        if (change.softDeleted().isPresent()) {
+            TopicRegistration topic = change.softDeleted().get().topic();
+            out.writeLong(change.softDeleted().get().restorableUntilMs());
             out.writeUTF(topic.name());
             Fields.writeConfigs(out, topic.overrides());
             Fields.writeList(out, topic.partitions(), Fields::writePartition);
         }
     }
 
-    static TopicShelved readShelved(DataInput in) throws IOException {
+    static TopicSoftDeleted readSoftDeleted(DataInput in) throws IOException {
         TopicId id = Fields.readTopicId(in);
         if (!in.readBoolean()) {
-            return new TopicShelved(id, Optional.empty());
+            return new TopicSoftDeleted(id, Optional.empty());
         }
         long untilMs = in.readLong();
         TopicRegistration topic = new TopicRegistration(
                 id, in.readUTF(), Fields.readConfigs(in), Fields.readList(in, Fields::readPartition));
-        return new TopicShelved(id, Optional.of(new SoftDeletedTopic(topic, untilMs)));
+        return new TopicSoftDeleted(id, Optional.of(new SoftDeletedTopic(topic, untilMs)));
     }
 
-    private static RemoteLogRange readMark(DataInput in) throws IOException {
+    private static RemoteLogRange readRange(DataInput in) throws IOException {
         return new RemoteLogRange(
                 in.readInt(),
                 in.readLong(),

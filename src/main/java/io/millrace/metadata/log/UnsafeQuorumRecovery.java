@@ -16,13 +16,13 @@ import java.util.Set;
  */
 public final class UnsafeQuorumRecovery implements AutoCloseable {
     /** Large enough to exceed any term that the lost brokers may have voted in. */
-    private static final long TERMS_BETWEEN = 1_000_000;
+    private static final long TERM_GAP = 1_000_000;
 
-    private final FileMetadataLog journal;
+    private final FileMetadataLog metadataLog;
     private final Instant lastWritten;
 
-    private UnsafeQuorumRecovery(FileMetadataLog journal, Instant lastWritten) {
-        this.journal = journal;
+    private UnsafeQuorumRecovery(FileMetadataLog metadataLog, Instant lastWritten) {
+        this.metadataLog = metadataLog;
         this.lastWritten = lastWritten;
     }
 
@@ -42,7 +42,7 @@ public final class UnsafeQuorumRecovery implements AutoCloseable {
 
     /** Returns the contents of the metadata log. */
     public MetadataLogState state() {
-        return journal.tail();
+        return metadataLog.tail();
     }
 
     /** Returns when the broker last received a metadata change. */
@@ -51,18 +51,19 @@ public final class UnsafeQuorumRecovery implements AutoCloseable {
     }
 
     /** Makes the surviving brokers the only voters, and commits the changes in a new term. */
-    public void goOnWithout(Set<Integer> lost, List<MetadataChange> changes) throws IOException {
-        MetadataLogState before = journal.tail();
+    public void removeLostVoters(Set<Integer> lost, List<MetadataChange> changes) throws IOException {
+        MetadataLogState before = metadataLog.tail();
         Set<Integer> left = new HashSet<>(before.voters());
         left.removeAll(lost);
-        long term = Math.max(journal.promisedTerm(), before.last().term()) + TERMS_BETWEEN;
-        journal.promise(term);
+        long term = Math.max(metadataLog.votedTerm(), before.last().term()) + TERM_GAP;
+        metadataLog.recordVote(term);
         var state = before.state().apply(changes);
-        journal.install(new MetadataLogState(new EntryId(term, state.image().version(), 0, 0), left, state));
+        metadataLog.installSnapshot(
+                new MetadataLogState(new EntryId(term, state.image().version(), 0, 0), left, state));
     }
 
     @Override
     public void close() throws IOException {
-        journal.close();
+        metadataLog.close();
     }
 }

@@ -1,16 +1,16 @@
 package io.millrace.metadata.quorum;
 
 import io.millrace.metadata.MetadataChange;
-import io.millrace.metadata.MetadataChange.JournalsElect;
-import io.millrace.metadata.quorum.Message.Canvass;
-import io.millrace.metadata.quorum.Message.Fetch;
-import io.millrace.metadata.quorum.Message.History;
-import io.millrace.metadata.quorum.Message.Polled;
-import io.millrace.metadata.quorum.Message.Prepare;
-import io.millrace.metadata.quorum.Message.Promised;
-import io.millrace.metadata.quorum.QuorumRole.Campaigning;
-import io.millrace.metadata.quorum.QuorumRole.Canvassing;
-import io.millrace.metadata.quorum.QuorumRole.FetchingBase;
+import io.millrace.metadata.MetadataChange.QuorumElectionsEnabled;
+import io.millrace.metadata.quorum.Message.FetchSnapshot;
+import io.millrace.metadata.quorum.Message.PreVoteRequest;
+import io.millrace.metadata.quorum.Message.PreVoteResponse;
+import io.millrace.metadata.quorum.Message.Snapshot;
+import io.millrace.metadata.quorum.Message.VoteRequest;
+import io.millrace.metadata.quorum.Message.VoteResponse;
+import io.millrace.metadata.quorum.QuorumRole.Candidate;
+import io.millrace.metadata.quorum.QuorumRole.FetchingSnapshot;
+import io.millrace.metadata.quorum.QuorumRole.Prospective;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -33,7 +33,7 @@ final class CandidateRole {
 
     private final int nodeId;
     private final InitialVoters initialVoters;
-    private final QuorumLog keeper;
+    private final QuorumLog quorumLog;
     private final Peers peers;
     private final QuorumState quorumState;
     private final LeaderTracker leaderTracker;
@@ -44,7 +44,7 @@ final class CandidateRole {
     CandidateRole(
             int nodeId,
             InitialVoters initialVoters,
-            QuorumLog keeper,
+            QuorumLog quorumLog,
             Peers peers,
             QuorumState quorumState,
             LeaderTracker leaderTracker,
@@ -52,7 +52,7 @@ final class CandidateRole {
             RandomGenerator random) {
         this.nodeId = nodeId;
         this.initialVoters = initialVoters;
-        this.keeper = keeper;
+        this.quorumLog = quorumLog;
         this.peers = peers;
         this.quorumState = quorumState;
         this.leaderTracker = leaderTracker;
@@ -64,138 +64,140 @@ final class CandidateRole {
      * Called when this node has no leader. Starts a pre-vote if its election delay has elapsed and enough voters are
      * alive.
      */
-    void stand() throws IOException {
-        MetadataLogState tail = keeper.tail();
-        Set<Integer> voters = tail.isBlank() ? peers.alive() : tail.voters();
-        int turn = peers.inOrder().stream()
+    void runForElection() throws IOException {
+        MetadataLogState tail = quorumLog.tail();
+        Set<Integer> voters = tail.isEmpty() ? peers.alive() : tail.voters();
+        int turn = peers.oldestFirst().stream()
                 .filter(node -> voters.contains(node) && !leaderTracker.hasResigned(node))
                 .toList()
                 .indexOf(nodeId);
         if (turn < 0) {
-            quorumState.waitFor("voters %s have not elected a leader yet".formatted(voters));
-            leaderTracker.restart();
-        } else if (!Majority.of(voters, peers.alive())
-                && keeper.promised(NO_TERM).changed()) {
-            quorumState.waitFor(Majority.missing(voters, peers.alive()));
-            leaderTracker.restart();
-        } else if (leaderTracker.takeTurn(turn, quorumState.nowMs())) {
-            canvass();
+            quorumState.setWaitReason("voters %s have not elected a leader yet".formatted(voters));
+            leaderTracker.resetElectionTimer();
+        } else if (!Majority.isReached(voters, peers.alive())
+                && quorumLog.voteResponse(NO_TERM).changed()) {
+            quorumState.setWaitReason(Majority.describeMissing(voters, peers.alive()));
+            leaderTracker.resetElectionTimer();
+        } else if (leaderTracker.tryStartElection(turn, quorumState.nowMs())) {
+            startPreVote();
         }
     }
 
-    private void canvass() throws IOException {
-        String missing = keeper.tail().isBlank() ? initialVoters.missing(peers.alive()) : "";
+    private void startPreVote() throws IOException {
+        String missing = quorumLog.tail().isEmpty() ? initialVoters.describeMissing(peers.alive()) : "";
         if (!missing.isEmpty()) {
-            quorumState.waitFor(missing);
+            quorumState.setWaitReason(missing);
             return;
         }
         VoteTally canvass = new VoteTally(NO_TERM, initialVoters);
-        canvass.onPromised(nodeId, keeper.promised(NO_TERM));
-        quorumState.become(new Canvassing(canvass));
-        peers.tellOthers(new Canvass());
-        poll(canvass);
+        canvass.onVoteResponse(nodeId, quorumLog.voteResponse(NO_TERM));
+        quorumState.transitionTo(new Prospective(canvass));
+        peers.broadcast(new PreVoteRequest());
+        preVote(canvass);
     }
 
     /** Sends the pre-vote request to a node that was not yet listening when it was broadcast. */
-    void ask(int node) {
-        if (quorumState.duty() instanceof Canvassing) {
-            peers.tell(node, new Canvass());
+    void sendPreVoteRequest(int node) {
+        if (quorumState.role() instanceof Prospective) {
+            peers.send(node, new PreVoteRequest());
         }
     }
 
     /** Yields to a concurrent candidate that comes earlier in the member order, to avoid a split vote. */
-    void giveWay(int asker) {
-        List<Integer> inOrder = peers.inOrder();
+    void yieldTo(int asker) {
+        List<Integer> inOrder = peers.oldestFirst();
         if (inOrder.contains(asker) && inOrder.indexOf(asker) < inOrder.indexOf(nodeId)) {
-            leaderTracker.restart();
-            if (quorumState.duty() instanceof Canvassing) {
-                quorumState.follow();
+            leaderTracker.resetElectionTimer();
+            if (quorumState.role() instanceof Prospective) {
+                quorumState.becomeFollower();
             }
         }
     }
 
     /** Returns the pre-vote response of a node that has no other leader. */
-    Polled poll() {
-        return new Polled(keeper.highestTerm(), keeper.promised(NO_TERM));
+    PreVoteResponse preVote() {
+        return new PreVoteResponse(quorumLog.highestTerm(), quorumLog.voteResponse(NO_TERM));
     }
 
     /** Handles a pre-vote response. */
-    void onPolled(int from, Polled polled) throws IOException {
-        keeper.hear(polled.term());
-        if (quorumState.duty() instanceof Canvassing canvassing) {
-            canvassing.campaign().onPromised(from, polled.standing());
-            poll(canvassing.campaign());
+    void onPreVoteResponse(int from, PreVoteResponse polled) throws IOException {
+        quorumLog.observeTerm(polled.term());
+        if (quorumState.role() instanceof Prospective canvassing) {
+            canvassing.tally().onVoteResponse(from, polled.logStatus());
+            preVote(canvassing.tally());
         }
     }
 
-    private void poll(VoteTally canvass) throws IOException {
-        if (canvass.verdict() instanceof VoteTally.Won won) {
+    private void preVote(VoteTally startPreVote) throws IOException {
+        if (startPreVote.result() instanceof VoteTally.Won won) {
             boolean founding = won.base().equals(EntryId.NONE);
-            if (keeper.tail().isBlank() == founding) {
-                campaign();
+            if (quorumLog.tail().isEmpty() == founding) {
+                requestVotes();
             }
         }
     }
 
-    private void campaign() throws IOException {
-        long term = keeper.highestTerm() + 1;
-        keeper.promise(term);
+    private void requestVotes() throws IOException {
+        long term = quorumLog.highestTerm() + 1;
+        quorumLog.voteForSelf(term);
         VoteTally voteTally = new VoteTally(term, initialVoters);
-        voteTally.onPromised(nodeId, keeper.promised(term));
-        quorumState.become(new Campaigning(voteTally));
-        peers.tellOthers(new Prepare(term, true));
-        count(voteTally);
+        voteTally.onVoteResponse(nodeId, quorumLog.voteResponse(term));
+        quorumState.transitionTo(new Candidate(voteTally));
+        peers.broadcast(new VoteRequest(term, true));
+        countVotes(voteTally);
     }
 
     /** Resends the vote request, in case messages were lost. */
-    void repeat() {
-        if (quorumState.duty() instanceof Campaigning campaigning) {
-            peers.tellOthers(new Prepare(campaigning.campaign().term(), true));
+    void resendVoteRequest() {
+        if (quorumState.role() instanceof Candidate campaigning) {
+            peers.broadcast(new VoteRequest(campaigning.tally().term(), true));
         }
     }
 
     /** Handles a granted vote. */
-    void onPromised(int from, Promised promised) throws IOException {
-        if (quorumState.duty() instanceof Campaigning campaigning) {
-            campaigning.campaign().onPromised(from, promised);
-            count(campaigning.campaign());
+    void onVoteResponse(int from, VoteResponse promised) throws IOException {
+        if (quorumState.role() instanceof Candidate campaigning) {
+            campaigning.tally().onVoteResponse(from, promised);
+            countVotes(campaigning.tally());
         }
     }
 
-    private void count(VoteTally voteTally) throws IOException {
-        if (voteTally.verdict() instanceof VoteTally.Won won) {
-            if (keeper.tail().last().equals(won.base())) {
-                startBehind(voteTally, won, keeper.tail(), keeper.recent().toList());
+    private void countVotes(VoteTally voteTally) throws IOException {
+        if (voteTally.result() instanceof VoteTally.Won won) {
+            if (quorumLog.tail().last().equals(won.base())) {
+                startTermAfter(
+                        voteTally, won, quorumLog.tail(), quorumLog.recent().toList());
             } else {
-                quorumState.become(new FetchingBase(voteTally, won));
-                peers.tell(won.holder(), new Fetch());
+                quorumState.transitionTo(new FetchingSnapshot(voteTally, won));
+                peers.send(won.holder(), new FetchSnapshot());
             }
         }
     }
 
     /** Starts the term if this snapshot is the base that it was waiting for, and returns whether it was. */
-    boolean takes(History history) throws IOException {
-        if (quorumState.duty() instanceof FetchingBase fetching
-                && history.journal().last().equals(fetching.won().base())) {
-            startBehind(fetching.campaign(), fetching.won(), history.journal(), history.recent());
+    boolean acceptSnapshot(Snapshot history) throws IOException {
+        if (quorumState.role() instanceof FetchingSnapshot fetching
+                && history.logState().last().equals(fetching.won().base())) {
+            startTermAfter(fetching.tally(), fetching.won(), history.logState(), history.recent());
             return true;
         }
         return false;
     }
 
-    private void startBehind(VoteTally voteTally, VoteTally.Won won, MetadataLogState base, List<EntryId> recent)
+    private void startTermAfter(VoteTally voteTally, VoteTally.Won won, MetadataLogState base, List<EntryId> recent)
             throws IOException {
-        if (voteTally.term() < keeper.term()) {
-            giveUp(); // this node has since voted for another candidate
+        if (voteTally.term() < quorumLog.term()) {
+            abandon(); // this node has since voted for another candidate
             return;
         }
         EntryId entryId = new EntryId(voteTally.term(), base.last().version() + 1, nodeId, sequence++);
-        List<MetadataChange> changes = base.state().journalsElect() ? List.of() : List.of(new JournalsElect());
+        List<MetadataChange> changes =
+                base.state().quorumElections() ? List.of() : List.of(new QuorumElectionsEnabled());
         Entry start = new Entry(entryId, base.last(), won.voters(), changes);
-        if (keeper.tail().last().equals(base.last())) {
-            keeper.take(start);
+        if (quorumLog.tail().last().equals(base.last())) {
+            quorumLog.appendEntry(start);
         } else {
-            keeper.install(base, start, recent);
+            quorumLog.installSnapshot(base, start, recent);
         }
         leaderRole.start(start);
     }
@@ -203,9 +205,9 @@ final class CandidateRole {
     /**
      * Abandons the current step and records what it was waiting for. The election is retried after a random backoff.
      */
-    void giveUp() {
-        quorumState.duty().lacks().ifPresent(quorumState::waitFor);
+    void abandon() {
+        quorumState.role().waitReason().ifPresent(quorumState::setWaitReason);
         leaderTracker.onFailure(quorumState.nowMs());
-        quorumState.follow();
+        quorumState.becomeFollower();
     }
 }

@@ -17,62 +17,64 @@ import java.util.TreeMap;
  */
 final class CheckQuorum {
     private final int nodeId;
-    private final Map<Integer, Answer> answers = new HashMap<>();
-    private final Map<Integer, Question> questions = new TreeMap<>();
+    private final Map<Integer, Ack> acks = new HashMap<>();
+    private final Map<Integer, PendingRequest> pendingRequests = new TreeMap<>();
 
-    private record Answer(long beat, long atMs) {}
+    private record Ack(long heartbeat, long atMs) {}
 
     /** @param since the first heartbeat whose responses count */
-    private record Question(long nonce, long since) {}
+    private record PendingRequest(long nonce, long since) {}
 
     CheckQuorum(int nodeId) {
         this.nodeId = nodeId;
     }
 
     /** Starts a term whose first entry a majority of these voters has just appended. */
-    void begin(Set<Integer> voters, long nowMs) {
-        questions.clear();
-        answers.clear();
-        voters.forEach(voter -> answers.put(voter, new Answer(0, nowMs)));
+    void startTerm(Set<Integer> voters, long nowMs) {
+        pendingRequests.clear();
+        acks.clear();
+        voters.forEach(voter -> acks.put(voter, new Ack(0, nowMs)));
     }
 
-    void onFollows(int from, long beat, long nowMs) {
-        answers.merge(from, new Answer(beat, nowMs), (old, now) -> new Answer(Math.max(old.beat(), beat), nowMs));
+    void onHeartbeatResponse(int from, long beat, long nowMs) {
+        acks.merge(from, new Ack(beat, nowMs), (old, now) -> new Ack(Math.max(old.heartbeat(), beat), nowMs));
     }
 
     /** Returns whether a majority, including this node, has responded within the timeout. */
-    boolean isFollowedBy(Set<Integer> voters, long nowMs) {
+    boolean hasQuorum(Set<Integer> voters, long nowMs) {
         Set<Integer> fresh = new HashSet<>(Set.of(nodeId));
-        answers.forEach((node, answer) -> {
-            if (nowMs - answer.atMs() < LeaderTracker.PATIENCE_MS) {
+        acks.forEach((node, answer) -> {
+            if (nowMs - answer.atMs() < LeaderTracker.ELECTION_TIMEOUT_MS) {
                 fresh.add(node);
             }
         });
-        return Majority.of(voters, fresh);
+        return Majority.isReached(voters, fresh);
     }
 
     /** Records a snapshot request, and returns whether it is new. */
-    boolean isNew(int from, long nonce, long nextBeat) {
-        Question known = questions.get(from);
+    boolean addRequest(int from, long nonce, long nextBeat) {
+        PendingRequest known = pendingRequests.get(from);
         if (known != null && known.nonce() == nonce) {
             return false;
         }
-        questions.put(from, new Question(nonce, nextBeat));
+        pendingRequests.put(from, new PendingRequest(nonce, nextBeat));
         return true;
     }
 
     /** Removes the requests that can now be served, and returns their nonces by node ID. */
-    Map<Integer, Long> take(Set<Integer> voters) {
+    Map<Integer, Long> takeConfirmed(Set<Integer> voters) {
         Map<Integer, Long> nonces = new TreeMap<>();
-        for (Iterator<Map.Entry<Integer, Question>> all = questions.entrySet().iterator(); all.hasNext(); ) {
-            Map.Entry<Integer, Question> asked = all.next();
+        for (Iterator<Map.Entry<Integer, PendingRequest>> all =
+                        pendingRequests.entrySet().iterator();
+                all.hasNext(); ) {
+            Map.Entry<Integer, PendingRequest> asked = all.next();
             Set<Integer> since = new HashSet<>(Set.of(nodeId));
-            answers.forEach((node, answer) -> {
-                if (answer.beat() >= asked.getValue().since() && !node.equals(asked.getKey())) {
+            acks.forEach((node, answer) -> {
+                if (answer.heartbeat() >= asked.getValue().since() && !node.equals(asked.getKey())) {
                     since.add(node);
                 }
             });
-            if (Majority.of(voters, since)) {
+            if (Majority.isReached(voters, since)) {
                 nonces.put(asked.getKey(), asked.getValue().nonce());
                 all.remove();
             }

@@ -14,7 +14,7 @@ import java.util.Set;
  * @param voters the voter set before this entry
  * @param changes empty if the entry only starts a term
  */
-public record Entry(EntryId stamp, EntryId base, Set<Integer> voters, List<MetadataChange> changes) {
+public record Entry(EntryId id, EntryId base, Set<Integer> voters, List<MetadataChange> changes) {
     public Entry {
         voters = Set.copyOf(voters);
         changes = List.copyOf(changes);
@@ -22,7 +22,7 @@ public record Entry(EntryId stamp, EntryId base, Set<Integer> voters, List<Metad
 
     /** Returns whether this is the first entry of a term. If so, the previous entry is not necessarily committed. */
     public boolean startsTerm() {
-        return stamp.term() != base.term();
+        return id.term() != base.term();
     }
 
     /** Returns the voter set from this entry on. */
@@ -40,6 +40,6 @@ public record Entry(EntryId stamp, EntryId base, Set<Integer> voters, List<Metad
 
     /** Returns whether the given nodes include a majority of both the old and the new voter set. */
     boolean hasMajority(Set<Integer> nodes) {
-        return Majority.of(voters, nodes) && Majority.of(votersAfter(), nodes);
+        return Majority.isReached(voters, nodes) && Majority.isReached(votersAfter(), nodes);
     }
 }

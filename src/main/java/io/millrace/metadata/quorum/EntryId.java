@@ -10,10 +10,10 @@ package io.millrace.metadata.quorum;
  *
  * @param term increases with every election or, in the legacy protocol, whenever the register is rebuilt from the logs
  * @param version the image version after this entry
- * @param writer the proposer's node ID
+ * @param proposer the proposer's node ID
  * @param sequence never reused by a writer, even after a restart
  */
-public record EntryId(long term, long version, int writer, long sequence) {
+public record EntryId(long term, long version, int proposer, long sequence) {
     /** The position of an empty log. */
     public static final EntryId NONE = new EntryId(0, 0, 0, 0);
 
@@ -28,6 +28,6 @@ public record EntryId(long term, long version, int writer, long sequence) {
 
     @Override
     public String toString() {
-        return term + "." + version + "@" + writer;
+        return term + "." + version + "@" + proposer;
     }
 }

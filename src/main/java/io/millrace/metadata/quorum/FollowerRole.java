@@ -1,15 +1,15 @@
 package io.millrace.metadata.quorum;
 
-import io.millrace.metadata.quorum.Message.Append;
-import io.millrace.metadata.quorum.Message.Appended;
-import io.millrace.metadata.quorum.Message.Ask;
-import io.millrace.metadata.quorum.Message.Beat;
-import io.millrace.metadata.quorum.Message.Effective;
-import io.millrace.metadata.quorum.Message.Fetch;
-import io.millrace.metadata.quorum.Message.Follows;
-import io.millrace.metadata.quorum.Message.History;
-import io.millrace.metadata.quorum.Message.Refused;
-import io.millrace.metadata.quorum.Message.Vouched;
+import io.millrace.metadata.quorum.Message.AppendRequest;
+import io.millrace.metadata.quorum.Message.AppendResponse;
+import io.millrace.metadata.quorum.Message.BootstrapRequest;
+import io.millrace.metadata.quorum.Message.BootstrapResponse;
+import io.millrace.metadata.quorum.Message.CommitNotice;
+import io.millrace.metadata.quorum.Message.FetchSnapshot;
+import io.millrace.metadata.quorum.Message.Heartbeat;
+import io.millrace.metadata.quorum.Message.HeartbeatResponse;
+import io.millrace.metadata.quorum.Message.Rejected;
+import io.millrace.metadata.quorum.Message.Snapshot;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -18,139 +18,143 @@ import java.util.Optional;
  * entries are missing. Owned by the {@link QuorumNode}.
  */
 final class FollowerRole {
-    private static final int NOBODY = -1;
+    private static final int NO_NODE = -1;
 
-    private final QuorumLog keeper;
+    private final QuorumLog quorumLog;
     private final Peers peers;
     private final QuorumState quorumState;
     private final LeaderTracker leaderTracker;
-    private final Optional<LegacyCpOrdering> earlier;
+    private final Optional<LegacyCpOrdering> legacyOrdering;
     /** Identifies the snapshots that this process requested. */
     private final long nonce;
     /** The target of the last unanswered fetch, which may be unreachable from this node. */
-    private int asked = NOBODY;
+    private int fetchTarget = NO_NODE;
 
-    private long askedAtMs = Long.MIN_VALUE;
+    private long fetchSentAtMs = Long.MIN_VALUE;
     /** The commit position last reported by the leader. */
-    private EntryId told = EntryId.NONE;
+    private EntryId leaderCommit = EntryId.NONE;
 
     FollowerRole(
-            QuorumLog keeper,
+            QuorumLog quorumLog,
             Peers peers,
             QuorumState quorumState,
             LeaderTracker leaderTracker,
-            Optional<LegacyCpOrdering> earlier,
+            Optional<LegacyCpOrdering> legacyOrdering,
             long nonce) {
-        this.keeper = keeper;
+        this.quorumLog = quorumLog;
         this.peers = peers;
         this.quorumState = quorumState;
         this.leaderTracker = leaderTracker;
-        this.earlier = earlier;
+        this.legacyOrdering = legacyOrdering;
         this.nonce = nonce;
     }
 
     /** Returns whether this node has caught up with the leader's commit position. */
-    boolean isLevel() {
-        return !keeper.effective().isBlank() && !told.isAfter(keeper.effective().last());
+    boolean isCaughtUp() {
+        return !quorumLog.committed().isEmpty()
+                && !leaderCommit.isAfter(quorumLog.committed().last());
     }
 
     /** Handles a request to append an entry. */
-    void onAppend(int from, Append append) throws IOException {
-        EntryId entryId = append.entry().stamp();
-        if (append.elected() && entryId.term() >= keeper.term()) {
-            hear(from, entryId.term());
+    void onAppend(int from, AppendRequest append) throws IOException {
+        EntryId entryId = append.entry().id();
+        if (append.elected() && entryId.term() >= quorumLog.term()) {
+            recordLeaderContact(from, entryId.term());
         }
-        Optional<Message> answer = keeper.append(append);
+        Optional<Message> answer = quorumLog.handleAppendRequest(append);
         if (answer.isPresent()) {
-            peers.tell(from, answer.get());
+            peers.send(from, answer.get());
         } else {
-            askFor(from, entryId.term(), append.elected());
+            requestSnapshot(from, entryId.term(), append.elected());
         }
     }
 
     /**
      * Handles a leader's heartbeat. A node with an empty log does not count toward the quorum, so it does not respond.
      */
-    void onBeat(int from, Beat beat) {
-        if (beat.term() < keeper.term()) {
-            peers.tell(from, new Refused(keeper.term()));
+    void onHeartbeat(int from, Heartbeat beat) {
+        if (beat.term() < quorumLog.term()) {
+            peers.send(from, new Rejected(quorumLog.term()));
             return;
         }
-        hear(from, beat.term());
-        told = beat.effective();
-        onEffective(from, new Effective(beat.effective(), beat.term(), true));
-        if (!keeper.tail().isBlank()) {
-            peers.tell(
-                    from, new Follows(beat.term(), beat.number(), keeper.tail().last()));
+        recordLeaderContact(from, beat.term());
+        leaderCommit = beat.committed();
+        onCommitNotice(from, new CommitNotice(beat.committed(), beat.term(), true));
+        if (!quorumLog.tail().isEmpty()) {
+            peers.send(
+                    from,
+                    new HeartbeatResponse(
+                            beat.term(), beat.number(), quorumLog.tail().last()));
         }
     }
 
-    private void hear(int from, long term) {
-        if (!quorumState.isFollowing()) {
-            quorumState.follow();
+    private void recordLeaderContact(int from, long term) {
+        if (!quorumState.isFollower()) {
+            quorumState.becomeFollower();
         }
-        leaderTracker.hear(from, term, quorumState.nowMs());
-        quorumState.waitFor(""); // Whatever blocked the election no longer applies.
-        keeper.hear(term);
+        leaderTracker.recordLeaderContact(from, term, quorumState.nowMs());
+        quorumState.setWaitReason(""); // Whatever blocked the election no longer applies.
+        quorumLog.observeTerm(term);
     }
 
     /** Handles another node's commit position. */
-    void onEffective(int from, Effective said) {
+    void onCommitNotice(int from, CommitNotice said) {
         EntryId last = said.last();
-        if (said.elected() || !keeper.isOfElections()) {
-            keeper.hear(said.term());
-            earlier.ifPresent(way -> way.onTerm(said.term()));
-        } else if (keeper.isMissing(last)) {
-            keeper.hear(last.term()); // the legacy protocol committed without this node; its terms alone are ignored
+        if (said.elected() || !quorumLog.usesElections()) {
+            quorumLog.observeTerm(said.term());
+            legacyOrdering.ifPresent(way -> way.onTerm(said.term()));
+        } else if (quorumLog.isMissing(last)) {
+            quorumLog.observeTerm(
+                    last.term()); // the legacy protocol committed without this node; its terms alone are ignored
         } else {
             return;
         }
-        keeper.onMajority(last);
-        if (keeper.isMissing(last)) {
-            askFor(from, last.term(), said.elected());
+        quorumLog.onMajority(last);
+        if (quorumLog.isMissing(last)) {
+            requestSnapshot(from, last.term(), said.elected());
         }
     }
 
     /** Requests a snapshot, at most once per tick because snapshots are large. */
-    private void askFor(int from, long term, boolean elected) {
-        if (askedAtMs == quorumState.nowMs()) {
+    private void requestSnapshot(int from, long term, boolean elected) {
+        if (fetchSentAtMs == quorumState.nowMs()) {
             return;
         }
-        if (keeper.trusts(term)) {
-            askedAtMs = quorumState.nowMs();
-            if (asked == from) {
-                asked = NOBODY;
-                peers.tellAnyOther(new Fetch());
+        if (quorumLog.acceptsSnapshotFrom(term)) {
+            fetchSentAtMs = quorumState.nowMs();
+            if (fetchTarget == from) {
+                fetchTarget = NO_NODE;
+                peers.sendToRandomPeer(new FetchSnapshot());
             } else {
-                asked = from;
-                peers.tell(from, new Fetch());
+                fetchTarget = from;
+                peers.send(from, new FetchSnapshot());
             }
         } else if (elected) {
-            askedAtMs = quorumState.nowMs();
-            peers.tell(from, new Ask(nonce));
+            fetchSentAtMs = quorumState.nowMs();
+            peers.send(from, new BootstrapRequest(nonce));
         } else {
-            earlier.ifPresent(LegacyCpOrdering::onMissing);
+            legacyOrdering.ifPresent(LegacyCpOrdering::onMissingEntries);
         }
     }
 
     /** Handles a snapshot from another node. */
-    void onHistory(int from, History history) throws IOException {
-        if (keeper.trusts(history.journal().last().term())) {
+    void onSnapshot(int from, Snapshot history) throws IOException {
+        if (quorumLog.acceptsSnapshotFrom(history.logState().last().term())) {
             install(from, history);
         }
     }
 
     /** Handles a snapshot from a leader that confirmed its leadership after receiving the request. */
-    void onVouched(int from, Vouched vouched) throws IOException {
+    void onBootstrapResponse(int from, BootstrapResponse vouched) throws IOException {
         if (vouched.nonce() == nonce) {
-            install(from, vouched.history());
+            install(from, vouched.snapshot());
         }
     }
 
-    private void install(int from, History history) throws IOException {
-        if (keeper.install(history)) {
-            asked = NOBODY;
-            peers.tell(from, new Appended(keeper.tail().last()));
+    private void install(int from, Snapshot history) throws IOException {
+        if (quorumLog.installSnapshot(history)) {
+            fetchTarget = NO_NODE;
+            peers.send(from, new AppendResponse(quorumLog.tail().last()));
         }
     }
 }

@@ -9,7 +9,7 @@ import java.util.Set;
 @FunctionalInterface
 public interface InitialVoters {
     /** Returns why these nodes cannot bootstrap a cluster, as a sentence fragment; empty if they can. */
-    String missing(Set<Integer> nodes);
+    String describeMissing(Set<Integer> nodes);
 
     /** Requires any {@code count} nodes. */
     static InitialVoters atLeast(int count) {

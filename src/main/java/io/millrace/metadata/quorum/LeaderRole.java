@@ -1,17 +1,17 @@
 package io.millrace.metadata.quorum;
 
-import io.millrace.metadata.quorum.Message.Append;
-import io.millrace.metadata.quorum.Message.Appended;
-import io.millrace.metadata.quorum.Message.Ask;
-import io.millrace.metadata.quorum.Message.Beat;
-import io.millrace.metadata.quorum.Message.Effective;
-import io.millrace.metadata.quorum.Message.Follows;
+import io.millrace.metadata.quorum.Message.AppendRequest;
+import io.millrace.metadata.quorum.Message.AppendResponse;
+import io.millrace.metadata.quorum.Message.BootstrapRequest;
+import io.millrace.metadata.quorum.Message.BootstrapResponse;
+import io.millrace.metadata.quorum.Message.CommitNotice;
+import io.millrace.metadata.quorum.Message.Heartbeat;
+import io.millrace.metadata.quorum.Message.HeartbeatResponse;
 import io.millrace.metadata.quorum.Message.Propose;
 import io.millrace.metadata.quorum.Message.Resigned;
-import io.millrace.metadata.quorum.Message.Vouched;
-import io.millrace.metadata.quorum.QuorumRole.Following;
-import io.millrace.metadata.quorum.QuorumRole.Leading;
-import io.millrace.metadata.quorum.QuorumRole.Starting;
+import io.millrace.metadata.quorum.QuorumRole.Follower;
+import io.millrace.metadata.quorum.QuorumRole.Leader;
+import io.millrace.metadata.quorum.QuorumRole.StartingTerm;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
@@ -25,20 +25,20 @@ import java.util.Set;
  * replaced.
  */
 final class LeaderRole {
-    private static final long BEAT_MS = 300;
+    private static final long HEARTBEAT_INTERVAL_MS = 300;
 
     private final int nodeId;
-    private final QuorumLog keeper;
+    private final QuorumLog quorumLog;
     private final Peers peers;
     private final QuorumState quorumState;
     private final LeaderTracker leaderTracker;
     private final CheckQuorum checkQuorum;
-    private long beat;
-    private long beatAtMs;
+    private long heartbeat;
+    private long heartbeatAtMs;
 
-    LeaderRole(int nodeId, QuorumLog keeper, Peers peers, QuorumState quorumState, LeaderTracker leaderTracker) {
+    LeaderRole(int nodeId, QuorumLog quorumLog, Peers peers, QuorumState quorumState, LeaderTracker leaderTracker) {
         this.nodeId = nodeId;
-        this.keeper = keeper;
+        this.quorumLog = quorumLog;
         this.peers = peers;
         this.quorumState = quorumState;
         this.leaderTracker = leaderTracker;
@@ -48,61 +48,61 @@ final class LeaderRole {
     /** Replicates the first entry of a term, which is already in the local log, to a majority. */
     void start(Entry start) {
         ReplicationRound replicationRound = new ReplicationRound(start, nodeId);
-        quorumState.become(new Starting(replicationRound));
-        peers.tellOthers(new Append(start, true));
-        count(replicationRound);
+        quorumState.transitionTo(new StartingTerm(replicationRound));
+        peers.broadcast(new AppendRequest(start, true));
+        maybeCommit(replicationRound);
     }
 
     /** Resends the in-flight entry, runs check-quorum, and either steps down or sends a heartbeat if one is due. */
     void tick() {
         quorumState
-                .duty()
+                .role()
                 .pending()
                 .ifPresent(replicationRound ->
-                        peers.tell(replicationRound::lacks, new Append(replicationRound.entry(), true)));
-        if (!quorumState.isLeading()) {
+                        peers.send(replicationRound::awaitsAckFrom, new AppendRequest(replicationRound.entry(), true)));
+        if (!quorumState.isLeader()) {
             return;
         }
-        Set<Integer> voters = keeper.effective().voters();
-        if (!voters.contains(nodeId) || !checkQuorum.isFollowedBy(voters, quorumState.nowMs())) {
+        Set<Integer> voters = quorumLog.committed().voters();
+        if (!voters.contains(nodeId) || !checkQuorum.hasQuorum(voters, quorumState.nowMs())) {
             resign("the leader lost contact with a majority of voters %s".formatted(voters));
-        } else if (keeper.highestTerm() > keeper.tail().last().term()) {
-            quorumState.follow(); // a node voted in a higher term and will reject this one
-            leaderTracker.skipTurn(quorumState.nowMs());
-        } else if (quorumState.nowMs() - beatAtMs >= BEAT_MS) {
-            beat();
+        } else if (quorumLog.highestTerm() > quorumLog.tail().last().term()) {
+            quorumState.becomeFollower(); // a node voted in a higher term and will reject this one
+            leaderTracker.skipElectionDelay(quorumState.nowMs());
+        } else if (quorumState.nowMs() - heartbeatAtMs >= HEARTBEAT_INTERVAL_MS) {
+            heartbeat();
         }
     }
 
     /** Broadcasts a heartbeat with the commit position. */
-    void beat() {
-        beat++;
-        beatAtMs = quorumState.nowMs();
-        peers.tellOthers(
-                new Beat(keeper.tail().last().term(), beat, keeper.effective().last()));
-        vouch();
+    void heartbeat() {
+        heartbeat++;
+        heartbeatAtMs = quorumState.nowMs();
+        peers.broadcast(new Heartbeat(
+                quorumLog.tail().last().term(), heartbeat, quorumLog.committed().last()));
+        sendConfirmedSnapshots();
     }
 
     /** Handles a heartbeat response. */
-    void onFollows(int from, Follows follows) {
-        if (quorumState.isLeading() && follows.term() == keeper.tail().last().term()) {
-            checkQuorum.onFollows(from, follows.number(), quorumState.nowMs());
-            vouch();
+    void onHeartbeatResponse(int from, HeartbeatResponse follows) {
+        if (quorumState.isLeader() && follows.term() == quorumLog.tail().last().term()) {
+            checkQuorum.onHeartbeatResponse(from, follows.number(), quorumState.nowMs());
+            sendConfirmedSnapshots();
         }
-        onAppended(from, new Appended(follows.last()));
+        onAppendResponse(from, new AppendResponse(follows.last()));
     }
 
     /** Handles a snapshot request from a node with an empty log. */
-    void onAsk(int from, Ask ask) {
-        if (quorumState.isLeading() && checkQuorum.isNew(from, ask.nonce(), beat + 1)) {
-            beat();
+    void onBootstrapRequest(int from, BootstrapRequest ask) {
+        if (quorumState.isLeader() && checkQuorum.addRequest(from, ask.nonce(), heartbeat + 1)) {
+            heartbeat();
         }
     }
 
-    private void vouch() {
+    private void sendConfirmedSnapshots() {
         checkQuorum
-                .take(keeper.effective().voters())
-                .forEach((node, nonce) -> peers.tell(node, new Vouched(nonce, keeper.history())));
+                .takeConfirmed(quorumLog.committed().voters())
+                .forEach((node, nonce) -> peers.send(node, new BootstrapResponse(nonce, quorumLog.snapshot())));
     }
 
     /**
@@ -111,45 +111,45 @@ final class LeaderRole {
      */
     void onPropose(int from, Propose propose) throws IOException {
         Entry entry = propose.entry();
-        boolean isNext = keeper.tail().last().equals(entry.base()) && !entry.startsTerm();
-        if (isNext && quorumState.duty().pending().isEmpty()) {
-            peers.tellOthers(new Append(entry, true));
-            keeper.take(entry);
+        boolean isNext = quorumLog.tail().last().equals(entry.base()) && !entry.startsTerm();
+        if (isNext && quorumState.role().pending().isEmpty()) {
+            peers.broadcast(new AppendRequest(entry, true));
+            quorumLog.appendEntry(entry);
             ReplicationRound replicationRound = new ReplicationRound(entry, nodeId);
-            quorumState.become(new Leading(Optional.of(replicationRound)));
-            count(replicationRound);
+            quorumState.transitionTo(new Leader(Optional.of(replicationRound)));
+            maybeCommit(replicationRound);
         } else if (from != nodeId) {
-            peers.tell(from, new Effective(keeper.effective().last(), keeper.term(), true));
+            peers.send(from, new CommitNotice(quorumLog.committed().last(), quorumLog.term(), true));
         }
     }
 
     /** Handles an append response. */
-    void onAppended(int from, Appended appended) {
-        quorumState.duty().pending().ifPresent(replicationRound -> {
-            replicationRound.onAppended(from, appended.last());
-            count(replicationRound);
+    void onAppendResponse(int from, AppendResponse appended) {
+        quorumState.role().pending().ifPresent(replicationRound -> {
+            replicationRound.onAppendResponse(from, appended.last());
+            maybeCommit(replicationRound);
         });
     }
 
-    private void count(ReplicationRound replicationRound) {
-        if (!replicationRound.isDone()) {
+    private void maybeCommit(ReplicationRound replicationRound) {
+        if (!replicationRound.hasMajority()) {
             return;
         }
-        keeper.onMajority(replicationRound.entry().stamp());
-        if (quorumState.duty() instanceof Starting) {
-            checkQuorum.begin(replicationRound.entry().votersAfter(), quorumState.nowMs());
+        quorumLog.onMajority(replicationRound.entry().id());
+        if (quorumState.role() instanceof StartingTerm) {
+            checkQuorum.startTerm(replicationRound.entry().votersAfter(), quorumState.nowMs());
         }
-        quorumState.become(new Leading(Optional.empty()));
-        quorumState.waitFor("");
-        beat();
+        quorumState.transitionTo(new Leader(Optional.empty()));
+        quorumState.setWaitReason("");
+        heartbeat();
     }
 
     /** Steps down as leader or candidate, and backs off so that another node can be elected. */
     void resign(String why) {
-        if (!(quorumState.duty() instanceof Following)) {
-            quorumState.follow();
-            quorumState.waitFor(why);
-            peers.tellOthers(new Resigned(keeper.highestTerm()));
+        if (!(quorumState.role() instanceof Follower)) {
+            quorumState.becomeFollower();
+            quorumState.setWaitReason(why);
+            peers.broadcast(new Resigned(quorumLog.highestTerm()));
             leaderTracker.onOwnResignation(quorumState.nowMs());
         }
     }

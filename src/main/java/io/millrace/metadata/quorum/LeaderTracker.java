@@ -9,23 +9,23 @@ import java.util.random.RandomGenerator;
  */
 final class LeaderTracker {
     /** The election timeout. It is also the check-quorum timeout, after which a leader without responses steps down. */
-    static final long PATIENCE_MS = 2_000;
+    static final long ELECTION_TIMEOUT_MS = 2_000;
 
     /** The delay between successive candidates, so that normally only one starts an election. */
-    private static final int TURN_MS = 400;
+    private static final int CANDIDATE_STAGGER_MS = 400;
 
-    private static final int AGAIN_MS = 300;
-    private static final int WORD_MS = 600;
-    private static final long RESIGNED_MS = 1_500;
-    private static final int NOBODY = -1;
+    private static final int RETRY_BACKOFF_MS = 300;
+    private static final int VOTE_BACKOFF_MS = 600;
+    private static final long RESIGN_BACKOFF_MS = 1_500;
+    private static final int NO_NODE = -1;
 
     private final RandomGenerator random;
-    private int leader = NOBODY;
+    private int leader = NO_NODE;
     /** The last leader that resigned, which will not run again for a while. */
-    private int resigned = NOBODY;
+    private int resigned = NO_NODE;
 
     private long leaderTerm;
-    private long heardAtMs;
+    private long lastContactMs;
     private boolean silent;
     private long silentSinceMs;
     private long notBeforeMs;
@@ -35,37 +35,37 @@ final class LeaderTracker {
     }
 
     /** Records a message from a leader whose term is at least the last term that this node voted in. */
-    void hear(int node, long term, long nowMs) {
+    void recordLeaderContact(int node, long term, long nowMs) {
         leader = node;
-        resigned = NOBODY;
+        resigned = NO_NODE;
         leaderTerm = term;
-        heardAtMs = nowMs;
+        lastContactMs = nowMs;
         silent = false;
     }
 
-    boolean isLed(long nowMs) {
-        return leader != NOBODY && nowMs - heardAtMs < PATIENCE_MS;
+    boolean hasLeader(long nowMs) {
+        return leader != NO_NODE && nowMs - lastContactMs < ELECTION_TIMEOUT_MS;
     }
 
     /** Returns whether this node has a live leader other than the given node. */
-    boolean isLedByOtherThan(int node, long nowMs) {
-        return isLed(nowMs) && leader != node;
+    boolean hasLeaderOtherThan(int node, long nowMs) {
+        return hasLeader(nowMs) && leader != node;
     }
 
-    /** Returns the leader. Valid only while {@link #isLed} is true. */
+    /** Returns the leader. Valid only while {@link #hasLeader} is true. */
     int leader() {
         return leader;
     }
 
     void onMembers(Set<Integer> alive) {
         if (!alive.contains(leader)) {
-            leader = NOBODY;
+            leader = NO_NODE;
         }
     }
 
     void onResigned(int from, long term) {
         if (leader == from && term >= leaderTerm) {
-            leader = NOBODY;
+            leader = NO_NODE;
             resigned = from;
             silent = false;
         }
@@ -77,42 +77,42 @@ final class LeaderTracker {
     }
 
     /** Clears the backoff, because a node that may have been missing for a majority is now reachable. */
-    void onNewcomer() {
+    void onNewMember() {
         notBeforeMs = 0;
     }
 
     /** Backs off after voting for another candidate, to give it time to start its term. */
-    void onWordGiven(long nowMs) {
-        notBeforeMs = nowMs + WORD_MS + random.nextInt(TURN_MS);
+    void onVoteGranted(long nowMs) {
+        notBeforeMs = nowMs + VOTE_BACKOFF_MS + random.nextInt(CANDIDATE_STAGGER_MS);
     }
 
     /** Backs off after this node has resigned. */
     void onOwnResignation(long nowMs) {
-        leader = NOBODY;
-        notBeforeMs = nowMs + RESIGNED_MS;
+        leader = NO_NODE;
+        notBeforeMs = nowMs + RESIGN_BACKOFF_MS;
     }
 
     /** Backs off for a random time after a failed election step. */
     void onFailure(long nowMs) {
-        notBeforeMs = Math.max(notBeforeMs, nowMs + random.nextInt(TURN_MS));
+        notBeforeMs = Math.max(notBeforeMs, nowMs + random.nextInt(CANDIDATE_STAGGER_MS));
     }
 
     /** Returns whether the backoff has elapsed. */
-    boolean isFree(long nowMs) {
+    boolean isBackoffOver(long nowMs) {
         return nowMs >= notBeforeMs;
     }
 
     /** Resets the election timer, for example while too few voters are alive for an election. */
-    void restart() {
+    void resetElectionTimer() {
         silent = false;
     }
 
     /**
      * Lets this node run immediately. Used by a leader that stepped down only because it saw a vote in a higher term.
      */
-    void skipTurn(long nowMs) {
+    void skipElectionDelay(long nowMs) {
         silent = true;
-        silentSinceMs = nowMs - (long) TURN_MS * Short.MAX_VALUE;
+        silentSinceMs = nowMs - (long) CANDIDATE_STAGGER_MS * Short.MAX_VALUE;
         notBeforeMs = 0;
     }
 
@@ -122,15 +122,16 @@ final class LeaderTracker {
      *
      * @param turn the number of candidates ahead of this node
      */
-    boolean takeTurn(int turn, long nowMs) {
+    boolean tryStartElection(int turn, long nowMs) {
         if (!silent) {
             silent = true;
             silentSinceMs = nowMs;
         }
-        if (!isFree(nowMs) || nowMs - silentSinceMs < (long) TURN_MS * turn) {
+        if (!isBackoffOver(nowMs) || nowMs - silentSinceMs < (long) CANDIDATE_STAGGER_MS * turn) {
             return false;
         }
-        notBeforeMs = nowMs + AGAIN_MS + (long) TURN_MS * turn + random.nextInt(TURN_MS);
+        notBeforeMs =
+                nowMs + RETRY_BACKOFF_MS + (long) CANDIDATE_STAGGER_MS * turn + random.nextInt(CANDIDATE_STAGGER_MS);
         return true;
     }
 }

@@ -10,12 +10,12 @@ import java.util.Optional;
 public interface LegacyCpOrdering {
     /** Creates the legacy protocol for a node from the components that both protocols share. */
     @FunctionalInterface
-    interface Maker {
-        LegacyCpOrdering make(QuorumLog keeper, Peers peers);
+    interface Factory {
+        LegacyCpOrdering create(QuorumLog keeper, Peers peers);
     }
 
     /** Returns whether the members can switch to leader election. Called while this node has no leader. */
-    boolean isOver();
+    boolean canSwitchToElections();
 
     /** Called when the membership changes. */
     void onMembers();
@@ -27,13 +27,13 @@ public interface LegacyCpOrdering {
     void onTerm(long term);
 
     /** Handles a message that may be a response to one of its requests. */
-    void onAnswer(int from, Message answer) throws IOException;
+    void onResponse(int from, Message answer) throws IOException;
 
     /** Consumes the snapshot if it requested it, and returns whether it did. */
-    boolean takes(Message.History history) throws IOException;
+    boolean acceptSnapshot(Message.Snapshot history) throws IOException;
 
     /** Called when entries are missing locally and this node may not fetch them from just any peer. */
-    void onMissing();
+    void onMissingEntries();
 
     /**
      * Performs any work that is due.
@@ -43,5 +43,5 @@ public interface LegacyCpOrdering {
     void advance(Optional<Entry> waiting);
 
     /** Returns why this node cannot read or change the metadata, as a sentence fragment; empty if it can. */
-    String obstacle();
+    String waitReason();
 }

@@ -7,7 +7,7 @@ import java.util.TreeSet;
 public final class Majority {
     private Majority() {}
 
-    public static boolean of(Set<Integer> voters, Set<Integer> nodes) {
+    public static boolean isReached(Set<Integer> voters, Set<Integer> nodes) {
         return voters.stream().filter(nodes::contains).count() >= needed(voters);
     }
 
@@ -16,7 +16,7 @@ public final class Majority {
     }
 
     /** Returns a sentence fragment that reports the missing majority and tells the operator what to do. */
-    static String missing(Set<Integer> voters, Set<Integer> here) {
+    static String describeMissing(Set<Integer> voters, Set<Integer> here) {
         return ("a quorum requires %d of voters %s, but only %s are available. Start the other brokers. If"
                         + " their disks are permanently lost, see 'millrace cluster recover'")
                 .formatted(needed(voters), new TreeSet<>(voters), new TreeSet<>(here));

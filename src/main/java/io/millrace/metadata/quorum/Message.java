@@ -7,7 +7,7 @@ import java.util.Set;
  * The messages of the metadata quorum protocol. Any message may be lost, delayed, duplicated or reordered. Immutable.
  *
  * <p>A message with {@code elected} set belongs to the leader election protocol. Without it, the message belongs to the
- * legacy protocol, which does not understand any {@linkplain #isOfElections election message}.
+ * legacy protocol, which does not understand any {@linkplain #requiresElections election message}.
  */
 public sealed interface Message {
     /**
@@ -15,20 +15,20 @@ public sealed interface Message {
      *
      * @param elected whether the sender is an elected leader
      */
-    record Append(Entry entry, boolean elected) implements Message {}
+    record AppendRequest(Entry entry, boolean elected) implements Message {}
 
     /** Append response: the sender's log has everything up to this position in its term. */
-    record Appended(EntryId last) implements Message {}
+    record AppendResponse(EntryId last) implements Message {}
 
     /** Rejection: the sender has already voted in the given term. */
-    record Refused(long promisedTerm) implements Message {}
+    record Rejected(long votedTerm) implements Message {}
 
     /**
      * Vote request.
      *
      * @param elected whether the sender intends to lead the term
      */
-    record Prepare(long term, boolean elected) implements Message {}
+    record VoteRequest(long term, boolean elected) implements Message {}
 
     /**
      * Vote response: grants the vote and describes the sender's log.
@@ -36,24 +36,24 @@ public sealed interface Message {
      * @param clusterId empty if the log does not contain it yet
      * @param changed whether the log has any entry that did more than start a term
      */
-    record Promised(long term, EntryId last, Set<Integer> voters, String clusterId, boolean changed)
+    record VoteResponse(long term, EntryId last, Set<Integer> voters, String clusterId, boolean changed)
             implements Message {
-        public Promised {
+        public VoteResponse {
             voters = Set.copyOf(voters);
         }
     }
 
     /** Snapshot request. */
-    record Fetch() implements Message {}
+    record FetchSnapshot() implements Message {}
 
     /**
      * A snapshot of the sender's entire log.
      *
-     * @param effective the sender's commit position
+     * @param committed the sender's commit position
      * @param recent the positions of the most recent entries, in order
      */
-    record History(MetadataLogState journal, EntryId effective, List<EntryId> recent) implements Message {
-        public History {
+    record Snapshot(MetadataLogState logState, EntryId committed, List<EntryId> recent) implements Message {
+        public Snapshot {
             recent = List.copyOf(recent);
         }
     }
@@ -64,67 +64,67 @@ public sealed interface Message {
      * @param term the highest term that the sender has voted in
      * @param elected whether the log had switched to leader election as of this entry
      */
-    record Effective(EntryId last, long term, boolean elected) implements Message {}
+    record CommitNotice(EntryId last, long term, boolean elected) implements Message {}
 
     /** Pre-vote request from a node that has no leader. Non-binding. */
-    record Canvass() implements Message {}
+    record PreVoteRequest() implements Message {}
 
     /**
      * Pre-vote response: the sender has no other leader.
      *
      * @param term the highest term that the sender has voted in
-     * @param standing the sender's log, described as in a vote response but without a term
+     * @param logStatus the sender's log, described as in a vote response but without a term
      */
-    record Polled(long term, Promised standing) implements Message {}
+    record PreVoteResponse(long term, VoteResponse logStatus) implements Message {}
 
     /**
      * The leader's heartbeat.
      *
      * @param number incremented with each heartbeat
-     * @param effective the leader's commit position
+     * @param committed the leader's commit position
      */
-    record Beat(long term, long number, EntryId effective) implements Message {}
+    record Heartbeat(long term, long number, EntryId committed) implements Message {}
 
     /** Heartbeat response, with the last position in the sender's log. Not sent if the log is empty. */
-    record Follows(long term, long number, EntryId last) implements Message {}
+    record HeartbeatResponse(long term, long number, EntryId last) implements Message {}
 
     /**
      * Snapshot request from a node with an empty log. The leader responds once it has confirmed its leadership with a
      * majority.
      */
-    record Ask(long nonce) implements Message {}
+    record BootstrapRequest(long nonce) implements Message {}
 
     /**
      * The response to the request with this nonce: a snapshot that includes everything committed at the time of the
      * request.
      */
-    record Vouched(long nonce, History history) implements Message {}
+    record BootstrapResponse(long nonce, Snapshot snapshot) implements Message {}
 
     /**
      * Asks the leader to append an entry after its last one.
      *
-     * @param passedOn whether a non-leader has already forwarded the proposal
+     * @param forwarded whether a non-leader has already forwarded the proposal
      */
-    record Propose(Entry entry, boolean passedOn) implements Message {}
+    record Propose(Entry entry, boolean forwarded) implements Message {}
 
     /** The sender has stepped down as leader or candidate. */
     record Resigned(long term) implements Message {}
 
     /** Returns whether only nodes that support leader election understand this message. */
-    default boolean isOfElections() {
-        if (this instanceof Append append) {
+    default boolean requiresElections() {
+        if (this instanceof AppendRequest append) {
             return append.elected();
         }
-        if (this instanceof Prepare prepare) {
+        if (this instanceof VoteRequest prepare) {
             return prepare.elected();
         }
-        if (this instanceof Effective effective) {
+        if (this instanceof CommitNotice effective) {
             return effective.elected();
         }
-        return !(this instanceof Appended
-                || this instanceof Refused
-                || this instanceof Promised
-                || this instanceof Fetch
-                || this instanceof History);
+        return !(this instanceof AppendResponse
+                || this instanceof Rejected
+                || this instanceof VoteResponse
+                || this instanceof FetchSnapshot
+                || this instanceof Snapshot);
     }
 }

@@ -11,14 +11,14 @@ public interface MetadataLog {
     MetadataLogState tail();
 
     /** Returns the highest term that this node has voted in. Entries from lower terms are rejected. */
-    long promisedTerm();
+    long votedTerm();
 
     /** Persists a vote. A node votes once per term. */
-    void promise(long term) throws IOException;
+    void recordVote(long term) throws IOException;
 
     /** Appends the entry that follows the last one. */
     void append(Entry entry) throws IOException;
 
     /** Replaces the log with a snapshot that is more up to date. */
-    void install(MetadataLogState history) throws IOException;
+    void installSnapshot(MetadataLogState history) throws IOException;
 }

@@ -1,7 +1,7 @@
 package io.millrace.metadata.quorum;
 
-import io.millrace.metadata.ClusterState;
 import io.millrace.common.Invariants;
+import io.millrace.metadata.ClusterState;
 import java.util.Set;
 
 /**
@@ -15,7 +15,7 @@ public record MetadataLogState(EntryId last, Set<Integer> voters, ClusterState s
     public static final int NO_CONTROLLER = -1;
 
     /** The state of an empty log. */
-    public static final MetadataLogState BLANK =
+    public static final MetadataLogState EMPTY =
             new MetadataLogState(EntryId.NONE, Set.of(), ClusterState.empty(NO_CONTROLLER));
 
     public MetadataLogState {
@@ -31,13 +31,13 @@ public record MetadataLogState(EntryId last, Set<Integer> voters, ClusterState s
      * Returns whether the log is empty. Its node may have lost its disk, including entries that it had acknowledged, so
      * it does not count toward a majority until it has caught up.
      */
-    public boolean isBlank() {
+    public boolean isEmpty() {
         return last.equals(EntryId.NONE);
     }
 
     /** Returns the state after one more entry. */
     public MetadataLogState with(Entry entry) {
-        Invariants.check(entry.base().equals(last), "%s does not follow %s", entry.stamp(), last);
-        return new MetadataLogState(entry.stamp(), entry.votersAfter(), state.apply(entry.changes()));
+        Invariants.check(entry.base().equals(last), "%s does not follow %s", entry.id(), last);
+        return new MetadataLogState(entry.id(), entry.votersAfter(), state.apply(entry.changes()));
     }
 }

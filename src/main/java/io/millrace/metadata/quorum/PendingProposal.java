@@ -1,44 +1,44 @@
 package io.millrace.metadata.quorum;
 
+import io.millrace.common.Invariants;
 import io.millrace.metadata.CommitOutcome.Committed;
 import io.millrace.metadata.CommitOutcome.Conflict;
 import io.millrace.metadata.quorum.Proposal.Decided;
 import io.millrace.metadata.quorum.Proposal.Result;
 import io.millrace.metadata.quorum.Proposal.Undecided;
-import io.millrace.common.Invariants;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A pending proposal and the log entry created for it. Owned by its {@link QuorumNode}. */
 final class PendingProposal {
-    private static final long AGAIN_MS = 100;
+    private static final long RESEND_INTERVAL_MS = 100;
 
     private final Proposal proposal;
     private @Nullable Entry entry;
-    private int saidTimes;
-    private long saidAtMs;
+    private int sendCount;
+    private long sentAtMs;
 
     PendingProposal(Proposal proposal) {
         this.proposal = proposal;
     }
 
     /** Returns whether to send the proposal now. It is resent periodically, because it or its outcome may be lost. */
-    boolean isToBeSaid(long nowMs) {
-        return saidTimes == 0 || nowMs - saidAtMs >= AGAIN_MS;
+    boolean isSendDue(long nowMs) {
+        return sendCount == 0 || nowMs - sentAtMs >= RESEND_INTERVAL_MS;
     }
 
     /** Records a send and returns the number of earlier sends. */
-    int say(long nowMs) {
-        saidAtMs = nowMs;
-        return saidTimes++;
+    int recordSend(long nowMs) {
+        sentAtMs = nowMs;
+        return sendCount++;
     }
 
     boolean isOverdue(long nowMs) {
         return nowMs >= proposal.deadlineMs();
     }
 
-    void answer(Result result) {
+    void complete(Result result) {
         proposal.reply().accept(result);
     }
 
@@ -49,7 +49,7 @@ final class PendingProposal {
      * @return empty if the entry would add or remove more than one voter, because the old and new majorities might not
      *     overlap
      */
-    Optional<Entry> entryBehind(MetadataLogState history, int writer, long sequence) {
+    Optional<Entry> entryAfter(MetadataLogState history, int writer, long sequence) {
         Entry tried = entry;
         if (tried != null) {
             Invariants.check(tried.base().equals(history.last()), "%s was proposed after %s", tried, history.last());
@@ -80,15 +80,15 @@ final class PendingProposal {
                     ? Optional.of(new Decided(new Conflict(effective.state())))
                     : Optional.empty();
         }
-        if (version < tried.stamp().version()) {
+        if (version < tried.id().version()) {
             return Optional.empty();
         }
-        Optional<EntryId> winner = recent.at(tried.stamp().version());
+        Optional<EntryId> winner = recent.at(tried.id().version());
         if (winner.isEmpty()) {
             return Optional.of(new Undecided(
                     "too many entries have been committed since to determine the outcome of this change"));
         }
-        boolean mine = winner.get().equals(tried.stamp());
+        boolean mine = winner.get().equals(tried.id());
         return Optional.of(new Decided(mine ? new Committed(effective.state()) : new Conflict(effective.state())));
     }
 }

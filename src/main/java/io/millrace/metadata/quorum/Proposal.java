@@ -26,14 +26,14 @@ public record Proposal(List<MetadataChange> changes, long expectedVersion, long 
     /**
      * The proposal was rejected and will never be committed.
      *
-     * @param why a user-facing message
+     * @param reason a user-facing message
      */
-    public record Refused(String why) implements Result {}
+    public record Rejected(String reason) implements Result {}
 
     /**
      * The outcome is unknown: the proposal may still be committed.
      *
-     * @param why a user-facing message
+     * @param reason a user-facing message
      */
-    public record Undecided(String why) implements Result {}
+    public record Undecided(String reason) implements Result {}
 }

@@ -1,6 +1,6 @@
 package io.millrace.metadata.quorum;
 
-import io.millrace.metadata.quorum.Message.Effective;
+import io.millrace.metadata.quorum.Message.CommitNotice;
 import io.millrace.metadata.quorum.Message.Propose;
 import io.millrace.metadata.quorum.Proposal.Undecided;
 import java.io.IOException;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Proposals {
     private final int nodeId;
-    private final QuorumLog keeper;
+    private final QuorumLog quorumLog;
     private final Peers peers;
     private final QuorumState quorumState;
     private final LeaderTracker leaderTracker;
@@ -24,14 +24,14 @@ final class Proposals {
 
     Proposals(
             int nodeId,
-            QuorumLog keeper,
+            QuorumLog quorumLog,
             Peers peers,
             QuorumState quorumState,
             LeaderTracker leaderTracker,
             LeaderRole leaderRole,
             RandomGenerator random) {
         this.nodeId = nodeId;
-        this.keeper = keeper;
+        this.quorumLog = quorumLog;
         this.peers = peers;
         this.quorumState = quorumState;
         this.leaderTracker = leaderTracker;
@@ -43,7 +43,7 @@ final class Proposals {
      * Accepts a proposal. If an earlier one is still pending, its caller gave up on it while this node was stalled and
      * its clock did not advance.
      */
-    void take(Proposal proposal) {
+    void submit(Proposal proposal) {
         abandon("the request timed out");
         pendingProposal = new PendingProposal(proposal);
     }
@@ -52,7 +52,7 @@ final class Proposals {
     void abandon(String why) {
         PendingProposal waiting = pendingProposal;
         if (waiting != null) {
-            answer(waiting, new Undecided(why));
+            complete(waiting, new Undecided(why));
         }
     }
 
@@ -60,7 +60,7 @@ final class Proposals {
     void expire(String why) {
         PendingProposal waiting = pendingProposal;
         if (waiting != null && waiting.isOverdue(quorumState.nowMs())) {
-            answer(waiting, new Undecided(why.isEmpty() ? "the request timed out" : why));
+            complete(waiting, new Undecided(why.isEmpty() ? "the request timed out" : why));
         }
     }
 
@@ -73,17 +73,17 @@ final class Proposals {
         if (waiting == null) {
             return Optional.empty();
         }
-        Optional<Proposal.Result> result = waiting.result(keeper.effective(), keeper.recent());
+        Optional<Proposal.Result> result = waiting.result(quorumLog.committed(), quorumLog.recent());
         if (result.isPresent()) {
-            answer(waiting, result.get());
+            complete(waiting, result.get());
             return Optional.empty();
         }
-        if (keeper.effective().isBlank()) {
+        if (quorumLog.committed().isEmpty()) {
             return Optional.empty();
         }
-        Optional<Entry> entry = waiting.entryBehind(keeper.effective(), nodeId, sequence++);
+        Optional<Entry> entry = waiting.entryAfter(quorumLog.committed(), nodeId, sequence++);
         if (entry.isEmpty()) {
-            answer(waiting, new Proposal.Refused("only one voter can be added or removed at a time"));
+            complete(waiting, new Proposal.Rejected("only one voter can be added or removed at a time"));
         }
         return entry;
     }
@@ -91,20 +91,20 @@ final class Proposals {
     /**
      * Sends the pending entry if that is due: first to the leader, and on retries to a random node, which forwards it.
      */
-    void say(Entry entry) throws IOException {
+    void maybeSend(Entry entry) throws IOException {
         PendingProposal waiting = pendingProposal;
-        if (waiting == null || !waiting.isToBeSaid(quorumState.nowMs())) {
+        if (waiting == null || !waiting.isSendDue(quorumState.nowMs())) {
             return;
         }
-        boolean isFirst = waiting.say(quorumState.nowMs()) == 0;
+        boolean isFirst = waiting.recordSend(quorumState.nowMs()) == 0;
         Propose propose = new Propose(entry, false);
-        if (quorumState.isLeading()) {
+        if (quorumState.isLeader()) {
             leaderRole.onPropose(nodeId, propose);
             next(); // already committed if this node alone is a majority
-        } else if (isFirst && leaderTracker.isLed(quorumState.nowMs())) {
-            peers.tell(leaderTracker.leader(), propose);
+        } else if (isFirst && leaderTracker.hasLeader(quorumState.nowMs())) {
+            peers.send(leaderTracker.leader(), propose);
         } else {
-            peers.tellAnyOther(propose);
+            peers.sendToRandomPeer(propose);
         }
     }
 
@@ -112,19 +112,19 @@ final class Proposals {
      * Handles another node's proposal. A non-leader forwards it once, since the sender may be the only node that cannot
      * reach the leader.
      */
-    void onPropose(int from, Propose propose, Effective here) throws IOException {
-        if (quorumState.isLeading()) {
+    void onPropose(int from, Propose propose, CommitNotice here) throws IOException {
+        if (quorumState.isLeader()) {
             leaderRole.onPropose(from, propose);
-        } else if (!propose.passedOn()) {
-            if (leaderTracker.isLedByOtherThan(from, quorumState.nowMs())) {
-                peers.tell(leaderTracker.leader(), new Propose(propose.entry(), true));
+        } else if (!propose.forwarded()) {
+            if (leaderTracker.hasLeaderOtherThan(from, quorumState.nowMs())) {
+                peers.send(leaderTracker.leader(), new Propose(propose.entry(), true));
             }
-            peers.tell(from, here);
+            peers.send(from, here);
         }
     }
 
-    private void answer(PendingProposal waiting, Proposal.Result result) {
+    private void complete(PendingProposal waiting, Proposal.Result result) {
         pendingProposal = null;
-        waiting.answer(result);
+        waiting.complete(result);
     }
 }

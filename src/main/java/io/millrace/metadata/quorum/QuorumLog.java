@@ -1,14 +1,14 @@
 package io.millrace.metadata.quorum;
 
-import io.millrace.metadata.ClusterState;
-import io.millrace.metadata.MetadataChange.JournalsElect;
-import io.millrace.metadata.quorum.Message.Append;
-import io.millrace.metadata.quorum.Message.Appended;
-import io.millrace.metadata.quorum.Message.History;
-import io.millrace.metadata.quorum.Message.Prepare;
-import io.millrace.metadata.quorum.Message.Promised;
-import io.millrace.metadata.quorum.Message.Refused;
 import io.millrace.common.Invariants;
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.MetadataChange.QuorumElectionsEnabled;
+import io.millrace.metadata.quorum.Message.AppendRequest;
+import io.millrace.metadata.quorum.Message.AppendResponse;
+import io.millrace.metadata.quorum.Message.Rejected;
+import io.millrace.metadata.quorum.Message.Snapshot;
+import io.millrace.metadata.quorum.Message.VoteRequest;
+import io.millrace.metadata.quorum.Message.VoteResponse;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -22,33 +22,33 @@ import java.util.function.Consumer;
  * in; and the committed log is a prefix of every future committed log.
  */
 public final class QuorumLog {
-    private static final int NOBODY = -1;
+    private static final int NO_NODE = -1;
 
     private final MetadataLog metadataLog;
-    private final Consumer<MetadataLogState> onEffective;
+    private final Consumer<MetadataLogState> onCommitted;
     private final RecentEntryIds recent = new RecentEntryIds();
-    private MetadataLogState effective = MetadataLogState.BLANK;
+    private MetadataLogState committed = MetadataLogState.EMPTY;
     /** The highest term that any node is known to have voted in. */
-    private long heardTerm;
+    private long highestSeenTerm;
     /** The candidate that this node voted for, if the vote was cast by this process. */
-    private int wordOwner = NOBODY;
+    private int votedFor = NO_NODE;
 
     /**
      * Creates a keeper for an open log.
      *
-     * @param onEffective called whenever the commit position advances
+     * @param onCommitted called whenever the commit position advances
      */
-    QuorumLog(MetadataLog metadataLog, Consumer<MetadataLogState> onEffective) {
+    QuorumLog(MetadataLog metadataLog, Consumer<MetadataLogState> onCommitted) {
         this.metadataLog = metadataLog;
-        this.onEffective = onEffective;
+        this.onCommitted = onCommitted;
     }
 
     public MetadataLogState tail() {
         return metadataLog.tail();
     }
 
-    public MetadataLogState effective() {
-        return effective;
+    public MetadataLogState committed() {
+        return committed;
     }
 
     public RecentEntryIds recent() {
@@ -57,87 +57,89 @@ public final class QuorumLog {
 
     /** Returns the current term of this log. Writes from lower terms are rejected. */
     public long term() {
-        return Math.max(metadataLog.promisedTerm(), tail().last().term());
+        return Math.max(metadataLog.votedTerm(), tail().last().term());
     }
 
     /** Records a term that another node has voted in. */
-    void hear(long term) {
-        heardTerm = Math.max(heardTerm, term);
+    void observeTerm(long term) {
+        highestSeenTerm = Math.max(highestSeenTerm, term);
     }
 
     /** Returns the highest term that any node is known to have voted in. A new term must be higher. */
     long highestTerm() {
-        return Math.max(term(), heardTerm);
+        return Math.max(term(), highestSeenTerm);
     }
 
     /** Returns whether the log has switched to leader election, whether or not that entry is committed. */
-    boolean isOfElections() {
-        return tail().state().journalsElect();
+    boolean usesElections() {
+        return tail().state().quorumElections();
     }
 
     /** Votes for this node. */
-    public void promise(long term) throws IOException {
-        metadataLog.promise(term);
-        wordOwner = NOBODY;
+    public void voteForSelf(long term) throws IOException {
+        metadataLog.recordVote(term);
+        votedFor = NO_NODE;
     }
 
-    public Promised promised(long term) {
+    public VoteResponse voteResponse(long term) {
         ClusterState state = tail().state();
-        ClusterState blank = MetadataLogState.BLANK.state();
-        ClusterState founded = blank.apply(List.of(new JournalsElect()));
-        boolean changed = !state.at(0).equals(blank) && !state.at(0).equals(founded.at(0));
-        return new Promised(term, tail().last(), tail().voters(), state.image().clusterId(), changed);
+        ClusterState blank = MetadataLogState.EMPTY.state();
+        ClusterState founded = blank.apply(List.of(new QuorumElectionsEnabled()));
+        boolean changed =
+                !state.withVersion(0).equals(blank) && !state.withVersion(0).equals(founded.withVersion(0));
+        return new VoteResponse(
+                term, tail().last(), tail().voters(), state.image().clusterId(), changed);
     }
 
-    History history() {
-        return new History(tail(), effective.last(), recent.toList());
+    Snapshot snapshot() {
+        return new Snapshot(tail(), committed.last(), recent.toList());
     }
 
     /**
      * Handles a vote request. A repeated request from the same candidate is granted again. Returns empty for a legacy
      * request once this log has switched to leader election.
      */
-    Optional<Message> prepare(int from, Prepare prepare) throws IOException {
-        if (!prepare.elected() && isOfElections()) {
+    Optional<Message> handleVoteRequest(int from, VoteRequest handleVoteRequest) throws IOException {
+        if (!handleVoteRequest.elected() && usesElections()) {
             return Optional.empty();
         }
-        boolean again = prepare.term() == metadataLog.promisedTerm() && from == wordOwner;
-        if (!again && prepare.term() <= term()) {
-            return Optional.of(new Refused(term()));
+        boolean again = handleVoteRequest.term() == metadataLog.votedTerm() && from == votedFor;
+        if (!again && handleVoteRequest.term() <= term()) {
+            return Optional.of(new Rejected(term()));
         }
         if (!again) {
-            metadataLog.promise(prepare.term());
-            wordOwner = from;
+            metadataLog.recordVote(handleVoteRequest.term());
+            votedFor = from;
         }
-        return Optional.of(promised(prepare.term()));
+        return Optional.of(voteResponse(handleVoteRequest.term()));
     }
 
     /** Handles an append request. Returns empty if preceding entries are missing. */
-    Optional<Message> append(Append request) throws IOException {
+    Optional<Message> handleAppendRequest(AppendRequest request) throws IOException {
         Entry entry = request.entry();
-        EntryId entryId = entry.stamp();
+        EntryId entryId = entry.id();
         if (entryId.term() < term()) {
-            return Optional.of(new Refused(term()));
+            return Optional.of(new Rejected(term()));
         }
         EntryId last = tail().last();
         if (last.covers(entryId)) {
-            return Optional.of(new Appended(last));
+            return Optional.of(new AppendResponse(last));
         }
         boolean follows = last.equals(entry.base());
-        if (!follows || !trusts(entryId.term())) {
+        if (!follows || !acceptsSnapshotFrom(entryId.term())) {
             return Optional.empty();
         }
-        take(entry);
-        return Optional.of(new Appended(entryId));
+        appendEntry(entry);
+        return Optional.of(new AppendResponse(entryId));
     }
 
     /** Appends the next entry. Its existence proves that the previous entry is committed, unless it starts a term. */
-    public void take(Entry entry) throws IOException {
+    public void appendEntry(Entry entry) throws IOException {
         MetadataLogState before = tail();
         metadataLog.append(entry);
-        recent.add(entry.stamp());
+        recent.add(entry.id());
         if (!entry.startsTerm()) {
-            becomeEffective(before);
+            markCommitted(before);
         }
     }
 
@@ -146,36 +148,36 @@ public final class QuorumLog {
      * this node voted in, because that term started with everything the node may have acknowledged before it lost its
      * log.
      */
-    public boolean trusts(long term) {
-        return !tail().isBlank() || metadataLog.promisedTerm() == term;
+    public boolean acceptsSnapshotFrom(long term) {
+        return !tail().isEmpty() || metadataLog.votedTerm() == term;
     }
 
     /** Installs a more up-to-date snapshot unless its term is stale. Returns false if nothing changed. */
-    public boolean install(History history) throws IOException {
-        EntryId last = history.journal().last();
+    public boolean installSnapshot(Snapshot snapshot) throws IOException {
+        EntryId last = snapshot.logState().last();
         if (last.term() < term() || !last.isAfter(tail().last())) {
             return false;
         }
-        metadataLog.install(history.journal());
-        recent.replaceBy(history.recent());
-        if (history.effective().equals(last)) {
-            becomeEffective(history.journal());
+        metadataLog.installSnapshot(snapshot.logState());
+        recent.replaceBy(snapshot.recent());
+        if (snapshot.committed().equals(last)) {
+            markCommitted(snapshot.logState());
         }
         return true;
     }
 
     /** Installs a snapshot followed by an entry that the caller created or read. */
-    public void install(MetadataLogState base, Entry entry, List<EntryId> recentStamps) throws IOException {
+    public void installSnapshot(MetadataLogState base, Entry entry, List<EntryId> recentStamps) throws IOException {
         Invariants.check(
-                entry.stamp().term() >= term(),
+                entry.id().term() >= term(),
                 "entry term %d is below the current term %d",
-                entry.stamp().term(),
+                entry.id().term(),
                 term());
-        metadataLog.install(base.with(entry));
+        metadataLog.installSnapshot(base.with(entry));
         recent.replaceBy(recentStamps);
-        recent.add(entry.stamp());
+        recent.add(entry.id());
         if (!entry.startsTerm()) {
-            becomeEffective(base);
+            markCommitted(base);
         }
     }
 
@@ -185,7 +187,7 @@ public final class QuorumLog {
      */
     public void onMajority(EntryId entryId) {
         if (tail().last().equals(entryId)) {
-            becomeEffective(tail());
+            markCommitted(tail());
         }
     }
 
@@ -194,10 +196,10 @@ public final class QuorumLog {
         return commit.isAfter(tail().last());
     }
 
-    private void becomeEffective(MetadataLogState history) {
-        if (history.last().version() > effective.last().version()) {
-            effective = history;
-            onEffective.accept(history);
+    private void markCommitted(MetadataLogState snapshot) {
+        if (snapshot.last().version() > committed.last().version()) {
+            committed = snapshot;
+            onCommitted.accept(snapshot);
         }
     }
 }

@@ -1,22 +1,22 @@
 package io.millrace.metadata.quorum;
 
 import io.millrace.metadata.ClusterState;
-import io.millrace.metadata.quorum.Message.Append;
-import io.millrace.metadata.quorum.Message.Appended;
-import io.millrace.metadata.quorum.Message.Ask;
-import io.millrace.metadata.quorum.Message.Beat;
-import io.millrace.metadata.quorum.Message.Canvass;
-import io.millrace.metadata.quorum.Message.Effective;
-import io.millrace.metadata.quorum.Message.Fetch;
-import io.millrace.metadata.quorum.Message.Follows;
-import io.millrace.metadata.quorum.Message.History;
-import io.millrace.metadata.quorum.Message.Polled;
-import io.millrace.metadata.quorum.Message.Prepare;
-import io.millrace.metadata.quorum.Message.Promised;
+import io.millrace.metadata.quorum.Message.AppendRequest;
+import io.millrace.metadata.quorum.Message.AppendResponse;
+import io.millrace.metadata.quorum.Message.BootstrapRequest;
+import io.millrace.metadata.quorum.Message.BootstrapResponse;
+import io.millrace.metadata.quorum.Message.CommitNotice;
+import io.millrace.metadata.quorum.Message.FetchSnapshot;
+import io.millrace.metadata.quorum.Message.Heartbeat;
+import io.millrace.metadata.quorum.Message.HeartbeatResponse;
+import io.millrace.metadata.quorum.Message.PreVoteRequest;
+import io.millrace.metadata.quorum.Message.PreVoteResponse;
 import io.millrace.metadata.quorum.Message.Propose;
-import io.millrace.metadata.quorum.Message.Refused;
+import io.millrace.metadata.quorum.Message.Rejected;
 import io.millrace.metadata.quorum.Message.Resigned;
-import io.millrace.metadata.quorum.Message.Vouched;
+import io.millrace.metadata.quorum.Message.Snapshot;
+import io.millrace.metadata.quorum.Message.VoteRequest;
+import io.millrace.metadata.quorum.Message.VoteResponse;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -33,97 +33,97 @@ import java.util.random.RandomGenerator;
  * role.
  */
 public final class QuorumNode {
-    private final QuorumLog keeper;
-    private final Outside outside;
+    private final QuorumLog quorumLog;
+    private final Environment environment;
     private final Peers peers;
     private final QuorumState quorumState = new QuorumState();
     private final LeaderTracker leaderTracker;
     private final LeaderRole leaderRole;
     private final CandidateRole candidateRole;
     private final FollowerRole followerRole;
-    private final Optional<LegacyCpOrdering> earlier;
+    private final Optional<LegacyCpOrdering> legacyOrdering;
     private final Proposals proposals;
-    private boolean begun;
+    private boolean started;
 
     /** The node's environment. Responses arrive later, through the node's methods. */
-    public interface Outside {
+    public interface Environment {
         void send(int nodeId, Message message);
 
         /** Called when the committed state advances. */
-        void effective(ClusterState state);
+        void onCommit(ClusterState state);
     }
 
     /**
      * Creates a node on an open metadata log.
      *
      * @param initialVoters decides which nodes with empty logs may bootstrap a cluster
-     * @param earlier the legacy protocol, which orders commits until all members support leader election
+     * @param legacyOrdering the legacy protocol, which orders commits until all members support leader election
      */
     public QuorumNode(
             int nodeId,
             InitialVoters initialVoters,
             MetadataLog metadataLog,
-            Outside outside,
+            Environment environment,
             RandomGenerator random,
-            Optional<LegacyCpOrdering.Maker> earlier) {
-        this.outside = outside;
-        this.peers = new Peers(nodeId, outside, random);
-        this.keeper = new QuorumLog(metadataLog, effective -> outside.effective(effective.state()));
+            Optional<LegacyCpOrdering.Factory> legacyOrdering) {
+        this.environment = environment;
+        this.peers = new Peers(nodeId, environment, random);
+        this.quorumLog = new QuorumLog(metadataLog, effective -> environment.onCommit(effective.state()));
         this.leaderTracker = new LeaderTracker(random);
-        this.leaderRole = new LeaderRole(nodeId, keeper, peers, quorumState, leaderTracker);
-        this.candidateRole =
-                new CandidateRole(nodeId, initialVoters, keeper, peers, quorumState, leaderTracker, leaderRole, random);
-        this.proposals = new Proposals(nodeId, keeper, peers, quorumState, leaderTracker, leaderRole, random);
-        this.earlier = earlier.map(maker -> maker.make(keeper, peers));
+        this.leaderRole = new LeaderRole(nodeId, quorumLog, peers, quorumState, leaderTracker);
+        this.candidateRole = new CandidateRole(
+                nodeId, initialVoters, quorumLog, peers, quorumState, leaderTracker, leaderRole, random);
+        this.proposals = new Proposals(nodeId, quorumLog, peers, quorumState, leaderTracker, leaderRole, random);
+        this.legacyOrdering = legacyOrdering.map(maker -> maker.create(quorumLog, peers));
         this.followerRole =
-                new FollowerRole(keeper, peers, quorumState, leaderTracker, this.earlier, random.nextLong());
+                new FollowerRole(quorumLog, peers, quorumState, leaderTracker, this.legacyOrdering, random.nextLong());
     }
 
     /** Returns the commit position known to this node. */
-    public EntryId effective() {
-        return keeper.effective().last();
+    public EntryId committed() {
+        return quorumLog.committed().last();
     }
 
     /** Returns the cluster ID in this node's log; empty if there is none. */
     public String clusterId() {
-        return keeper.tail().state().image().clusterId();
+        return quorumLog.tail().state().image().clusterId();
     }
 
     /** Returns whether this node is the quorum leader. */
-    public boolean isLeading() {
-        return quorumState.isLeading();
+    public boolean isLeader() {
+        return quorumState.isLeader();
     }
 
     /** Returns whether this node's log has switched to leader election. */
-    public boolean isOfElections() {
-        return keeper.isOfElections();
+    public boolean logUsesElections() {
+        return quorumLog.usesElections();
     }
 
     /** Returns why this node cannot read or change the metadata, as a sentence fragment; empty if it can. */
-    public String obstacle() {
-        if (!isElecting()) {
-            return earlier.map(LegacyCpOrdering::obstacle).orElse("");
+    public String waitReason() {
+        if (!usesElections()) {
+            return legacyOrdering.map(LegacyCpOrdering::waitReason).orElse("");
         }
-        if (quorumState.isLeading()) {
+        if (quorumState.isLeader()) {
             return "";
         }
-        if (leaderTracker.isLed(quorumState.nowMs())) {
-            return followerRole.isLevel()
+        if (leaderTracker.hasLeader(quorumState.nowMs())) {
+            return followerRole.isCaughtUp()
                     ? ""
                     : "this broker has not caught up with the metadata log of leader %d"
                             .formatted(leaderTracker.leader());
         }
-        return quorumState.obstacle().isEmpty() ? "the metadata quorum has no leader" : quorumState.obstacle();
+        return quorumState.waitReason().isEmpty() ? "the metadata quorum has no leader" : quorumState.waitReason();
     }
 
     /** Updates the live members, which are given oldest first. */
     public void onMembers(List<Integer> inOrder) throws IOException {
-        if (peers.become(inOrder)) {
-            leaderTracker.onNewcomer();
+        if (peers.updateMembers(inOrder)) {
+            leaderTracker.onNewMember();
         }
         leaderTracker.onMembers(peers.alive());
-        earlier.ifPresent(LegacyCpOrdering::onMembers);
-        elect();
+        legacyOrdering.ifPresent(LegacyCpOrdering::onMembers);
+        maybeStartElection();
         advance();
     }
 
@@ -134,7 +134,7 @@ public final class QuorumNode {
 
     /** Submits a proposal, replacing any pending one. */
     public void propose(Proposal proposal) throws IOException {
-        proposals.take(proposal);
+        proposals.submit(proposal);
         advance();
     }
 
@@ -145,44 +145,45 @@ public final class QuorumNode {
 
     /** Advances the clock: resends messages that may have been lost, and times out stalled steps. */
     public void tick(long now) throws IOException {
-        begun = true;
-        quorumState.passTo(now);
-        proposals.expire(obstacle());
+        started = true;
+        quorumState.advanceClock(now);
+        proposals.expire(waitReason());
         leaderRole.tick();
-        candidateRole.repeat();
+        candidateRole.resendVoteRequest();
         if (quorumState.isOverdue()) {
-            candidateRole.giveUp();
+            candidateRole.abandon();
         }
-        if (isElecting()) {
-            elect();
-        } else if (earlier.isPresent()) {
-            earlier.get().tick(now);
+        if (usesElections()) {
+            maybeStartElection();
+        } else if (legacyOrdering.isPresent()) {
+            legacyOrdering.get().tick(now);
         }
-        if (!quorumState.isLeading() && !leaderTracker.isLed(now)) {
-            peers.remind(effectiveHere(), isElecting() || obstacle().isEmpty(), now);
+        if (!quorumState.isLeader() && !leaderTracker.hasLeader(now)) {
+            peers.maybeAnnounceCommit(
+                    commitNotice(), usesElections() || waitReason().isEmpty(), now);
         }
         advance();
     }
 
     /** Runs for election if there is no leader. */
-    private void elect() throws IOException {
-        if (begun && isElecting() && quorumState.isFollowing() && !leaderTracker.isLed(quorumState.nowMs())) {
-            candidateRole.stand();
+    private void maybeStartElection() throws IOException {
+        if (started && usesElections() && quorumState.isFollower() && !leaderTracker.hasLeader(quorumState.nowMs())) {
+            candidateRole.runForElection();
         }
     }
 
     /** Returns whether this node uses leader election rather than the legacy protocol. */
-    private boolean isElecting() {
-        return earlier.isEmpty()
-                || keeper.isOfElections()
-                || !quorumState.isFollowing()
-                || leaderTracker.isLed(quorumState.nowMs())
-                || earlier.get().isOver();
+    private boolean usesElections() {
+        return legacyOrdering.isEmpty()
+                || quorumLog.usesElections()
+                || !quorumState.isFollower()
+                || leaderTracker.hasLeader(quorumState.nowMs())
+                || legacyOrdering.get().canSwitchToElections();
     }
 
-    private Effective effectiveHere() {
-        return new Effective(
-                effective(), keeper.term(), keeper.effective().state().journalsElect());
+    private CommitNotice commitNotice() {
+        return new CommitNotice(
+                committed(), quorumLog.term(), quorumLog.committed().state().quorumElections());
     }
 
     /**
@@ -195,113 +196,113 @@ public final class QuorumNode {
 
     /** Handles a message from another node. */
     public void onMessage(int from, Message message) throws IOException {
-        if (!begun) {
+        if (!started) {
             return; // no tick has set the clock yet
         }
         if (peers.onMessageFrom(from)) {
-            leaderTracker.onNewcomer();
-            candidateRole.ask(from);
+            leaderTracker.onNewMember();
+            candidateRole.sendPreVoteRequest(from);
         }
-        if (message instanceof Append append) {
+        if (message instanceof AppendRequest append) {
             followerRole.onAppend(from, append);
-        } else if (message instanceof Beat beat) {
-            followerRole.onBeat(from, beat);
-        } else if (message instanceof Effective told) {
-            followerRole.onEffective(from, told);
-        } else if (message instanceof Prepare prepare) {
-            onPrepare(from, prepare);
-        } else if (message instanceof Canvass) {
-            onCanvass(from);
-        } else if (message instanceof Fetch) {
-            outside.send(from, keeper.history());
-        } else if (message instanceof History history) {
-            onHistory(from, history);
-        } else if (message instanceof Vouched vouched) {
-            followerRole.onVouched(from, vouched);
+        } else if (message instanceof Heartbeat beat) {
+            followerRole.onHeartbeat(from, beat);
+        } else if (message instanceof CommitNotice told) {
+            followerRole.onCommitNotice(from, told);
+        } else if (message instanceof VoteRequest prepare) {
+            onVoteRequest(from, prepare);
+        } else if (message instanceof PreVoteRequest) {
+            onPreVoteRequest(from);
+        } else if (message instanceof FetchSnapshot) {
+            environment.send(from, quorumLog.snapshot());
+        } else if (message instanceof Snapshot history) {
+            onSnapshot(from, history);
+        } else if (message instanceof BootstrapResponse vouched) {
+            followerRole.onBootstrapResponse(from, vouched);
         } else if (message instanceof Propose propose) {
-            proposals.onPropose(from, propose, effectiveHere());
+            proposals.onPropose(from, propose, commitNotice());
         } else if (message instanceof Resigned resigned) {
             leaderTracker.onResigned(from, resigned.term());
-            elect();
+            maybeStartElection();
         } else {
-            onAnswer(from, message);
+            onResponse(from, message);
         }
         advance();
     }
 
     /** Handles a message addressed to this node as leader or candidate. */
-    private void onAnswer(int from, Message message) throws IOException {
-        if (message instanceof Appended appended) {
-            leaderRole.onAppended(from, appended);
-        } else if (message instanceof Follows follows) {
-            leaderRole.onFollows(from, follows);
-        } else if (message instanceof Ask ask) {
-            leaderRole.onAsk(from, ask);
-        } else if (message instanceof Polled polled) {
-            candidateRole.onPolled(from, polled);
-        } else if (message instanceof Promised promised) {
-            candidateRole.onPromised(from, promised);
-        } else if (message instanceof Refused refused) {
-            onRefused(refused.promisedTerm());
+    private void onResponse(int from, Message message) throws IOException {
+        if (message instanceof AppendResponse appended) {
+            leaderRole.onAppendResponse(from, appended);
+        } else if (message instanceof HeartbeatResponse follows) {
+            leaderRole.onHeartbeatResponse(from, follows);
+        } else if (message instanceof BootstrapRequest ask) {
+            leaderRole.onBootstrapRequest(from, ask);
+        } else if (message instanceof PreVoteResponse polled) {
+            candidateRole.onPreVoteResponse(from, polled);
+        } else if (message instanceof VoteResponse promised) {
+            candidateRole.onVoteResponse(from, promised);
+        } else if (message instanceof Rejected refused) {
+            onRejected(refused.votedTerm());
         }
-        if (earlier.isPresent()) {
-            earlier.get().onAnswer(from, message);
-        }
-    }
-
-    private void onRefused(long term) {
-        boolean isNews = term > keeper.highestTerm();
-        keeper.hear(term);
-        if (isNews && quorumState.duty().mayExpire()) {
-            candidateRole.giveUp();
+        if (legacyOrdering.isPresent()) {
+            legacyOrdering.get().onResponse(from, message);
         }
     }
 
-    private void onPrepare(int from, Prepare prepare) throws IOException {
-        long before = keeper.term();
-        Optional<Message> answer = keeper.prepare(from, prepare);
-        if (keeper.term() > before) {
-            quorumState.follow();
+    private void onRejected(long term) {
+        boolean isNews = term > quorumLog.highestTerm();
+        quorumLog.observeTerm(term);
+        if (isNews && quorumState.role().canTimeOut()) {
+            candidateRole.abandon();
+        }
+    }
+
+    private void onVoteRequest(int from, VoteRequest prepare) throws IOException {
+        long before = quorumLog.term();
+        Optional<Message> answer = quorumLog.handleVoteRequest(from, prepare);
+        if (quorumLog.term() > before) {
+            quorumState.becomeFollower();
             if (prepare.elected()) {
-                leaderTracker.onWordGiven(quorumState.nowMs());
+                leaderTracker.onVoteGranted(quorumState.nowMs());
             }
         }
-        answer.ifPresent(word -> outside.send(from, word));
+        answer.ifPresent(word -> environment.send(from, word));
     }
 
-    private void onCanvass(int from) {
-        if (quorumState.isLeading()) {
-            leaderRole.beat();
-        } else if (leaderTracker.isLedByOtherThan(from, quorumState.nowMs())) {
-            outside.send(from, new Effective(effective(), keeper.term(), true));
+    private void onPreVoteRequest(int from) {
+        if (quorumState.isLeader()) {
+            leaderRole.heartbeat();
+        } else if (leaderTracker.hasLeaderOtherThan(from, quorumState.nowMs())) {
+            environment.send(from, new CommitNotice(committed(), quorumLog.term(), true));
         } else {
-            candidateRole.giveWay(from);
-            outside.send(from, candidateRole.poll());
+            candidateRole.yieldTo(from);
+            environment.send(from, candidateRole.preVote());
         }
     }
 
-    private void onHistory(int from, History history) throws IOException {
-        boolean taken = candidateRole.takes(history)
-                || (earlier.isPresent() && earlier.get().takes(history));
+    private void onSnapshot(int from, Snapshot history) throws IOException {
+        boolean taken = candidateRole.acceptSnapshot(history)
+                || (legacyOrdering.isPresent() && legacyOrdering.get().acceptSnapshot(history));
         if (!taken) {
-            followerRole.onHistory(from, history);
+            followerRole.onSnapshot(from, history);
         }
     }
 
     /** Completes the pending proposal if its outcome is known, and otherwise resends it. */
     private void advance() throws IOException {
         Optional<Entry> waiting = proposals.next();
-        if (isElecting()) {
+        if (usesElections()) {
             if (waiting.isPresent()) {
-                proposals.say(waiting.get());
+                proposals.maybeSend(waiting.get());
             }
-        } else if (leaderTracker.isFree(quorumState.nowMs())) {
-            earlier.ifPresent(way -> way.advance(waiting));
+        } else if (leaderTracker.isBackoffOver(quorumState.nowMs())) {
+            legacyOrdering.ifPresent(way -> way.advance(waiting));
         }
     }
 
     /** Returns the current voter set. */
     public Set<Integer> voters() {
-        return keeper.tail().voters();
+        return quorumLog.tail().voters();
     }
 }

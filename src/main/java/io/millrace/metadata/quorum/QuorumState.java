@@ -1,17 +1,17 @@
 package io.millrace.metadata.quorum;
 
-import io.millrace.metadata.quorum.QuorumRole.Following;
-import io.millrace.metadata.quorum.QuorumRole.Leading;
+import io.millrace.metadata.quorum.QuorumRole.Follower;
+import io.millrace.metadata.quorum.QuorumRole.Leader;
 
 /**
  * The current role of a {@link QuorumNode}, its clock, and what it is waiting for. Owned by that node, whose components
  * drive the transitions. A stalled step is abandoned at a deadline, so progress never depends on a single message.
  */
 final class QuorumState {
-    private static final long PATIENCE_MS = 1_500;
+    private static final long ROLE_TIMEOUT_MS = 1_500;
 
-    private QuorumRole quorumRole = new Following();
-    private String obstacle = "the metadata quorum has not elected a leader yet";
+    private QuorumRole quorumRole = new Follower();
+    private String waitReason = "the metadata quorum has not elected a leader yet";
     private long nowMs;
     private long deadlineMs;
 
@@ -19,41 +19,41 @@ final class QuorumState {
         return nowMs;
     }
 
-    void passTo(long now) {
+    void advanceClock(long now) {
         nowMs = now;
     }
 
-    QuorumRole duty() {
+    QuorumRole role() {
         return quorumRole;
     }
 
-    void become(QuorumRole next) {
+    void transitionTo(QuorumRole next) {
         quorumRole = next;
-        deadlineMs = nowMs + PATIENCE_MS;
+        deadlineMs = nowMs + ROLE_TIMEOUT_MS;
     }
 
-    void follow() {
-        become(new Following());
+    void becomeFollower() {
+        transitionTo(new Follower());
     }
 
-    boolean isFollowing() {
-        return quorumRole instanceof Following;
+    boolean isFollower() {
+        return quorumRole instanceof Follower;
     }
 
-    boolean isLeading() {
-        return quorumRole instanceof Leading;
+    boolean isLeader() {
+        return quorumRole instanceof Leader;
     }
 
     boolean isOverdue() {
-        return quorumRole.mayExpire() && nowMs >= deadlineMs;
+        return quorumRole.canTimeOut() && nowMs >= deadlineMs;
     }
 
     /** Records what the node is waiting for, as a sentence fragment; empty if nothing. */
-    void waitFor(String why) {
-        obstacle = why;
+    void setWaitReason(String why) {
+        waitReason = why;
     }
 
-    String obstacle() {
-        return obstacle;
+    String waitReason() {
+        return waitReason;
     }
 }

@@ -12,27 +12,28 @@ import java.util.Optional;
 public final class RecentEntryIds {
     private static final int CAPACITY = 64;
 
-    private final Deque<EntryId> stamps = new ArrayDeque<>();
+    private final Deque<EntryId> entryIds = new ArrayDeque<>();
 
     void add(EntryId entryId) {
-        stamps.removeIf(other -> other.version() >= entryId.version()); // a new term may overwrite uncommitted entries
-        stamps.addLast(entryId);
-        if (stamps.size() > CAPACITY) {
-            stamps.removeFirst();
+        entryIds.removeIf(
+                other -> other.version() >= entryId.version()); // a new term may overwrite uncommitted entries
+        entryIds.addLast(entryId);
+        if (entryIds.size() > CAPACITY) {
+            entryIds.removeFirst();
         }
     }
 
     void replaceBy(List<EntryId> others) {
-        stamps.clear();
+        entryIds.clear();
         others.forEach(this::add);
     }
 
     /** Returns the position of the entry with this version; empty if it is too old. */
     Optional<EntryId> at(long version) {
-        return stamps.stream().filter(entryId -> entryId.version() == version).findFirst();
+        return entryIds.stream().filter(entryId -> entryId.version() == version).findFirst();
     }
 
     public List<EntryId> toList() {
-        return List.copyOf(stamps);
+        return List.copyOf(entryIds);
     }
 }

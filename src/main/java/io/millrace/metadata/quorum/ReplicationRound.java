@@ -6,35 +6,35 @@ import java.util.Set;
 /** Tracks the replication of one entry to a majority. Owned by its {@link QuorumNode}. */
 public final class ReplicationRound {
     private final Entry entry;
-    private final Set<Integer> holders = new HashSet<>();
+    private final Set<Integer> ackedBy = new HashSet<>();
 
     /** Creates a round for an entry that is already in the local log. */
     public ReplicationRound(Entry entry, int self) {
         this.entry = entry;
-        holders.add(self);
+        ackedBy.add(self);
     }
 
     public Entry entry() {
         return entry;
     }
 
-    public boolean lacks(int nodeId) {
-        return !holders.contains(nodeId);
+    public boolean awaitsAckFrom(int nodeId) {
+        return !ackedBy.contains(nodeId);
     }
 
-    public void onAppended(int from, EntryId last) {
-        if (last.covers(entry.stamp())) {
-            holders.add(from);
+    public void onAppendResponse(int from, EntryId last) {
+        if (last.covers(entry.id())) {
+            ackedBy.add(from);
         }
     }
 
-    public boolean isDone() {
-        return entry.hasMajority(holders);
+    public boolean hasMajority() {
+        return entry.hasMajority(ackedBy);
     }
 
     @Override
     public String toString() {
         return "entry %s is replicated on brokers %s, but committing it requires a majority of voters %s"
-                .formatted(entry.stamp(), holders, entry.votersAfter());
+                .formatted(entry.id(), ackedBy, entry.votersAfter());
     }
 }

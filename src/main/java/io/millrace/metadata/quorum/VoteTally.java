@@ -1,6 +1,6 @@
 package io.millrace.metadata.quorum;
 
-import io.millrace.metadata.quorum.Message.Promised;
+import io.millrace.metadata.quorum.Message.VoteResponse;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -17,16 +17,16 @@ import java.util.stream.Collectors;
 public final class VoteTally {
     private final long term;
     private final InitialVoters initialVoters;
-    private final Map<Integer, Promised> promises = new TreeMap<>();
+    private final Map<Integer, VoteResponse> votes = new TreeMap<>();
 
     /** The state of the tally. */
-    public sealed interface Verdict {}
+    public sealed interface Result {}
 
     /** Not enough votes yet. */
-    public record Waiting(String why) implements Verdict {}
+    public record Waiting(String reason) implements Result {}
 
     /** The election is won. The term can start after the log that {@code holder} has. */
-    public record Won(int holder, EntryId base, Set<Integer> voters) implements Verdict {}
+    public record Won(int holder, EntryId base, Set<Integer> voters) implements Result {}
 
     /**
      * Creates the tally for a term in which this node has voted for itself.
@@ -42,22 +42,22 @@ public final class VoteTally {
         return term;
     }
 
-    public void onPromised(int from, Promised promised) {
+    public void onVoteResponse(int from, VoteResponse promised) {
         if (promised.term() == term) {
-            promises.put(from, promised);
+            votes.put(from, promised);
         }
     }
 
-    public Verdict verdict() {
-        Set<Integer> written = promises.entrySet().stream()
+    public Result result() {
+        Set<Integer> written = votes.entrySet().stream()
                 .filter(promise -> !promise.getValue().last().equals(EntryId.NONE))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
         if (written.isEmpty()) {
-            return found();
+            return bootstrapResult();
         }
-        Set<String> clusters = promises.values().stream()
-                .map(Promised::clusterId)
+        Set<String> clusters = votes.values().stream()
+                .map(VoteResponse::clusterId)
                 .filter(id -> !id.isEmpty())
                 .collect(Collectors.toSet());
         if (clusters.size() > 1) {
@@ -66,14 +66,14 @@ public final class VoteTally {
                                     + " data directory of this cluster")
                             .formatted(written, clusters));
         }
-        Map.Entry<Integer, Promised> longest = promises.entrySet().stream()
+        Map.Entry<Integer, VoteResponse> longest = votes.entrySet().stream()
                 .reduce((one, other) -> last(other).isAfter(last(one)) ? other : one)
                 .orElseThrow();
         Set<Integer> voters = longest.getValue().voters();
-        boolean foundedOnly = !longest.getValue().changed() && promises.keySet().containsAll(voters);
-        return Majority.of(voters, written) || isHalfEnough(voters, written) || foundedOnly
+        boolean foundedOnly = !longest.getValue().changed() && votes.keySet().containsAll(voters);
+        return Majority.isReached(voters, written) || isHalfEnough(voters, written) || foundedOnly
                 ? new Won(longest.getKey(), last(longest), voters)
-                : new Waiting(Majority.missing(voters, written));
+                : new Waiting(Majority.describeMissing(voters, written));
     }
 
     /**
@@ -83,17 +83,17 @@ public final class VoteTally {
     private boolean isHalfEnough(Set<Integer> voters, Set<Integer> written) {
         long here = voters.stream().filter(written::contains).count();
         return 2 * here == voters.size()
-                && voters.stream().anyMatch(voter -> promises.containsKey(voter) && !written.contains(voter));
+                && voters.stream().anyMatch(voter -> votes.containsKey(voter) && !written.contains(voter));
     }
 
-    private Verdict found() {
-        String missing = initialVoters.missing(promises.keySet());
+    private Result bootstrapResult() {
+        String missing = initialVoters.describeMissing(votes.keySet());
         return missing.isEmpty()
-                ? new Won(promises.keySet().iterator().next(), EntryId.NONE, promises.keySet())
+                ? new Won(votes.keySet().iterator().next(), EntryId.NONE, votes.keySet())
                 : new Waiting(missing);
     }
 
-    private static EntryId last(Map.Entry<Integer, Promised> promise) {
+    private static EntryId last(Map.Entry<Integer, VoteResponse> promise) {
         return promise.getValue().last();
     }
 }

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class CommandQueue {
     static final int MAX_WAITING = 10_000;
-    private static final int MAX_COMMANDS_PER_TURN = 256;
+    private static final int MAX_BATCH_SIZE = 256;
 
     private final AtomicInteger waiting = new AtomicInteger();
     private final Queue<PendingCommand<?>> queue = new ConcurrentLinkedQueue<>();
@@ -28,9 +28,9 @@ final class CommandQueue {
     }
 
     /** Dequeues one batch of the oldest commands. */
-    List<PendingCommand<?>> take() {
+    List<PendingCommand<?>> takeBatch() {
         List<PendingCommand<?>> batch = new ArrayList<>();
-        while (batch.size() < MAX_COMMANDS_PER_TURN && queue.peek() != null) {
+        while (batch.size() < MAX_BATCH_SIZE && queue.peek() != null) {
             batch.add(queue.remove());
         }
         waiting.addAndGet(-batch.size());

@@ -1,11 +1,11 @@
 package io.millrace.metadata.runtime;
 
-import io.millrace.metadata.controller.IsrDecisions;
-import io.millrace.metadata.controller.IsrOutcome;
-import io.millrace.metadata.controller.IsrProposal;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.metadata.controller.IsrDecisions;
+import io.millrace.metadata.controller.IsrOutcome;
+import io.millrace.metadata.controller.IsrProposal;
 import io.vertx.core.Future;
 
 /** Applies ISR changes by committing them to the metadata. Thread-safe because it has no state of its own. */
@@ -28,9 +28,9 @@ public final class CommittedIsrChanges implements IsrChanges {
         if (outcome instanceof Outcome.Done<IsrOutcome> done) {
             return Future.succeededFuture(done.value());
         }
-        OperationError operationError = ((Outcome.Refused<IsrOutcome>) outcome).refusal();
+        OperationError operationError = ((Outcome.Refused<IsrOutcome>) outcome).error();
         return operationError.reason() == Reason.STORAGE_ERROR
                 ? Future.failedFuture(operationError.message())
-                : Future.succeededFuture(new IsrOutcome.Refused(operationError));
+                : Future.succeededFuture(new IsrOutcome.Rejected(operationError));
     }
 }

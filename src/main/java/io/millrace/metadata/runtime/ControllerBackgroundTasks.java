@@ -1,5 +1,8 @@
 package io.millrace.metadata.runtime;
 
+import io.millrace.common.Clock;
+import io.millrace.common.Outcome;
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.metadata.Membership;
@@ -7,9 +10,6 @@ import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.controller.ControllerElection;
 import io.millrace.metadata.controller.ControllerTasks;
 import io.millrace.metadata.controller.FeatureLevelDecisions;
-import io.millrace.common.Clock;
-import io.millrace.common.Outcome;
-import io.millrace.common.config.BrokerConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -22,20 +22,20 @@ import java.util.concurrent.TimeUnit;
 public final class ControllerBackgroundTasks {
     private final BrokerConfig startup;
     private final Membership membership;
-    private final ControllerTasks upkeep;
+    private final ControllerTasks tasks;
     private final Clock clock;
     private long lastRebalanceNanos;
 
-    public ControllerBackgroundTasks(BrokerConfig startup, Membership membership, ControllerTasks upkeep, Clock clock) {
+    public ControllerBackgroundTasks(BrokerConfig startup, Membership membership, ControllerTasks tasks, Clock clock) {
         this.startup = startup;
         this.membership = membership;
-        this.upkeep = upkeep;
+        this.tasks = tasks;
         this.clock = clock;
         this.lastRebalanceNanos = clock.nowNanos();
     }
 
     /** Registers a listener that is called, on any thread, when there may be work to do. */
-    void onOccasion(Runnable listener) {
+    void onWorkAvailable(Runnable listener) {
         membership.onChange(listener);
     }
 
@@ -46,19 +46,19 @@ public final class ControllerBackgroundTasks {
         if (!elected.isEmpty() || !ControllerElection.isController(state, startup.nodeId())) {
             return elected;
         }
-        List<MetadataChange> raised = FeatureLevelDecisions.raise(state, membership.followed());
+        List<MetadataChange> raised = FeatureLevelDecisions.raise(state, membership.supportedLevels());
         if (!raised.isEmpty()) {
             return raised;
         }
-        List<MetadataChange> changes = upkeep.decide(state, members);
+        List<MetadataChange> changes = tasks.decide(state, members);
         return changes.isEmpty() && rebalanceIsDue(state)
-                ? upkeep.rebalance(state.image(), startup.leaderImbalancePerBrokerPercentage())
+                ? tasks.rebalance(state.image(), startup.leaderImbalancePerBrokerPercentage())
                 : changes;
     }
 
     /** Admits the changes only if all brokers support them. */
     Outcome<List<MetadataChange>> admit(ClusterState state, List<MetadataChange> changes) {
-        return FeatureLevelDecisions.admit(state, changes, membership.followed());
+        return FeatureLevelDecisions.admit(state, changes, membership.supportedLevels());
     }
 
     private boolean rebalanceIsDue(ClusterState state) {

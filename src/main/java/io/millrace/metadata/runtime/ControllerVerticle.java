@@ -1,5 +1,8 @@
 package io.millrace.metadata.runtime;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.ClusterStore;
@@ -8,9 +11,6 @@ import io.millrace.metadata.CommitOutcome;
 import io.millrace.metadata.CommitUnknownException;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.controller.Decision;
-import io.millrace.common.OperationError;
-import io.millrace.common.OperationError.Reason;
-import io.millrace.common.Outcome;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -39,15 +39,15 @@ import picocli.CommandLine.Command;
 public final class ControllerVerticle extends VerticleBase implements MetadataCommands, ClusterView {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerVerticle.class);
     private static final int MAX_ATTEMPTS = 30;
-    private static final long UPKEEP_INTERVAL_MS = 1_000;
+    private static final long RECONCILE_INTERVAL_MS = 1_000;
 
     private final ClusterStore store;
-    private final Optional<ControllerBackgroundTasks> duties;
+    private final Optional<ControllerBackgroundTasks> backgroundTasks;
     private final CommandQueue queue = new CommandQueue();
     private final ImagePublisher publisher;
-    private final MetadataVersionWaiters waits = new MetadataVersionWaiters();
+    private final MetadataVersionWaiters versionWaiters = new MetadataVersionWaiters();
     private Optional<MetadataLimits> limits = Optional.empty();
-    private boolean upkeepQueued;
+    private boolean reconcileQueued;
     private volatile boolean stopped;
 
     /** Creates the controller of a standalone broker. The caller remains responsible for closing the store. */
@@ -56,14 +56,17 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
     }
 
     /** Creates the controller component of a cluster member. The caller remains responsible for closing the store. */
-    public ControllerVerticle(int nodeId, ClusterStore store, ControllerBackgroundTasks duties) {
-        this(nodeId, store, List.of(), Optional.of(duties));
+    public ControllerVerticle(int nodeId, ClusterStore store, ControllerBackgroundTasks backgroundTasks) {
+        this(nodeId, store, List.of(), Optional.of(backgroundTasks));
     }
 
     private ControllerVerticle(
-            int nodeId, ClusterStore store, List<ImageListener> listeners, Optional<ControllerBackgroundTasks> duties) {
+            int nodeId,
+            ClusterStore store,
+            List<ImageListener> listeners,
+            Optional<ControllerBackgroundTasks> backgroundTasks) {
         this.store = store;
-        this.duties = duties;
+        this.backgroundTasks = backgroundTasks;
         this.publisher = new ImagePublisher(
                 nodeId,
                 listeners,
@@ -71,23 +74,23 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
     }
 
     /** Adds a listener, which is notified of each image after those added earlier. Must be called before deployment. */
-    public void tell(ImageListener listener) {
+    public void subscribe(ImageListener listener) {
         publisher.add(listener);
     }
 
     /** Rejects commands that exceed these limits. Must be called before deployment. */
     public void enforce(MetadataLimits enforced) {
         limits = Optional.of(enforced);
-        tell(enforced);
+        subscribe(enforced);
     }
 
     /** Completes when the broker has applied its stored metadata and opened its partitions. */
     @Override
     public Future<?> start() {
-        store.onChange(state -> onWorker(this::turn));
-        duties.ifPresent(upkeep -> {
-            upkeep.onOccasion(() -> onWorker(this::requestUpkeep));
-            vertx.setPeriodic(UPKEEP_INTERVAL_MS, tick -> requestUpkeep());
+        store.onChange(state -> onWorker(this::processQueue));
+        backgroundTasks.ifPresent(upkeep -> {
+            upkeep.onWorkAvailable(() -> onWorker(this::scheduleReconcile));
+            vertx.setPeriodic(RECONCILE_INTERVAL_MS, tick -> scheduleReconcile());
         });
         return publish(store.state());
     }
@@ -96,7 +99,7 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
      * Rejects all queued and future commands. Call this before stopping: the stop is queued on the worker, and without
      * a quorum each commit ahead of it would delay it until the commit times out. Callable from any thread.
      */
-    public void refuseCommands() {
+    public void rejectCommands() {
         stopped = true;
     }
 
@@ -106,10 +109,10 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
     @Override
     public Future<?> stop() {
         stopped = true;
-        refuseAll(); // Queued commands need not wait until the current image is applied.
-        return publisher.settled().onComplete(quiet -> {
-            refuseAll();
-            waits.end();
+        rejectAll(); // Queued commands need not wait until the current image is applied.
+        return publisher.whenApplied().onComplete(quiet -> {
+            rejectAll();
+            versionWaiters.close();
         });
     }
 
@@ -129,15 +132,15 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
     }
 
     @Override
-    public int level() {
-        return store.state().level();
+    public int featureLevel() {
+        return store.state().featureLevel();
     }
 
     @Override
     public <R> Future<Outcome<R>> submit(Command<R> command) {
         Promise<Outcome<R>> promise = promiseOfCaller(vertx);
         if (queue.offer(new PendingCommand<>(command, promise))) {
-            context.runOnContext(arrived -> turn());
+            context.runOnContext(arrived -> processQueue());
         } else {
             promise.complete(Outcome.refused(
                     Reason.THROTTLED, CommandQueue.MAX_WAITING + " metadata changes are already queued. Retry later."));
@@ -151,7 +154,7 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
      *
      * @return false if the broker is shutting down or there are too many waiters
      */
-    public Future<Boolean> actsOn(long version) {
+    public Future<Boolean> awaitApplied(long version) {
         Promise<Boolean> acting = promiseOfCaller(vertx);
         if (image().version() >= version) {
             acting.complete(true);
@@ -169,7 +172,7 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
         } else if (stopped) {
             acting.complete(false);
         } else {
-            waits.add(version, acting);
+            versionWaiters.add(version, acting);
         }
     }
 
@@ -185,14 +188,14 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
     }
 
     /** Schedules a run of the background tasks, unless one is already queued. */
-    private void requestUpkeep() {
-        if (duties.isPresent() && !upkeepQueued && !stopped) {
-            upkeepQueued = true;
+    private void scheduleReconcile() {
+        if (backgroundTasks.isPresent() && !reconcileQueued && !stopped) {
+            reconcileQueued = true;
             submit(state -> {
-                        upkeepQueued = false;
-                        return new Decision<>(duties.get().decide(state), true);
+                        reconcileQueued = false;
+                        return new Decision<>(backgroundTasks.get().decide(state), true);
                     })
-                    .onComplete(done -> upkeepQueued = false);
+                    .onComplete(done -> reconcileQueued = false);
         }
     }
 
@@ -200,9 +203,9 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
      * Applies commits from other brokers, then processes queued commands. Does nothing while an image is still being
      * applied.
      */
-    private void turn() {
+    private void processQueue() {
         if (stopped) {
-            refuseAll();
+            rejectAll();
             return;
         }
         if (publisher.publishing()) {
@@ -213,7 +216,7 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
             publish(state);
             return;
         }
-        List<PendingCommand<?>> batch = queue.take();
+        List<PendingCommand<?>> batch = queue.takeBatch();
         if (batch.isEmpty()) {
             return;
         }
@@ -221,14 +224,14 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
             commit(batch);
         } catch (IOException failed) {
             LOG.error("Failed to commit a metadata change: {}", failed.getMessage());
-            OperationError operationError = refusalOf(failed);
-            batch.forEach(command -> command.refuse(operationError.reason(), operationError.message()));
-            context.runOnContext(next -> turn());
+            OperationError operationError = toError(failed);
+            batch.forEach(command -> command.reject(operationError.reason(), operationError.message()));
+            context.runOnContext(next -> processQueue());
         }
     }
 
     /** Reports a missing quorum as a timeout, as Kafka's controller does, rather than as a misleading storage error. */
-    private static OperationError refusalOf(IOException failed) {
+    private static OperationError toError(IOException failed) {
         return failed instanceof CommitUnknownException
                 ? new OperationError(
                         Reason.TIMED_OUT,
@@ -237,9 +240,9 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
                         Reason.STORAGE_ERROR, "The change could not be written to disk: " + failed.getMessage());
     }
 
-    private void refuseAll() {
+    private void rejectAll() {
         while (!queue.isEmpty()) {
-            queue.take().forEach(command -> command.refuse(Reason.SHUTTING_DOWN, "The broker is shutting down."));
+            queue.takeBatch().forEach(command -> command.reject(Reason.SHUTTING_DOWN, "The broker is shutting down."));
         }
     }
 
@@ -255,7 +258,7 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
             }
             CommitOutcome outcome = store.commit(changes, state.image().version());
             if (outcome instanceof CommitOutcome.Committed committed) {
-                publisher.told(cleared);
+                publisher.markCommitted(cleared);
                 publish(committed.state()).onSuccess(acted -> finish(batch));
                 return;
             }
@@ -276,13 +279,13 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
             try {
                 Outcome<List<MetadataChange>> admitted = admit(current, command.decide(current));
                 if (admitted instanceof Outcome.Refused<?> refused) {
-                    command.refuse(refused.refusal().reason(), refused.refusal().message());
+                    command.reject(refused.error().reason(), refused.error().message());
                     continue;
                 }
                 List<MetadataChange> decided = ((Outcome.Done<List<MetadataChange>>) admitted).value();
                 ClusterState next = decided.isEmpty() ? current : current.apply(decided);
-                if (next.brokersMovedSince(state) > 1) {
-                    command.refuse(
+                if (next.brokerChangesSince(state) > 1) {
+                    command.reject(
                             Reason.THROTTLED,
                             "Another broker is being registered or removed. Retry after that change completes.");
                     continue;
@@ -291,7 +294,7 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
                 Optional<OperationError> exceeded =
                         limits.flatMap(limit -> limit.check(decided, publisher.image(), before, next.image()));
                 if (exceeded.isPresent()) {
-                    command.refuse(exceeded.get().reason(), exceeded.get().message());
+                    command.reject(exceeded.get().reason(), exceeded.get().message());
                     continue;
                 }
                 current = next;
@@ -306,19 +309,19 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
 
     /** A standalone broker supports all of its own changes. */
     private Outcome<List<MetadataChange>> admit(ClusterState state, List<MetadataChange> changes) {
-        return duties.map(upkeep -> upkeep.admit(state, changes)).orElseGet(() -> Outcome.done(changes));
+        return backgroundTasks.map(upkeep -> upkeep.admit(state, changes)).orElseGet(() -> Outcome.done(changes));
     }
 
     private void finish(List<PendingCommand<?>> batch) {
         batch.forEach(PendingCommand::reply);
-        context.runOnContext(next -> turn());
+        context.runOnContext(next -> processQueue());
     }
 
     private Future<Void> publish(ClusterState state) {
         return publisher.publish((ContextInternal) context, state).onSuccess(acted -> {
-            waits.reached(publisher.image().version());
-            context.runOnContext(next -> turn());
-            requestUpkeep();
+            versionWaiters.onApplied(publisher.image().version());
+            context.runOnContext(next -> processQueue());
+            scheduleReconcile();
         });
     }
 }

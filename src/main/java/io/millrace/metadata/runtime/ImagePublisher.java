@@ -1,10 +1,10 @@
 package io.millrace.metadata.runtime;
 
+import io.millrace.common.TopicId;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.DeletedTopicCleared;
-import io.millrace.common.TopicId;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
@@ -30,7 +30,7 @@ final class ImagePublisher {
      */
     private Optional<Set<TopicId>> deletedBefore = Optional.empty();
 
-    private Future<Void> underWay = Future.succeededFuture();
+    private Future<Void> inProgress = Future.succeededFuture();
     private volatile ClusterImage image;
 
     ImagePublisher(int nodeId, List<ImageListener> listeners, ClusterImage first) {
@@ -48,12 +48,12 @@ final class ImagePublisher {
     }
 
     boolean publishing() {
-        return !underWay.isComplete();
+        return !inProgress.isComplete();
     }
 
     /** Completes when every listener has applied, or failed to apply, the last published image. */
-    Future<Void> settled() {
-        return underWay;
+    Future<Void> whenApplied() {
+        return inProgress;
     }
 
     /** Returns the changes still to be committed to record that this broker has removed deleted topics. */
@@ -62,7 +62,7 @@ final class ImagePublisher {
     }
 
     /** Records that these changes have been committed. */
-    void told(List<MetadataChange> committed) {
+    void markCommitted(List<MetadataChange> committed) {
         cleared.removeAll(committed);
     }
 
@@ -87,19 +87,19 @@ final class ImagePublisher {
             }
             done.complete(result.succeeded());
         });
-        underWay = done.future().map(allActed -> {
+        inProgress = done.future().map(allActed -> {
             image = state.image();
             if (allActed) {
-                noteCleared(state);
+                recordCleared(state);
             }
             deletedBefore = Optional.of(Set.copyOf(state.deletedTopics().keySet()));
             return null;
         });
-        return underWay;
+        return inProgress;
     }
 
     /** Includes topics that were created and deleted between two images, and so never existed on this broker. */
-    private void noteCleared(ClusterState state) {
+    private void recordCleared(ClusterState state) {
         state.deletedTopics().forEach((id, holders) -> {
             boolean heldHere = holders.isEmpty() || holders.contains(nodeId);
             if (heldHere && deletedBefore.isPresent() && !deletedBefore.get().contains(id)) {

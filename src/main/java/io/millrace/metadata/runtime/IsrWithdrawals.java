@@ -1,7 +1,6 @@
 package io.millrace.metadata.runtime;
 
 import io.millrace.common.PartitionId;
-
 import io.millrace.common.TopicId;
 import io.vertx.core.Future;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.millrace.metadata.runtime;
 
+import io.millrace.common.Outcome;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.controller.Decision;
-import io.millrace.common.Outcome;
 import io.vertx.core.Future;
 
 /**

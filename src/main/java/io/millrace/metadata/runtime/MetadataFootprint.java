@@ -1,9 +1,9 @@
 package io.millrace.metadata.runtime;
 
-import io.millrace.metadata.ClusterImage;
 import io.millrace.common.PersistentMap;
-import io.millrace.security.quota.QuotaEntity;
+import io.millrace.metadata.ClusterImage;
 import io.millrace.security.access.AclEntry;
+import io.millrace.security.quota.QuotaEntity;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -36,11 +36,11 @@ final class MetadataFootprint {
 
     /** Negative if the metadata shrank. */
     static long growthBytes(ClusterImage before, ClusterImage after) {
-        return growth(before, after, image -> image.security().rules().byPattern(), (pattern, acls) -> acls(acls))
+        return growth(before, after, image -> image.security().acls().byPattern(), (pattern, acls) -> acls(acls))
                 + growth(
                         before,
                         after,
-                        image -> image.security().rules().roles().members(),
+                        image -> image.security().acls().roles().members(),
                         (role, members) -> entry(role) + strings(members))
                 + growth(
                         before,

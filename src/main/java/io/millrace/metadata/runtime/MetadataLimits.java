@@ -1,11 +1,11 @@
 package io.millrace.metadata.runtime;
 
-import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.MetadataChange;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.memory.HeapAccount;
 import io.millrace.common.text.WireStrings;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.MetadataChange;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +41,7 @@ public final class MetadataLimits implements ImageListener {
         Optional<String> tooLong = changes.stream()
                 .flatMap(MetadataLimits::clientStrings)
                 .flatMap(text ->
-                        WireStrings.tooLong("'" + text.substring(0, Math.min(40, text.length())) + "...'", text)
+                        WireStrings.lengthError("'" + text.substring(0, Math.min(40, text.length())) + "...'", text)
                                 .stream())
                 .findFirst();
         if (tooLong.isPresent()) {
@@ -61,8 +61,8 @@ public final class MetadataLimits implements ImageListener {
     private static Stream<String> clientStrings(MetadataChange change) {
         if (change instanceof MetadataChange.TopicCreated created) {
             return created.topic().overrides().values().stream();
-        } else if (change instanceof MetadataChange.AccessRuled ruled) {
-            return ruled.rules().stream().flatMap(acl -> Stream.of(acl.pattern().name(), acl.principal(), acl.host()));
+        } else if (change instanceof MetadataChange.AclsChanged ruled) {
+            return ruled.acls().stream().flatMap(acl -> Stream.of(acl.pattern().name(), acl.principal(), acl.host()));
         } else if (change instanceof MetadataChange.UserChanged user
                 && !user.credentials().isEmpty()) {
             return Stream.of(user.user());

@@ -11,32 +11,32 @@ import java.util.PriorityQueue;
 final class MetadataVersionWaiters {
     static final int MAX_WAITING = 10_000;
 
-    private final PriorityQueue<Wait> waits = new PriorityQueue<>(Comparator.comparingLong(Wait::version));
+    private final PriorityQueue<Waiter> waiters = new PriorityQueue<>(Comparator.comparingLong(Waiter::version));
 
-    private record Wait(long version, Promise<Boolean> acting) {}
+    private record Waiter(long version, Promise<Boolean> applied) {}
 
     /**
-     * Completes {@code acting} with true in {@link #reached}, or immediately with false if there are too many waiters.
+     * Completes {@code acting} with true in {@link #onApplied}, or immediately with false if there are too many waiters.
      */
     void add(long version, Promise<Boolean> acting) {
-        if (waits.size() == MAX_WAITING) {
+        if (waiters.size() == MAX_WAITING) {
             acting.complete(false);
         } else {
-            waits.add(new Wait(version, acting));
+            waiters.add(new Waiter(version, acting));
         }
     }
 
     /** Called when this broker has applied the version. */
-    void reached(long version) {
-        for (Wait first = waits.peek(); first != null && first.version() <= version; first = waits.peek()) {
-            waits.remove();
-            first.acting().complete(true);
+    void onApplied(long version) {
+        for (Waiter first = waiters.peek(); first != null && first.version() <= version; first = waiters.peek()) {
+            waiters.remove();
+            first.applied().complete(true);
         }
     }
 
     /** Completes all waiters with false, because no further version will be applied. */
-    void end() {
-        waits.forEach(wait -> wait.acting().complete(false));
-        waits.clear();
+    void close() {
+        waiters.forEach(wait -> wait.applied().complete(false));
+        waiters.clear();
     }
 }

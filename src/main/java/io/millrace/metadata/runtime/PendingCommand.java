@@ -1,11 +1,11 @@
 package io.millrace.metadata.runtime;
 
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.runtime.MetadataCommands.Command;
-import io.millrace.common.OperationError.Reason;
-import io.millrace.common.Outcome;
 import io.vertx.core.Promise;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +35,7 @@ final class PendingCommand<R> {
         }
     }
 
-    void refuse(Reason reason, String message) {
+    void reject(Reason reason, String message) {
         promise.tryComplete(Outcome.refused(reason, message));
     }
 

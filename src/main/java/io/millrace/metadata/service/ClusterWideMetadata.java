@@ -1,14 +1,14 @@
 package io.millrace.metadata.service;
 
+import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.cluster.rpc.PeerCodec;
+import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.common.Outcome;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.runtime.ControllerVerticle;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.common.Outcome;
-import io.millrace.cluster.rpc.PeerCalls;
-import io.millrace.cluster.rpc.PeerCodec;
-import io.millrace.cluster.rpc.PeerRequest;
 import io.vertx.core.Future;
 import java.io.DataInput;
 import java.io.DataOutput;
@@ -19,14 +19,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /**
  * Completes a metadata change only after every active broker has applied it, so that a client that created a topic
  * finds it on any broker. The change is already durable by then: an unresponsive broker delays the response by at most
- * {@link #PATIENCE_MS} and never fails it. Thread-safe because it has no mutable state.
+ * {@link #APPLY_TIMEOUT_MS} and never fails it. Thread-safe because it has no mutable state.
  */
 public final class ClusterWideMetadata implements MetadataCommands {
     /** Shorter than client request timeouts. A broker that is unresponsive for this long is about to be fenced. */
-    static final long PATIENCE_MS = 5_000;
+    static final long APPLY_TIMEOUT_MS = 5_000;
 
-    private static final PeerRequest<Long, Boolean> ACTS_ON =
-            new PeerRequest<>("metadata-acts-on", 1, new VersionCodec(), new ActingCodec());
+    private static final PeerRequest<Long, Boolean> AWAIT_APPLIED =
+            new PeerRequest<>("metadata-acts-on", 1, new VersionCodec(), new AppliedCodec());
 
     private final int nodeId;
     private final MetadataCommands metadata;
@@ -42,7 +42,7 @@ public final class ClusterWideMetadata implements MetadataCommands {
 
     /** Starts serving requests from other brokers that wait for this one to apply their changes. */
     public static Future<Void> serve(PeerCalls peers, ControllerVerticle here) {
-        return peers.serve(ACTS_ON, version -> here.actsOn(version).map(Outcome::done));
+        return peers.serve(AWAIT_APPLIED, version -> here.awaitApplied(version).map(Outcome::done));
     }
 
     @Override
@@ -54,17 +54,17 @@ public final class ClusterWideMetadata implements MetadataCommands {
                     return decision;
                 })
                 .compose(outcome -> outcome instanceof Outcome.Done<R> && changed.get()
-                        ? allAct().map(outcome)
+                        ? awaitAllApplied().map(outcome)
                         : Future.succeededFuture(outcome));
     }
 
     /** Starting and fenced brokers serve no clients yet, and apply the change before they do. */
-    private Future<?> allAct() {
+    private Future<?> awaitAllApplied() {
         long version = cluster.image().version();
         List<Future<Outcome<Boolean>>> asked = cluster.image().brokers().values().stream()
                 .filter(broker -> broker.reachable() && broker.nodeId() != nodeId)
                 .map(BrokerRegistration::nodeId)
-                .map(other -> peers.call(other, ACTS_ON, version, PATIENCE_MS))
+                .map(other -> peers.call(other, AWAIT_APPLIED, version, APPLY_TIMEOUT_MS))
                 .toList();
         return Future.all(asked);
     }
@@ -81,7 +81,7 @@ public final class ClusterWideMetadata implements MetadataCommands {
         }
     }
 
-    private static final class ActingCodec implements PeerCodec<Boolean> {
+    private static final class AppliedCodec implements PeerCodec<Boolean> {
         @Override
         public void write(DataOutput out, Boolean acting) throws IOException {
             out.writeBoolean(acting);

@@ -1,5 +1,16 @@
 package io.millrace.metadata.service;
 
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.ConfigSource;
+import io.millrace.common.config.ConfigValue;
+import io.millrace.common.config.GroupOverrides;
+import io.millrace.common.config.TopicConfig;
+import io.millrace.common.config.key.ConfigKey;
+import io.millrace.common.config.key.ConfigTable;
+import io.millrace.common.config.key.ConfigType;
+import io.millrace.common.config.key.ValueRule;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.ClusterView;
@@ -13,17 +24,6 @@ import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.AlterConfig;
 import io.millrace.metadata.controller.Controller;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.common.OperationError.Reason;
-import io.millrace.common.Outcome;
-import io.millrace.common.config.BrokerConfig;
-import io.millrace.common.config.ConfigSource;
-import io.millrace.common.config.ConfigValue;
-import io.millrace.common.config.GroupOverrides;
-import io.millrace.common.config.TopicConfig;
-import io.millrace.common.config.key.ConfigKey;
-import io.millrace.common.config.key.ConfigTable;
-import io.millrace.common.config.key.ConfigType;
-import io.millrace.common.config.key.ValueRule;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -36,13 +36,13 @@ import java.util.stream.Stream;
  */
 public final class ConfigService {
     private static final ConfigKey MIRROR_LINK = ConfigKey.broker(
-                    MirrorLink.SETTING,
+                    MirrorLink.TOPIC_CONFIG_KEY,
                     ConfigType.STRING,
                     "",
                     ValueRule.any(),
                     "The mirror link that replicates this topic from another cluster. Set only while the topic is"
                             + " being mirrored.")
-            .unset();
+            .withoutDefault();
 
     private final MetadataCommands metadata;
     private final Controller controller;
@@ -89,7 +89,7 @@ public final class ConfigService {
     }
 
     public Outcome<List<ConfigValue>> describeTopic(String name) {
-        Optional<String> badName = TopicNames.complaint(name);
+        Optional<String> badName = TopicNames.validationError(name);
         if (badName.isPresent()) {
             return Outcome.refused(Reason.INVALID_TOPIC, badName.get());
         }
@@ -159,6 +159,6 @@ public final class ConfigService {
     /** Alters configs; one outcome for each command, in the same order. */
     public Future<List<Outcome<MetadataChange>>> alter(List<AlterConfig> commands, boolean validateOnly) {
         return metadata.submit(state -> controller.alterConfigs(state, commands, validateOnly))
-                .map(outcome -> TopicService.spread(outcome, commands.size()));
+                .map(outcome -> TopicService.perItemOutcomes(outcome, commands.size()));
     }
 }

@@ -1,15 +1,15 @@
 package io.millrace.metadata.service;
 
-import io.millrace.metadata.BrokerRegistration;
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
-import io.millrace.metadata.PartitionRegistration;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.GroupConfig.InternalTopic;
 import io.millrace.coordinator.runtime.ShardHash;
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -23,10 +23,10 @@ public final class CoordinatorLookup {
     private final InternalTopicService topics;
     private final InternalTopic offsetsTopic;
     private final InternalTopic transactionTopic;
-    private final Supplier<Optional<OperationError>> separation;
+    private final Supplier<Optional<OperationError>> quorumLossError;
 
     /**
-     * Creates the lookup. {@code separation} supplies an error while this broker is isolated from the quorum and may
+     * Creates the lookup. {@code quorumLossError} supplies an error while this broker is isolated from the quorum and may
      * not know the leaders.
      */
     public CoordinatorLookup(
@@ -34,8 +34,8 @@ public final class CoordinatorLookup {
             InternalTopicService topics,
             InternalTopic offsetsTopic,
             InternalTopic transactionTopic,
-            Supplier<Optional<OperationError>> separation) {
-        this.separation = separation;
+            Supplier<Optional<OperationError>> quorumLossError) {
+        this.quorumLossError = quorumLossError;
         this.cluster = cluster;
         this.topics = topics;
         this.offsetsTopic = offsetsTopic;
@@ -52,13 +52,13 @@ public final class CoordinatorLookup {
      * with SEPARATED if it may have changed while this broker is isolated.
      */
     public Future<Outcome<BrokerRegistration>> ofTransaction(String transactionalId) {
-        Optional<OperationError> doubt = separation.get().filter(separated -> canChangeHands(transactionalId));
+        Optional<OperationError> doubt = quorumLossError.get().filter(separated -> canFailOver(transactionalId));
         return doubt.isPresent()
                 ? Future.succeededFuture(new Outcome.Refused<>(doubt.get()))
                 : find(InternalTopics.TRANSACTION_STATE, transactionTopic, transactionalId);
     }
 
-    private boolean canChangeHands(String transactionalId) {
+    private boolean canFailOver(String transactionalId) {
         return cluster.image()
                 .topic(InternalTopics.TRANSACTION_STATE)
                 .filter(topic -> shardOf(topic, transactionalId).isr().size() > 1)
@@ -102,7 +102,7 @@ public final class CoordinatorLookup {
                                 Reason.COORDINATOR_NOT_AVAILABLE,
                                 name + " could not be created: "
                                         + ((Outcome.Refused<TopicRegistration>) outcome)
-                                                .refusal()
+                                                .error()
                                                 .message()));
     }
 

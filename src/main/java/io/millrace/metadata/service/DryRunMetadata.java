@@ -1,8 +1,8 @@
 package io.millrace.metadata.service;
 
+import io.millrace.common.Outcome;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.common.Outcome;
 import io.vertx.core.Future;
 import java.util.List;
 

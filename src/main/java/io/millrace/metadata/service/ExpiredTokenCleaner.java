@@ -1,11 +1,11 @@
 package io.millrace.metadata.service;
 
+import io.millrace.common.Clock;
+import io.millrace.common.Outcome;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.controller.TokenDecisions;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.common.Clock;
-import io.millrace.common.Outcome;
 import io.vertx.core.Vertx;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,11 +32,11 @@ public final class ExpiredTokenCleaner {
      * @return an action that stops the checks
      */
     public Runnable start(Vertx vertx, long intervalMs) {
-        long timer = vertx.setPeriodic(intervalMs, tick -> look());
+        long timer = vertx.setPeriodic(intervalMs, tick -> removeExpired());
         return () -> vertx.cancelTimer(timer);
     }
 
-    private void look() {
+    private void removeExpired() {
         long nowMs = clock.nowMs();
         ClusterImage image = cluster.image();
         boolean isOurs = image.brokers().size() < 2 || image.controllerId() == nodeId;
@@ -45,7 +45,7 @@ public final class ExpiredTokenCleaner {
                 if (outcome instanceof Outcome.Refused<Integer> refused) {
                     log.warn(
                             "Failed to remove expired delegation tokens: {}",
-                            refused.refusal().message());
+                            refused.error().message());
                 }
             });
         }

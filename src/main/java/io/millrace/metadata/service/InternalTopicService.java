@@ -1,14 +1,14 @@
 package io.millrace.metadata.service;
 
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.config.GroupConfig.InternalTopic;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.ConfigOperation;
 import io.millrace.metadata.controller.CreateTopic;
-import io.millrace.common.OperationError.Reason;
-import io.millrace.common.Outcome;
-import io.millrace.common.config.GroupConfig.InternalTopic;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,12 +52,12 @@ public final class InternalTopicService {
         int nodes = Math.max(nodeCount, image.brokers().size());
         int replicationFactor = Math.min(wanted.replicationFactor(), nodes);
         List<ConfigOperation> configs = new ArrayList<>(List.of(
-                ConfigOperation.set("cleanup.policy", InternalTopics.keepsAll(name) ? "delete" : "compact"),
+                ConfigOperation.set("cleanup.policy", InternalTopics.retainsAllRecords(name) ? "delete" : "compact"),
                 ConfigOperation.set("compression.type", "producer"),
                 ConfigOperation.set("segment.bytes", Integer.toString(wanted.segmentBytes()))));
         if (name.equals(InternalTopics.AUDIT)) {
             configs.add(ConfigOperation.set("retention.ms", Long.toString(AUDIT_RETENTION.toMillis())));
-        } else if (InternalTopics.keepsAll(name)) {
+        } else if (InternalTopics.retainsAllRecords(name)) {
             configs.add(ConfigOperation.set("retention.ms", "-1"));
             configs.add(ConfigOperation.set("retention.bytes", "-1"));
         }
@@ -71,7 +71,7 @@ public final class InternalTopicService {
     private Outcome<TopicRegistration> created(String name, List<Outcome<TopicRegistration>> outcomes) {
         Outcome<TopicRegistration> outcome = outcomes.get(0);
         if (outcome instanceof Outcome.Refused<TopicRegistration> refused
-                && refused.refusal().reason() == Reason.TOPIC_ALREADY_EXISTS) {
+                && refused.error().reason() == Reason.TOPIC_ALREADY_EXISTS) {
             return cluster.image()
                     .topic(name)
                     .<Outcome<TopicRegistration>>map(Outcome::done)

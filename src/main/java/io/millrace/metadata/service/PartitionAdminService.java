@@ -1,5 +1,6 @@
 package io.millrace.metadata.service;
 
+import io.millrace.common.Outcome;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.MetadataChange.PartitionChanged;
@@ -11,7 +12,6 @@ import io.millrace.metadata.controller.Controller;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.ElectLeader;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.common.Outcome;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,13 +32,13 @@ public final class PartitionAdminService {
     /** Starts or cancels reassignments. Outcomes are in command order. */
     public Future<List<Outcome<PartitionChanged>>> reassign(List<AlterReassignment> commands) {
         return metadata.submit(state -> controller.reassign(state, commands))
-                .map(outcome -> TopicService.spread(outcome, commands.size()));
+                .map(outcome -> TopicService.perItemOutcomes(outcome, commands.size()));
     }
 
     /** Elects leaders of the named partitions; outcomes in the order of the commands. */
     public Future<List<Election>> elect(List<ElectLeader> commands) {
         return metadata.submit(state -> controller.electLeaders(state, commands))
-                .map(outcome -> elections(commands, TopicService.spread(outcome, commands.size())));
+                .map(outcome -> elections(commands, TopicService.perItemOutcomes(outcome, commands.size())));
     }
 
     /**
@@ -57,7 +57,7 @@ public final class PartitionAdminService {
         return metadata.submit(state -> BrokerDecisions.unregister(state, nodeId))
                 .map(outcome -> outcome instanceof Outcome.Done<Outcome<BrokerRegistration>> done
                         ? done.value()
-                        : new Outcome.Refused<>(((Outcome.Refused<Outcome<BrokerRegistration>>) outcome).refusal()));
+                        : new Outcome.Refused<>(((Outcome.Refused<Outcome<BrokerRegistration>>) outcome).error()));
     }
 
     private static List<Election> elections(List<ElectLeader> commands, List<Outcome<PartitionChanged>> outcomes) {

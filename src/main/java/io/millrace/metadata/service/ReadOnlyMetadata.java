@@ -1,9 +1,9 @@
 package io.millrace.metadata.service;
 
-import io.millrace.metadata.controller.Decision;
-import io.millrace.metadata.runtime.MetadataCommands;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.metadata.controller.Decision;
+import io.millrace.metadata.runtime.MetadataCommands;
 import io.millrace.server.ReadOnlyServices;
 import io.vertx.core.Future;
 import java.util.List;
@@ -27,12 +27,12 @@ public final class ReadOnlyMetadata implements MetadataCommands {
             return new Decision<>(
                     List.of(), decision.changes().isEmpty() ? Optional.of(decision.reply()) : Optional.empty());
         };
-        return metadata.submit(harmless).map(ReadOnlyMetadata::answer);
+        return metadata.submit(harmless).map(ReadOnlyMetadata::toResponse);
     }
 
-    private static <R> Outcome<R> answer(Outcome<Optional<R>> outcome) {
+    private static <R> Outcome<R> toResponse(Outcome<Optional<R>> outcome) {
         if (outcome instanceof Outcome.Done<Optional<R>> done && done.value().isEmpty()) {
-            return Outcome.refused(Reason.POLICY_VIOLATION, ReadOnlyServices.SENTENCE);
+            return Outcome.refused(Reason.POLICY_VIOLATION, ReadOnlyServices.ERROR_MESSAGE);
         }
         return outcome.map(Optional::orElseThrow);
     }

@@ -1,13 +1,13 @@
 package io.millrace.metadata.service;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.controller.TokenDecisions;
-import io.millrace.metadata.runtime.MetadataCommands;
 import io.millrace.common.Clock;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.DelegationTokenConfig;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.controller.TokenDecisions;
+import io.millrace.metadata.runtime.MetadataCommands;
 import io.millrace.security.delegation.DelegationToken;
 import io.millrace.security.delegation.TokenSecrets;
 import io.vertx.core.Future;
@@ -46,11 +46,11 @@ public final class TokenService {
     }
 
     /** Returns whether delegation tokens are enabled. */
-    public boolean isOn() {
+    public boolean isEnabled() {
         return secrets.isPresent();
     }
 
-    private static <T> Future<Outcome<T>> off() {
+    private static <T> Future<Outcome<T>> disabledError() {
         return Future.succeededFuture(Outcome.refused(
                 Reason.TOKENS_DISABLED,
                 "Delegation tokens are disabled because delegation.token.secret.key is not set."));
@@ -62,7 +62,7 @@ public final class TokenService {
     }
 
     /** Returns all currently valid tokens. */
-    public List<DelegationToken> valid() {
+    public List<DelegationToken> validTokens() {
         long nowMs = clock.nowMs();
         return cluster.image().security().tokens().byId().values().stream()
                 .filter(token -> !token.isExpired(nowMs))
@@ -76,14 +76,14 @@ public final class TokenService {
      */
     public Future<Outcome<DelegationToken>> create(
             String owner, String requester, List<String> renewers, long lifetimeMs) {
-        if (!isOn()) {
-            return off();
+        if (!isEnabled()) {
+            return disabledError();
         }
         long nowMs = clock.nowMs();
         long maxMs = nowMs + atMost(config.maxLifetimeMs(), lifetimeMs);
         long expiryMs = Math.min(maxMs, nowMs + config.expiryTimeMs());
         DelegationToken token = new DelegationToken(newId(), owner, requester, renewers, nowMs, maxMs, expiryMs);
-        return metadata.submit(state -> TokenDecisions.create(state, token)).map(TokenService::flat);
+        return metadata.submit(state -> TokenDecisions.create(state, token)).map(TokenService::flatten);
     }
 
     /** Returns an ID that cannot be mistaken for a command-line option. */
@@ -104,7 +104,7 @@ public final class TokenService {
      */
     public Future<Outcome<Long>> renew(byte[] secret, String principal, long periodMs) {
         long untilMs = clock.nowMs() + atMost(config.expiryTimeMs(), periodMs);
-        return extend(secret, principal, Optional.of(untilMs));
+        return changeExpiry(secret, principal, Optional.of(untilMs));
     }
 
     /**
@@ -115,19 +115,19 @@ public final class TokenService {
     public Future<Outcome<Long>> expire(byte[] secret, String principal, long periodMs) {
         long nowMs = clock.nowMs();
         long untilMs = periodMs > Long.MAX_VALUE - nowMs ? Long.MAX_VALUE : nowMs + periodMs;
-        return extend(secret, principal, periodMs < 0 ? Optional.empty() : Optional.of(untilMs));
+        return changeExpiry(secret, principal, periodMs < 0 ? Optional.empty() : Optional.of(untilMs));
     }
 
-    private Future<Outcome<Long>> extend(byte[] secret, String principal, Optional<Long> untilMs) {
-        if (!isOn()) {
-            return off();
+    private Future<Outcome<Long>> changeExpiry(byte[] secret, String principal, Optional<Long> untilMs) {
+        if (!isEnabled()) {
+            return disabledError();
         }
         String id = secrets.orElseThrow()
                 .find(cluster.image().security().tokens(), secret)
                 .map(DelegationToken::id)
                 .orElse("");
-        return metadata.submit(state -> TokenDecisions.extend(state, id, principal, untilMs, clock.nowMs()))
-                .map(TokenService::flat);
+        return metadata.submit(state -> TokenDecisions.changeExpiry(state, id, principal, untilMs, clock.nowMs()))
+                .map(TokenService::flatten);
     }
 
     private static long atMost(long mostMs, long wantedMs) {
@@ -135,11 +135,11 @@ public final class TokenService {
     }
 
     /** Merges the failure to submit a command and the command's own error into one outcome. */
-    private static <T> Outcome<T> flat(Outcome<Outcome<T>> outcome) {
+    private static <T> Outcome<T> flatten(Outcome<Outcome<T>> outcome) {
         if (outcome instanceof Outcome.Done<Outcome<T>> done) {
             return done.value();
         }
-        OperationError operationError = ((Outcome.Refused<Outcome<T>>) outcome).refusal();
+        OperationError operationError = ((Outcome.Refused<Outcome<T>>) outcome).error();
         return new Outcome.Refused<>(operationError);
     }
 }

@@ -1,11 +1,11 @@
 package io.millrace.metadata.service;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.TopicRegistration;
-import io.millrace.metadata.controller.CreateTopic;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.controller.CreateTopic;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ public final class TopicAutoCreation {
      * <p>As in Kafka, this broker's configured partition count and replication factor take precedence over the
      * controller's.
      */
-    public static Optional<CreateTopic> creation(BrokerConfig own, String name) {
+    public static Optional<CreateTopic> createCommand(BrokerConfig own, String name) {
         return own.autoCreateTopicsEnable()
                 ? Optional.of(new CreateTopic(
                         name,
@@ -45,25 +45,26 @@ public final class TopicAutoCreation {
      *
      * @param mayCreate throws if the caller may not create the topic; not called if the topic exists
      */
-    public Future<Outcome<TopicRegistration>> find(String name, Runnable mayCreate) {
+    public Future<Outcome<TopicRegistration>> findOrCreate(String name, Runnable mayCreate) {
         Optional<TopicRegistration> known = cluster.image().topic(name);
         if (known.isPresent()) {
             return Future.succeededFuture(Outcome.done(known.get()));
         }
         mayCreate.run();
-        return creation(configs.effective(), name)
-                .map(command -> topics.create(List.of(command), false).map(outcomes -> made(name, outcomes.get(0))))
-                .orElseGet(() -> Future.succeededFuture(unknown(name)));
+        return createCommand(configs.effective(), name)
+                .map(command -> topics.create(List.of(command), false)
+                        .map(outcomes -> createdOrExisting(name, outcomes.get(0))))
+                .orElseGet(() -> Future.succeededFuture(unknownTopic(name)));
     }
 
     /** Another request may have created the topic first. */
-    private Outcome<TopicRegistration> made(String name, Outcome<TopicRegistration> outcome) {
+    private Outcome<TopicRegistration> createdOrExisting(String name, Outcome<TopicRegistration> outcome) {
         boolean faster = outcome instanceof Outcome.Refused<TopicRegistration> refused
-                && refused.refusal().reason() == Reason.TOPIC_ALREADY_EXISTS;
-        return faster ? cluster.image().topic(name).map(Outcome::done).orElseGet(() -> unknown(name)) : outcome;
+                && refused.error().reason() == Reason.TOPIC_ALREADY_EXISTS;
+        return faster ? cluster.image().topic(name).map(Outcome::done).orElseGet(() -> unknownTopic(name)) : outcome;
     }
 
-    private static Outcome<TopicRegistration> unknown(String name) {
+    private static Outcome<TopicRegistration> unknownTopic(String name) {
         return Outcome.refused(
                 Reason.UNKNOWN_TOPIC_OR_PARTITION,
                 "Topic '" + name + "' does not exist. Create it, or enable auto.create.topics.enable.");

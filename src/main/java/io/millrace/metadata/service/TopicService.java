@@ -1,5 +1,6 @@
 package io.millrace.metadata.service;
 
+import io.millrace.common.Outcome;
 import io.millrace.metadata.MetadataChange.PartitionsAdded;
 import io.millrace.metadata.SoftDeletedTopic;
 import io.millrace.metadata.TopicRegistration;
@@ -10,7 +11,6 @@ import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.RestoreTopic;
 import io.millrace.metadata.controller.TopicSelector;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.common.Outcome;
 import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.Collections;
@@ -32,19 +32,19 @@ public final class TopicService {
     /** Creates topics. A topic's creation completes when it can be produced to. */
     public Future<List<Outcome<TopicRegistration>>> create(List<CreateTopic> topics, boolean validateOnly) {
         return metadata.submit(state -> controller.createTopics(state, topics, validateOnly))
-                .map(outcome -> spread(outcome, topics.size()));
+                .map(outcome -> perItemOutcomes(outcome, topics.size()));
     }
 
     /** Deletes topics. Each outcome holds the deleted registration. */
     public Future<List<Outcome<TopicRegistration>>> delete(List<TopicSelector> topics) {
         return metadata.submit(state -> controller.deleteTopics(state, topics))
-                .map(outcome -> spread(outcome, topics.size()));
+                .map(outcome -> perItemOutcomes(outcome, topics.size()));
     }
 
     /** Returns the soft-deleted topics that can be restored from remote storage. */
     public Future<Outcome<Collection<SoftDeletedTopic>>> deleted() {
         return metadata.submit(
-                state -> new Decision<>(List.of(), state.shelved().values()));
+                state -> new Decision<>(List.of(), state.softDeleted().values()));
     }
 
     /** Restores a deleted topic from remote storage. */
@@ -56,14 +56,14 @@ public final class TopicService {
     /** Adds partitions after the existing ones. */
     public Future<List<Outcome<PartitionsAdded>>> addPartitions(List<AddPartitions> topics, boolean validateOnly) {
         return metadata.submit(state -> controller.addPartitions(state, topics, validateOnly))
-                .map(outcome -> spread(outcome, topics.size()));
+                .map(outcome -> perItemOutcomes(outcome, topics.size()));
     }
 
     /** Returns a command's per-item outcomes, or its overall error repeated for each item. */
-    static <T> List<Outcome<T>> spread(Outcome<List<Outcome<T>>> outcome, int count) {
+    static <T> List<Outcome<T>> perItemOutcomes(Outcome<List<Outcome<T>>> outcome, int count) {
         return outcome instanceof Outcome.Done<List<Outcome<T>>> done
                 ? done.value()
                 : Collections.nCopies(
-                        count, new Outcome.Refused<>(((Outcome.Refused<List<Outcome<T>>>) outcome).refusal()));
+                        count, new Outcome.Refused<>(((Outcome.Refused<List<Outcome<T>>>) outcome).error()));
     }
 }

@@ -1,11 +1,11 @@
 package io.millrace.metadata.service;
 
+import io.millrace.common.Outcome;
+import io.millrace.common.Secret;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.controller.UserChange;
 import io.millrace.metadata.controller.UserDecisions;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.common.Outcome;
-import io.millrace.common.Secret;
 import io.millrace.security.login.SaltFormat;
 import io.millrace.security.login.ScramCredential;
 import io.millrace.security.login.ScramMechanism;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** Manages users with password credentials. Stateless and thread-safe. */
 public final class UserService {
-    private static final int ROUNDS = 8_192;
+    private static final int SCRAM_ITERATIONS = 8_192;
 
     private final MetadataCommands metadata;
     private final ClusterView cluster;
@@ -34,13 +34,15 @@ public final class UserService {
     }
 
     /** Returns the changes that set a user's password for every mechanism. Takes tens of milliseconds. */
-    public static List<UserChange> password(String user, Secret password) {
+    public static List<UserChange> passwordChanges(String user, Secret passwordChanges) {
         SecureRandom random = new SecureRandom();
         return Stream.of(ScramMechanism.values())
                 .map(mechanism -> {
-                    byte[] salt = SaltFormat.USUAL.make(random);
+                    byte[] salt = SaltFormat.DEFAULT.generate(random);
                     return new UserChange(
-                            user, mechanism, Optional.of(ScramCredential.of(mechanism, password, salt, ROUNDS)));
+                            user,
+                            mechanism,
+                            Optional.of(ScramCredential.of(mechanism, passwordChanges, salt, SCRAM_ITERATIONS)));
                 })
                 .toList();
     }
@@ -49,21 +51,22 @@ public final class UserService {
      * Ensures that the brokers share a signing secret, so that each can verify what another has signed. Completes
      * immediately if they do.
      */
-    public Future<Void> shareSecret() {
+    public Future<Void> ensureSharedSecret() {
         return users().secret().isEmpty()
-                ? metadata.submit(state -> UserDecisions.share(state, random)).compose(UserService::done)
+                ? metadata.submit(state -> UserDecisions.ensureSharedSecret(state, random))
+                        .compose(UserService::done)
                 : Future.succeededFuture();
     }
 
-    /** Ends browser sessions on all brokers; see {@link UserDecisions#endSessions}. */
-    public Future<Void> endSessions(String owner, long endMs, long nowMs) {
-        return metadata.submit(state -> UserDecisions.endSessions(state, owner, endMs, nowMs))
+    /** Ends browser sessions on all brokers; see {@link UserDecisions#revokeSessions}. */
+    public Future<Void> revokeSessions(String owner, long endMs, long nowMs) {
+        return metadata.submit(state -> UserDecisions.revokeSessions(state, owner, endMs, nowMs))
                 .compose(UserService::done);
     }
 
     private static Future<Void> done(Outcome<Boolean> shared) {
         return shared instanceof Outcome.Refused<Boolean> refused
-                ? Future.failedFuture(refused.refusal().message())
+                ? Future.failedFuture(refused.error().message())
                 : Future.succeededFuture();
     }
 

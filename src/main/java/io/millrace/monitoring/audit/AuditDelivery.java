@@ -1,7 +1,7 @@
 package io.millrace.monitoring.audit;
 
-import io.millrace.security.audit.AuditLog;
 import io.millrace.partition.waiting.BlockingPool;
+import io.millrace.security.audit.AuditLog;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -19,13 +19,13 @@ import org.slf4j.LoggerFactory;
  */
 public final class AuditDelivery {
     private static final Logger log = LoggerFactory.getLogger(AuditDelivery.class);
-    private static final long LOOK_EVERY_MS = 100;
-    private static final long SUM_UP_EVERY_MS = 1_000;
-    private static final long LAST_WORD_MS = 2_000;
+    private static final long POLL_INTERVAL_MS = 100;
+    private static final long AGGREGATE_INTERVAL_MS = 1_000;
+    private static final long SHUTDOWN_TIMEOUT_MS = 2_000;
 
     private final Vertx vertx;
     private final Context context;
-    private final AuditLog trail;
+    private final AuditLog auditLog;
     private final Optional<TopicDelivery> topic;
     private final Optional<FileDelivery> file;
     private final BlockingPool pool;
@@ -34,10 +34,10 @@ public final class AuditDelivery {
     private Future<?> toFile = Future.succeededFuture();
     private boolean isLate;
 
-    public AuditDelivery(Vertx vertx, AuditLog trail, Optional<TopicDelivery> topic, Optional<FileDelivery> file) {
+    public AuditDelivery(Vertx vertx, AuditLog auditLog, Optional<TopicDelivery> topic, Optional<FileDelivery> file) {
         this.vertx = vertx;
         this.context = vertx.getOrCreateContext();
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.topic = topic;
         this.file = file;
         this.pool = new BlockingPool(vertx, "millrace-audit", 1);
@@ -46,28 +46,28 @@ public final class AuditDelivery {
     /** Starts polling. */
     public void start() {
         context.runOnContext(begin -> {
-            timers.add(vertx.setPeriodic(LOOK_EVERY_MS, tick -> look()));
-            timers.add(vertx.setPeriodic(SUM_UP_EVERY_MS, tick -> sumUp()));
+            timers.add(vertx.setPeriodic(POLL_INTERVAL_MS, tick -> poll()));
+            timers.add(vertx.setPeriodic(AGGREGATE_INTERVAL_MS, tick -> emitAggregates()));
         });
     }
 
-    private void sumUp() {
+    private void emitAggregates() {
         pool.run(() -> {
-                    trail.tick();
+                    auditLog.tick();
                     return true;
                 })
-                .onFailure(AuditDelivery::tell);
+                .onFailure(AuditDelivery::logFailure);
     }
 
     /**
      * Writes the pending events. Events that cannot be written within a few seconds are dropped and reported as lost.
      */
     public Future<Void> stop() {
-        trail.end();
+        auditLog.flushAggregates();
         Promise<Void> ended = Promise.promise();
         context.runOnContext(end -> {
             timers.forEach(vertx::cancelTimer);
-            vertx.setTimer(LAST_WORD_MS, late -> {
+            vertx.setTimer(SHUTDOWN_TIMEOUT_MS, late -> {
                 isLate = true;
                 end(ended);
             });
@@ -80,29 +80,29 @@ public final class AuditDelivery {
         if (isLate) {
             return;
         }
-        look();
+        poll();
         Future.join(toFile, toTopic).onComplete(written -> {
-            int waiting = waiting();
+            int waiting = pendingCount();
             if (waiting == 0) {
                 end(ended);
             } else {
-                vertx.setTimer(LOOK_EVERY_MS, again -> finish(ended));
+                vertx.setTimer(POLL_INTERVAL_MS, again -> finish(ended));
             }
         });
     }
 
     private void end(Promise<Void> ended) {
-        if (ended.tryComplete() && waiting() > 0) {
-            log.error("Failed to write {} audit log events before the broker shut down", waiting());
+        if (ended.tryComplete() && pendingCount() > 0) {
+            log.error("Failed to write {} audit log events before the broker shut down", pendingCount());
         }
     }
 
-    private int waiting() {
-        return topic.map(place -> place.events().waiting()).orElse(0)
-                + file.map(place -> place.events().waiting()).orElse(0);
+    private int pendingCount() {
+        return topic.map(place -> place.events().pendingCount()).orElse(0)
+                + file.map(place -> place.events().pendingCount()).orElse(0);
     }
 
-    private void look() {
+    private void poll() {
         if (toFile.isComplete()) {
             toFile = toFile();
         }
@@ -112,24 +112,24 @@ public final class AuditDelivery {
     }
 
     private Future<?> toFile() {
-        return file.filter(place -> place.events().waiting() > 0)
+        return file.filter(place -> place.events().pendingCount() > 0)
                 .<Future<?>>map(place -> pool.run(() -> {
                             place.deliver();
                             return true;
                         })
-                        .onFailure(AuditDelivery::tell))
+                        .onFailure(AuditDelivery::logFailure))
                 .orElseGet(Future::succeededFuture);
     }
 
     private Future<?> toTopic() {
-        return topic.filter(place -> place.events().waiting() > 0)
-                .<Future<?>>map(place -> pool.run(() -> place.events().next())
+        return topic.filter(place -> place.events().pendingCount() > 0)
+                .<Future<?>>map(place -> pool.run(() -> place.events().peekBatch())
                         .compose(place::deliver)
-                        .onFailure(AuditDelivery::tell))
+                        .onFailure(AuditDelivery::logFailure))
                 .orElseGet(Future::succeededFuture);
     }
 
-    private static void tell(Throwable failure) {
+    private static void logFailure(Throwable failure) {
         log.error("Failed to write the audit log", failure);
     }
 }

@@ -1,16 +1,16 @@
 package io.millrace.monitoring.audit;
 
-import io.millrace.security.audit.AuditEventQueue;
-import io.millrace.metadata.InternalTopics;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.Clock;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.GroupConfig.InternalTopic;
 import io.millrace.log.record.RecordBatchBuilder;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.service.InternalTopicService;
 import io.millrace.partition.service.AppendCommand;
 import io.millrace.partition.service.AppendReply;
-import io.millrace.metadata.service.InternalTopicService;
+import io.millrace.security.audit.AuditEventQueue;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -26,19 +26,19 @@ public final class TopicDelivery {
     private static final short ACKS_ALL = -1;
     private static final int TIMEOUT_MS = 10_000;
     /** Long enough for a new leader to be elected. */
-    private static final long PATIENCE_MS = Duration.ofSeconds(10).toMillis();
+    private static final long FAILURE_GRACE_MS = Duration.ofSeconds(10).toMillis();
 
     private final AuditEventQueue events;
     private final InternalTopicService topics;
-    private final InternalTopic wanted;
-    private final Appends appends;
+    private final InternalTopic topicSpec;
+    private final Appender appends;
     private final int nodeId;
     private final Clock clock;
     private OptionalLong failingSinceMs = OptionalLong.empty();
 
     /** Appends to partitions, whichever broker leads them. */
     @FunctionalInterface
-    public interface Appends {
+    public interface Appender {
         /** One outcome for each command, in the same order. */
         Future<List<Outcome<AppendReply>>> append(List<AppendCommand> commands, short acks, int timeoutMs);
     }
@@ -52,12 +52,12 @@ public final class TopicDelivery {
             AuditEventQueue events,
             InternalTopicService topics,
             InternalTopic like,
-            Appends appends,
+            Appender appends,
             int nodeId,
             Clock clock) {
         this.events = events;
         this.topics = topics;
-        this.wanted =
+        this.topicSpec =
                 new InternalTopic(PARTITIONS, like.replicationFactor(), like.segmentBytes(), like.minInSyncReplicas());
         this.appends = appends;
         this.nodeId = nodeId;
@@ -70,17 +70,17 @@ public final class TopicDelivery {
 
     /** Attempts to write the batch. The future never fails. */
     Future<Void> deliver(AuditEventQueue.Batch batch) {
-        RecordBatchBuilder records = RecordBatchBuilder.plain();
+        RecordBatchBuilder records = RecordBatchBuilder.uncompressed();
         long nowMs = clock.nowMs();
         batch.lines().forEach(line -> records.append(nowMs, null, ByteBuffer.wrap(line)));
-        return topics.ensure(InternalTopics.AUDIT, wanted)
+        return topics.ensure(InternalTopics.AUDIT, topicSpec)
                 .compose(found -> found instanceof Outcome.Done<TopicRegistration> topic
                         ? append(topic.value(), records)
                         : Future.succeededFuture(found.map(topic -> 0L)))
                 .recover(failure -> Future.succeededFuture(
                         Outcome.refused(Reason.UNKNOWN_SERVER_ERROR, String.valueOf(failure.getMessage()))))
                 .map(outcome -> {
-                    settle(outcome, batch.lines().size());
+                    onAppendResult(outcome, batch.lines().size());
                     return null;
                 });
     }
@@ -92,13 +92,13 @@ public final class TopicDelivery {
                 .map(outcomes -> outcomes.get(0).map(AppendReply::baseOffset));
     }
 
-    private void settle(Outcome<Long> outcome, int count) {
+    private void onAppendResult(Outcome<Long> outcome, int count) {
         if (outcome instanceof Outcome.Refused<Long> refused) {
             long nowMs = clock.monotonicMs();
             if (failingSinceMs.isEmpty()) {
                 failingSinceMs = OptionalLong.of(nowMs);
-            } else if (nowMs - failingSinceMs.getAsLong() >= PATIENCE_MS) {
-                events.failed(refused.refusal().message());
+            } else if (nowMs - failingSinceMs.getAsLong() >= FAILURE_GRACE_MS) {
+                events.failed(refused.error().message());
             }
         } else {
             failingSinceMs = OptionalLong.empty();

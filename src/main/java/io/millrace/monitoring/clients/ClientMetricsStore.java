@@ -19,10 +19,10 @@ import java.util.stream.Stream;
  */
 public final class ClientMetricsStore implements MetricsSource {
     /** A client expires after this many intervals without a push. */
-    private static final int PATIENCE = 3;
+    private static final int MAX_MISSED_PUSHES = 3;
 
-    private static final int MOST_CLIENTS = 1_000;
-    private static final int MOST_FIGURES = 500;
+    private static final int MAX_CLIENTS = 1_000;
+    private static final int MAX_METRICS = 500;
     private static final String PREFIX = "org.apache.kafka.";
     private static final String HELP = "Metric pushed by clients";
     private static final String TOTAL = "_total";
@@ -34,13 +34,13 @@ public final class ClientMetricsStore implements MetricsSource {
     private static final int MAX_CLIENT_ID_CHARS = 200;
 
     /** One metric without its name and labels, and its share of a scrape. */
-    private static final int FIGURE_BYTES = 256;
+    private static final int METRIC_BYTES = 256;
 
     private static final int LABEL_BYTES = 128;
 
     private final long maxBytes;
     private final Clock clock;
-    private final ConcurrentMap<UUID, Sent> clients = new ConcurrentHashMap<>();
+    private final ConcurrentMap<UUID, ClientPush> clients = new ConcurrentHashMap<>();
 
     public ClientMetricsStore(Clock clock) {
         this(Runtime.getRuntime().maxMemory() / HEAP_DIVISOR, clock);
@@ -60,20 +60,20 @@ public final class ClientMetricsStore implements MetricsSource {
      */
     public record Figure(String name, Map<String, String> labels, double value) {}
 
-    private record Sent(String clientId, String host, List<Figure> figures, long heapBytes, long untilMs) {}
+    private record ClientPush(String clientId, String host, List<Figure> metrics, long heapBytes, long expiresAtMs) {}
 
     /**
      * Stores the metrics that a client pushed.
      *
      * @return whether they were stored; the metrics of other clients may have exhausted the limits
      */
-    public boolean take(UUID instance, String clientId, String host, List<Figure> figures, int intervalMs) {
+    public boolean put(UUID instance, String clientId, String host, List<Figure> figures, int intervalMs) {
         long nowMs = clock.monotonicMs();
-        clients.values().removeIf(sent -> sent.untilMs() < nowMs);
-        if (clients.size() >= MOST_CLIENTS && !clients.containsKey(instance)) {
+        clients.values().removeIf(sent -> sent.expiresAtMs() < nowMs);
+        if (clients.size() >= MAX_CLIENTS && !clients.containsKey(instance)) {
             return false;
         }
-        List<Figure> kept = figures.size() <= MOST_FIGURES ? figures : figures.subList(0, MOST_FIGURES);
+        List<Figure> kept = figures.size() <= MAX_METRICS ? figures : figures.subList(0, MAX_METRICS);
         String shownId = clientId.substring(0, Math.min(clientId.length(), MAX_CLIENT_ID_CHARS));
         long heapBytes = kept.stream()
                 .mapToLong(figure -> heapBytes(figure) + shownId.length())
@@ -86,12 +86,14 @@ public final class ClientMetricsStore implements MetricsSource {
             return false;
         }
         clients.put(
-                instance, new Sent(shownId, host, List.copyOf(kept), heapBytes, nowMs + (long) PATIENCE * intervalMs));
+                instance,
+                new ClientPush(
+                        shownId, host, List.copyOf(kept), heapBytes, nowMs + (long) MAX_MISSED_PUSHES * intervalMs));
         return true;
     }
 
     private static long heapBytes(Figure figure) {
-        return FIGURE_BYTES
+        return METRIC_BYTES
                 + figure.name().length()
                 + figure.labels().entrySet().stream()
                         .mapToLong(label -> (long) LABEL_BYTES
@@ -101,21 +103,21 @@ public final class ClientMetricsStore implements MetricsSource {
     }
 
     /** Removes a client that is terminating. */
-    public void forget(UUID instance) {
+    public void remove(UUID instance) {
         clients.remove(instance);
     }
 
-    private record Shown(double value, List<String> labels) {}
+    private record ExportedSample(double value, List<String> labels) {}
 
     @Override
     public void addTo(Exposition out) {
         long nowMs = clock.monotonicMs();
-        Map<String, List<Shown>> byName = new TreeMap<>();
+        Map<String, List<ExportedSample>> byName = new TreeMap<>();
         clients.forEach((instance, sent) -> {
-            if (sent.untilMs() >= nowMs) {
-                for (Figure figure : sent.figures()) {
+            if (sent.expiresAtMs() >= nowMs) {
+                for (Figure figure : sent.metrics()) {
                     byName.computeIfAbsent(nameOf(figure), name -> new ArrayList<>())
-                            .add(new Shown(figure.value(), labels(instance, sent, figure)));
+                            .add(new ExportedSample(figure.value(), labels(instance, sent, figure)));
                 }
             }
         });
@@ -136,14 +138,14 @@ public final class ClientMetricsStore implements MetricsSource {
 
     /** Returns the Prometheus name of a metric. A client cannot choose a name that would break other metrics. */
     private static String nameOf(Figure figure) {
-        String name = "kafka_client_" + plain(figure.name());
+        String name = "kafka_client_" + sanitize(figure.name());
         return RESERVED.stream().anyMatch(name::endsWith) ? name + "_value" : name;
     }
 
     /** Client labels that collide with the broker's labels are renamed. */
-    private static List<String> labels(UUID instance, Sent sent, Figure figure) {
+    private static List<String> labels(UUID instance, ClientPush sent, Figure figure) {
         Map<String, String> labels = new TreeMap<>();
-        figure.labels().forEach((name, value) -> labels.put("of_" + plain(name), value));
+        figure.labels().forEach((name, value) -> labels.put("of_" + sanitize(name), value));
         labels.put("client_id", sent.clientId());
         labels.put("client_instance_id", instance.toString());
         labels.put("host", sent.host());
@@ -153,7 +155,7 @@ public final class ClientMetricsStore implements MetricsSource {
     }
 
     /** Converts a name to a valid Prometheus name. */
-    private static String plain(String name) {
+    private static String sanitize(String name) {
         String own = name.startsWith(PREFIX) ? name.substring(PREFIX.length()) : name;
         return own.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9_]+", "_");
     }

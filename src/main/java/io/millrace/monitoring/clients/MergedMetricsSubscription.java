@@ -41,17 +41,17 @@ public record MergedMetricsSubscription(int id, int intervalMs, List<String> nam
             if (!wanted.isEmpty() && matches(subscription.getOrDefault("match", ""), client)) {
                 names.addAll(wanted);
                 intervalMs =
-                        Math.min(intervalMs, Integer.parseInt(subscription.getOrDefault(INTERVAL, usualInterval())));
+                        Math.min(intervalMs, Integer.parseInt(subscription.getOrDefault(INTERVAL, defaultInterval())));
             }
         }
         if (names.isEmpty()) {
-            intervalMs = Integer.parseInt(usualInterval());
+            intervalMs = Integer.parseInt(defaultInterval());
         }
         List<String> all = names.contains(ALL) ? List.of(ALL) : List.copyOf(names);
         return new MergedMetricsSubscription(idOf(all, intervalMs), intervalMs, all);
     }
 
-    private static String usualInterval() {
+    private static String defaultInterval() {
         return ConfigTable.CLIENT_METRICS
                 .find(INTERVAL)
                 .flatMap(ConfigKey::defaultValue)

@@ -24,12 +24,12 @@ public final class EventLoopLag implements MetricsSource {
     }
 
     /** Starts measuring this many event loops, until they shut down. */
-    public Future<String> watch(Vertx vertx, int eventLoops) {
-        return vertx.deployVerticle(Watch::new, new DeploymentOptions().setInstances(eventLoops));
+    public Future<String> startProbes(Vertx vertx, int eventLoops) {
+        return vertx.deployVerticle(Probe::new, new DeploymentOptions().setInstances(eventLoops));
     }
 
     /** The probe for one event loop, confined to that loop. */
-    private final class Watch extends VerticleBase {
+    private final class Probe extends VerticleBase {
         private long dueNanos;
 
         @Override

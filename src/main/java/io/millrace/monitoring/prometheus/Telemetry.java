@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class Telemetry {
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     /** Listens to the JVM's garbage collectors until closed. Created late because it is slow to initialize. */
-    private final AtomicReference<@Nullable JvmGcMetrics> collections = new AtomicReference<>();
+    private final AtomicReference<@Nullable JvmGcMetrics> gcMetrics = new AtomicReference<>();
 
     /** Returns a builder for a Vert.x instance that reports to this registry. */
     public VertxBuilder vertx(VertxOptions options) {
@@ -53,7 +53,7 @@ public final class Telemetry {
     /** Registers the JVM and broker metrics. Call once, when the broker is ready. */
     public void bind(List<MetricsSource> sources) {
         JvmGcMetrics listening = new JvmGcMetrics();
-        collections.set(listening);
+        gcMetrics.set(listening);
         List.of(
                         new JvmMemoryMetrics(),
                         new JvmThreadMetrics(),
@@ -72,7 +72,7 @@ public final class Telemetry {
 
     /** Releases the resources held by the JVM metrics. */
     public void close() {
-        JvmGcMetrics listening = collections.getAndSet(null);
+        JvmGcMetrics listening = gcMetrics.getAndSet(null);
         if (listening != null) {
             listening.close();
         }

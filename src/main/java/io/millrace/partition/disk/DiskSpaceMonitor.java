@@ -1,23 +1,22 @@
 package io.millrace.partition.disk;
 
+import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.common.Clock;
+import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
-
+import io.millrace.common.metrics.Exposition;
+import io.millrace.common.metrics.MetricsSource;
+import io.millrace.log.directory.LogManager;
+import io.millrace.log.directory.LogManager.LogDirState;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.PartitionRegistration;
-import io.millrace.common.Clock;
-import io.millrace.common.Outcome;
-import io.millrace.common.metrics.Exposition;
-import io.millrace.common.metrics.MetricsSource;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.disk.LowDiskSpaceRpc.LogDirReport;
+import io.millrace.partition.disk.LowDiskSpaceRpc.LowSpaceReport;
 import io.millrace.partition.waiting.BlockingPool;
-import io.millrace.cluster.rpc.PeerCalls;
-import io.millrace.partition.disk.LowDiskSpaceRpc.Part;
-import io.millrace.partition.disk.LowDiskSpaceRpc.Shortage;
-import io.millrace.log.directory.LogManager;
-import io.millrace.log.directory.LogManager.LogDirState;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
@@ -45,23 +44,23 @@ public final class DiskSpaceMonitor implements MetricsSource {
     private static final double NEARLY_FULL = 0.05;
 
     /** A broker's report expires after this time: it has free space again or is down. */
-    private static final long BELIEVED_MS = 4_000;
+    private static final long REPORT_TTL_MS = 4_000;
 
     private final int nodeId;
     private final LongSupplier minFreeBytes;
-    private final LowDiskSpaceState reserve = new LowDiskSpaceState();
+    private final LowDiskSpaceState lowSpaceState = new LowDiskSpaceState();
     private final LogManager logs;
     private final HostedPartitions partitions;
     private final ClusterView cluster;
     private final BlockingPool workers;
     private final PeerCalls peers;
     private final Clock clock;
-    private final Map<Integer, Heard> heard = new ConcurrentHashMap<>();
-    private final AtomicBoolean looking = new AtomicBoolean();
+    private final Map<Integer, PeerReport> peerReports = new ConcurrentHashMap<>();
+    private final AtomicBoolean checking = new AtomicBoolean();
 
     private volatile List<LogDirState> directories = List.of();
 
-    private record Heard(Shortage shortage, long atMs) {}
+    private record PeerReport(LowSpaceReport shortage, long atMs) {}
 
     /**
      * Creates the monitor without starting it.
@@ -94,87 +93,87 @@ public final class DiskSpaceMonitor implements MetricsSource {
      */
     public Runnable start(Vertx vertx) {
         peers.serve(LowDiskSpaceRpc.KIND, shortage -> {
-            heard.put(shortage.nodeId(), new Heard(shortage, clock.monotonicMs()));
+            peerReports.put(shortage.nodeId(), new PeerReport(shortage, clock.monotonicMs()));
             return Future.succeededFuture(Outcome.done(true));
         });
         directories = logs.directories();
-        look();
-        long timer = vertx.setPeriodic(INTERVAL_MS, tick -> look());
+        check();
+        long timer = vertx.setPeriodic(INTERVAL_MS, tick -> check());
         return () -> vertx.cancelTimer(timer);
     }
 
     /** Returns the results of the checks. */
-    public LowDiskSpaceState reserve() {
-        return reserve;
+    public LowDiskSpaceState lowSpaceState() {
+        return lowSpaceState;
     }
 
     /**
      * Returns whether a partition's disk is nearly full or its producers are throttled for space, in which case nothing
      * optional is kept there.
      */
-    public boolean isCramped(HostedPartition partition) {
+    public boolean isLowOnSpace(HostedPartition partition) {
         Path path = partition.log().directory().getParent();
         return directories.stream()
                 .filter(directory -> directory.path().equals(path))
                 .anyMatch(directory -> directory.usableBytes() < directory.totalBytes() * NEARLY_FULL
-                        || DiskHeadroom.isLittle(directory.usableBytes(), minFreeBytes.getAsLong()));
+                        || DiskHeadroom.isLow(directory.usableBytes(), minFreeBytes.getAsLong()));
     }
 
-    private void look() {
-        if (!looking.compareAndSet(false, true)) {
+    private void check() {
+        if (!checking.compareAndSet(false, true)) {
             return; // A disk is hung; keep the last result.
         }
-        workers.run(this::lookAround)
+        workers.run(this::checkDisks)
                 .onSuccess(shortages -> shortages.forEach((leader, parts) ->
-                        peers.call(leader, LowDiskSpaceRpc.KIND, new Shortage(nodeId, parts), INTERVAL_MS)))
+                        peers.call(leader, LowDiskSpaceRpc.KIND, new LowSpaceReport(nodeId, parts), INTERVAL_MS)))
                 .onFailure(failure -> log.debug("Failed to check free disk space", failure))
-                .onComplete(ended -> looking.set(false));
+                .onComplete(ended -> checking.set(false));
     }
 
     /** Checks the disks and returns the reports to send, by leader. */
-    private Map<Integer, List<Part>> lookAround() {
+    private Map<Integer, List<LogDirReport>> checkDisks() {
         directories = logs.directories();
         Map<Path, DiskHeadroom> here = new HashMap<>();
         long kept = minFreeBytes.getAsLong();
         for (LogDirState directory : directories) {
-            if (directory.offlineReason().isEmpty() && DiskHeadroom.isLittle(directory.usableBytes(), kept)) {
+            if (directory.offlineReason().isEmpty() && DiskHeadroom.isLow(directory.usableBytes(), kept)) {
                 String place = "Log directory " + directory.path() + " on broker " + nodeId;
                 here.put(directory.path(), new DiskHeadroom(place, directory.usableBytes(), kept));
             }
         }
-        here.forEach((path, room) -> tellChange(path, Optional.of(room)));
+        here.forEach((path, room) -> logChange(path, Optional.of(room)));
         directories.stream()
                 .map(LogDirState::path)
                 .filter(path -> !here.containsKey(path))
-                .forEach(path -> tellChange(path, Optional.empty()));
-        reserve.show(here, heardNow());
-        return here.isEmpty() ? Map.of() : shortagesByLeader(here);
+                .forEach(path -> logChange(path, Optional.empty()));
+        lowSpaceState.publish(here, followerHeadroom());
+        return here.isEmpty() ? Map.of() : reportsByLeader(here);
     }
 
-    private void tellChange(Path path, Optional<DiskHeadroom> now) {
-        Optional<DiskHeadroom> before = reserve.of(path);
-        if (!before.map(DiskHeadroom::refuses).equals(now.map(DiskHeadroom::refuses))) {
+    private void logChange(Path path, Optional<DiskHeadroom> now) {
+        Optional<DiskHeadroom> before = lowSpaceState.of(path);
+        if (!before.map(DiskHeadroom::rejectsWrites).equals(now.map(DiskHeadroom::rejectsWrites))) {
             now.ifPresentOrElse(
                     room -> log.warn("{}", room.describe()),
                     () -> log.info("Log directory {} has enough free space for producers again", path));
         }
     }
 
-    private Map<PartitionId, DiskHeadroom> heardNow() {
+    private Map<PartitionId, DiskHeadroom> followerHeadroom() {
         long nowMs = clock.monotonicMs();
-        heard.values().removeIf(one -> nowMs - one.atMs() > BELIEVED_MS);
+        peerReports.values().removeIf(one -> nowMs - one.atMs() > REPORT_TTL_MS);
         Map<PartitionId, DiskHeadroom> least = new HashMap<>();
-        for (Heard one : heard.values()) {
-            for (Part part : one.shortage().parts()) {
-                for (PartitionId copy : part.copies()) {
-                    least.merge(copy, part.room(), (a, b) -> a.pauseMs() >= b.pauseMs() ? a : b);
+        for (PeerReport one : peerReports.values()) {
+            for (LogDirReport part : one.shortage().logDirs()) {
+                for (PartitionId copy : part.replicas()) {
+                    least.merge(copy, part.headroom(), (a, b) -> a.throttleTimeMs() >= b.throttleTimeMs() ? a : b);
                 }
             }
         }
         return least;
     }
 
-    private Map<Integer, List<Part>> shortagesByLeader(Map<Path, DiskHeadroom> here) {
+    private Map<Integer, List<LogDirReport>> reportsByLeader(Map<Path, DiskHeadroom> here) {
         ClusterImage image = cluster.image();
         Map<Integer, Map<Path, List<PartitionId>>> copies = new HashMap<>();
         for (HostedPartition partition : partitions.all()) {
@@ -189,14 +188,14 @@ public final class DiskSpaceMonitor implements MetricsSource {
                                         partition.topicPartition().partition())));
             }
         }
-        Map<Integer, List<Part>> parts = new HashMap<>();
+        Map<Integer, List<LogDirReport>> parts = new HashMap<>();
         copies.forEach((leader, byDirectory) ->
                 byDirectory.forEach((directory, places) -> parts.computeIfAbsent(leader, one -> new ArrayList<>())
-                        .add(new Part(roomIn(here, directory), places))));
+                        .add(new LogDirReport(headroomOf(here, directory), places))));
         return parts;
     }
 
-    private static DiskHeadroom roomIn(Map<Path, DiskHeadroom> here, Path directory) {
+    private static DiskHeadroom headroomOf(Map<Path, DiskHeadroom> here, Path directory) {
         return Optional.ofNullable(here.get(directory)).orElseThrow();
     }
 
@@ -225,12 +224,13 @@ public final class DiskSpaceMonitor implements MetricsSource {
                 "millrace_disk_producers_slowed",
                 "Whether producers are throttled (1) or rejected (2) because of low disk space");
         for (LogDirState directory : seen) {
-            int state = reserve.of(directory.path())
-                    .map(room -> room.refuses() ? 2 : 1)
+            int state = lowSpaceState
+                    .of(directory.path())
+                    .map(room -> room.rejectsWrites() ? 2 : 1)
                     .orElse(0);
             out.sample(state, "directory", directory.path().toString());
         }
         out.counter("millrace_disk_refused_appends_total", "Appends rejected because of low disk space")
-                .sample(reserve.refusedAppends());
+                .sample(lowSpaceState.rejectedAppends());
     }
 }

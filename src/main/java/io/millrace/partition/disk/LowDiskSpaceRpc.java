@@ -1,10 +1,9 @@
 package io.millrace.partition.disk;
 
-import io.millrace.common.PartitionId;
-
-import io.millrace.common.TopicId;
 import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.common.PartitionId;
+import io.millrace.common.TopicId;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -21,46 +20,46 @@ import java.util.List;
  * </pre>
  */
 final class LowDiskSpaceRpc {
-    static final PeerRequest<Shortage, Boolean> KIND =
-            new PeerRequest<>("disk-shortage", 1, new QuestionCodec(), new AnswerCodec());
+    static final PeerRequest<LowSpaceReport, Boolean> KIND =
+            new PeerRequest<>("disk-shortage", 1, new RequestCodec(), new ResponseCodec());
 
-    private static final int MOST = 1_000_000;
+    private static final int MAX_ENTRIES = 1_000_000;
 
     private LowDiskSpaceRpc() {}
 
     /** A broker's replicas that are low on disk space. Immutable. */
-    record Shortage(int nodeId, List<Part> parts) {
-        Shortage {
-            parts = List.copyOf(parts);
+    record LowSpaceReport(int nodeId, List<LogDirReport> logDirs) {
+        LowSpaceReport {
+            logDirs = List.copyOf(logDirs);
         }
     }
 
     /** The replicas in one log directory. Immutable. */
-    record Part(DiskHeadroom room, List<PartitionId> copies) {
-        Part {
-            copies = List.copyOf(copies);
+    record LogDirReport(DiskHeadroom headroom, List<PartitionId> replicas) {
+        LogDirReport {
+            replicas = List.copyOf(replicas);
         }
     }
 
     private static int count(DataInput in) throws IOException {
         int count = in.readInt();
-        if (count < 0 || count > MOST) {
+        if (count < 0 || count > MAX_ENTRIES) {
             throw new IOException("invalid count " + count + " in a low disk space report");
         }
         return count;
     }
 
-    private static final class QuestionCodec implements PeerCodec<Shortage> {
+    private static final class RequestCodec implements PeerCodec<LowSpaceReport> {
         @Override
-        public void write(DataOutput out, Shortage shortage) throws IOException {
+        public void write(DataOutput out, LowSpaceReport shortage) throws IOException {
             out.writeInt(shortage.nodeId());
-            out.writeInt(shortage.parts().size());
-            for (Part part : shortage.parts()) {
-                out.writeUTF(part.room().place());
-                out.writeLong(part.room().usableBytes());
-                out.writeLong(part.room().minFreeBytes());
-                out.writeInt(part.copies().size());
-                for (PartitionId copy : part.copies()) {
+            out.writeInt(shortage.logDirs().size());
+            for (LogDirReport part : shortage.logDirs()) {
+                out.writeUTF(part.headroom().location());
+                out.writeLong(part.headroom().usableBytes());
+                out.writeLong(part.headroom().minFreeBytes());
+                out.writeInt(part.replicas().size());
+                for (PartitionId copy : part.replicas()) {
                     out.writeLong(copy.topicId().mostSignificantBits());
                     out.writeLong(copy.topicId().leastSignificantBits());
                     out.writeInt(copy.partition());
@@ -69,22 +68,22 @@ final class LowDiskSpaceRpc {
         }
 
         @Override
-        public Shortage read(DataInput in) throws IOException {
+        public LowSpaceReport read(DataInput in) throws IOException {
             int nodeId = in.readInt();
-            List<Part> parts = new ArrayList<>();
+            List<LogDirReport> parts = new ArrayList<>();
             for (int left = count(in); left > 0; left--) {
                 DiskHeadroom room = new DiskHeadroom(in.readUTF(), in.readLong(), in.readLong());
                 List<PartitionId> copies = new ArrayList<>();
                 for (int more = count(in); more > 0; more--) {
                     copies.add(new PartitionId(new TopicId(in.readLong(), in.readLong()), in.readInt()));
                 }
-                parts.add(new Part(room, copies));
+                parts.add(new LogDirReport(room, copies));
             }
-            return new Shortage(nodeId, parts);
+            return new LowSpaceReport(nodeId, parts);
         }
     }
 
-    private static final class AnswerCodec implements PeerCodec<Boolean> {
+    private static final class ResponseCodec implements PeerCodec<Boolean> {
         @Override
         public void write(DataOutput out, Boolean heard) throws IOException {
             out.writeBoolean(heard);

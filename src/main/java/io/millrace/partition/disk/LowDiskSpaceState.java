@@ -1,8 +1,6 @@
 package io.millrace.partition.disk;
 
 import io.millrace.common.PartitionId;
-
-import io.millrace.common.TopicId;
 import io.millrace.partition.HostedPartition;
 import java.nio.file.Path;
 import java.util.Map;
@@ -14,56 +12,56 @@ import java.util.concurrent.atomic.LongAdder;
  * atomically. While no disk is low, a query costs one comparison.
  */
 public final class LowDiskSpaceState {
-    private volatile View view = View.AMPLE;
-    private final LongAdder refused = new LongAdder();
-
+    private volatile View view = View.EMPTY;
+    private final LongAdder rejected = new LongAdder();
 
     /**
      * The disks that are low on space. Immutable.
      *
-     * @param here local disks, by log directory
+     * @param local local disks, by log directory
      * @param atFollowers the partitions led by this broker that have an in-sync follower low on space
      */
-    private record View(Map<Path, DiskHeadroom> here, Map<PartitionId, DiskHeadroom> atFollowers) {
-        private static final View AMPLE = new View(Map.of(), Map.of());
+    private record View(Map<Path, DiskHeadroom> local, Map<PartitionId, DiskHeadroom> atFollowers) {
+        private static final View EMPTY = new View(Map.of(), Map.of());
     }
 
-    void show(Map<Path, DiskHeadroom> here, Map<PartitionId, DiskHeadroom> atFollowers) {
+    void publish(Map<Path, DiskHeadroom> here, Map<PartitionId, DiskHeadroom> atFollowers) {
         view = here.isEmpty() && atFollowers.isEmpty()
-                ? View.AMPLE
+                ? View.EMPTY
                 : new View(Map.copyOf(here), Map.copyOf(atFollowers));
     }
 
     /** Returns whether any disk is low on space. If not, callers can skip the per-partition checks. */
     @SuppressWarnings(
             "ReferenceEquality") // The view without low disks is a singleton, and this runs for every produce request.
-    public boolean isScarce() {
-        return view != View.AMPLE;
+    public boolean isAnyLow() {
+        return view != View.EMPTY;
     }
 
     /** Returns the lowest free space for a partition, locally or on an in-sync follower; empty if none is low. */
     public Optional<DiskHeadroom> of(HostedPartition partition) {
         View now = view;
-        DiskHeadroom here = now.here().get(partition.log().directory().getParent());
+        DiskHeadroom here = now.local().get(partition.log().directory().getParent());
         DiskHeadroom away = now.atFollowers()
-                .get(new PartitionId(partition.topicId(), partition.topicPartition().partition()));
+                .get(new PartitionId(
+                        partition.topicId(), partition.topicPartition().partition()));
         if (here == null || away == null) {
             return Optional.ofNullable(here == null ? away : here);
         }
-        return Optional.of(away.pauseMs() > here.pauseMs() ? away : here);
+        return Optional.of(away.throttleTimeMs() > here.throttleTimeMs() ? away : here);
     }
 
     /** Returns the free space of a local log directory; empty if it is not low. */
     public Optional<DiskHeadroom> of(Path logDirectory) {
-        return Optional.ofNullable(view.here().get(logDirectory));
+        return Optional.ofNullable(view.local().get(logDirectory));
     }
 
     /** Counts an append that was rejected to preserve free disk space. */
-    public void countRefused() {
-        refused.increment();
+    public void recordRejected() {
+        rejected.increment();
     }
 
-    long refusedAppends() {
-        return refused.sum();
+    long rejectedAppends() {
+        return rejected.sum();
     }
 }

@@ -1,20 +1,20 @@
 package io.millrace.partition.epoch;
 
+import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.common.Clock;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.coordinator.runtime.LeadershipCheck;
 import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.FeatureLevelDecisions;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.common.Clock;
-import io.millrace.common.OperationError;
-import io.millrace.common.OperationError.Reason;
-import io.millrace.common.Outcome;
-import io.millrace.coordinator.runtime.LeadershipCheck;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
-import io.millrace.cluster.rpc.PeerCalls;
-import io.millrace.partition.epoch.LeaderEpochRpc.Term;
+import io.millrace.partition.epoch.LeaderEpochRpc.PartitionEpoch;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.util.List;
@@ -32,7 +32,7 @@ import java.util.concurrent.TimeUnit;
  * <p>Thread-safe because it has no mutable state.
  */
 public final class LeaderEpochConfirmation implements LeadershipCheck {
-    private static final long FOLLOWERS_PATIENCE_MS = 500;
+    private static final long FOLLOWER_TIMEOUT_MS = 500;
 
     private final Clock clock;
     private final ClusterView cluster;
@@ -54,7 +54,7 @@ public final class LeaderEpochConfirmation implements LeadershipCheck {
         return peers.serve(LeaderEpochRpc.KIND, term -> Future.succeededFuture(Outcome.done(follows(term))));
     }
 
-    private boolean follows(Term term) {
+    private boolean follows(PartitionEpoch term) {
         return partitions
                 .find(term.topicId(), term.partition())
                 .map(HostedPartition::followerPosition)
@@ -63,33 +63,34 @@ public final class LeaderEpochConfirmation implements LeadershipCheck {
     }
 
     @Override
-    public Future<Optional<OperationError>> doubt(
+    public Future<Optional<OperationError>> verify(
             Context caller, HostedPartition partition, int leaderEpoch, long deadlineNanos) {
-        if (!areAsked() && partition.separated().isEmpty()) {
+        if (!canQueryFollowers() && partition.isolationError().isEmpty()) {
             return Future.succeededFuture(Optional.empty());
         }
-        Term term = new Term(partition.topicId(), partition.topicPartition().partition(), leaderEpoch);
+        PartitionEpoch term = new PartitionEpoch(
+                partition.topicId(), partition.topicPartition().partition(), leaderEpoch);
         return partition
                 .possibleSuccessors(caller, leaderEpoch)
                 .compose(whileLeading -> whileLeading.isEmpty()
-                        ? Future.succeededFuture(over(term))
+                        ? Future.succeededFuture(epochEndedError(term))
                         : confirm(partition, term, whileLeading.get(), deadlineNanos))
-                .otherwise(failed -> doubt("leadership could not be confirmed: " + failed.getMessage()));
+                .otherwise(failed -> verify("leadership could not be confirmed: " + failed.getMessage()));
     }
 
     /** Followers are not queried on a standalone broker, or while some brokers run a version without this RPC. */
-    private boolean areAsked() {
-        return cluster.level() >= ChangeKind.TERM_CHECKS.number();
+    private boolean canQueryFollowers() {
+        return cluster.featureLevel() >= ChangeKind.TERM_CHECKS.number();
     }
 
     private Future<Optional<OperationError>> confirm(
-            HostedPartition partition, Term term, List<Integer> successors, long deadlineNanos) {
-        Optional<OperationError> separated = successors.isEmpty() ? Optional.empty() : partition.separated();
-        if (separated.isPresent() || !areAsked()) {
+            HostedPartition partition, PartitionEpoch term, List<Integer> successors, long deadlineNanos) {
+        Optional<OperationError> separated = successors.isEmpty() ? Optional.empty() : partition.isolationError();
+        if (separated.isPresent() || !canQueryFollowers()) {
             return Future.succeededFuture(separated);
         }
         List<Future<Outcome<Boolean>>> asked = successors.stream()
-                .map(follower -> peers.call(follower, LeaderEpochRpc.KIND, term, FOLLOWERS_PATIENCE_MS))
+                .map(follower -> peers.call(follower, LeaderEpochRpc.KIND, term, FOLLOWER_TIMEOUT_MS))
                 .toList();
         return Future.all(asked)
                 .compose(all -> all.list().stream().allMatch(Outcome.done(true)::equals)
@@ -97,31 +98,31 @@ public final class LeaderEpochConfirmation implements LeadershipCheck {
                         : confirmByMetadata(term, deadlineNanos));
     }
 
-    private Future<Optional<OperationError>> confirmByMetadata(Term term, long deadlineNanos) {
+    private Future<Optional<OperationError>> confirmByMetadata(PartitionEpoch term, long deadlineNanos) {
         long leftMs = Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadlineNanos - clock.nowNanos()));
         return metadata.submit(state -> decide(state, term))
                 .timeout(leftMs, TimeUnit.MILLISECONDS)
                 .map(outcome -> outcome instanceof Outcome.Refused<Optional<OperationError>> refused
-                        ? Optional.of(refused.refusal())
+                        ? Optional.of(refused.error())
                         : ((Outcome.Done<Optional<OperationError>>) outcome).value());
     }
 
-    private static Decision<Optional<OperationError>> decide(ClusterState state, Term term) {
+    private static Decision<Optional<OperationError>> decide(ClusterState state, PartitionEpoch term) {
         boolean goesOn = state.image()
                 .topic(term.topicId())
                 .flatMap(topic -> topic.partition(term.partition()))
                 .filter(partition -> partition.leaderEpoch() == term.leaderEpoch())
                 .isPresent();
         return goesOn
-                ? new Decision<>(List.of(FeatureLevelDecisions.confirm(state)), Optional.empty())
-                : new Decision<>(List.of(), over(term));
+                ? new Decision<>(List.of(FeatureLevelDecisions.noOpChange(state)), Optional.empty())
+                : new Decision<>(List.of(), epochEndedError(term));
     }
 
-    private static Optional<OperationError> over(Term term) {
-        return doubt("leader epoch " + term.leaderEpoch() + " has ended");
+    private static Optional<OperationError> epochEndedError(PartitionEpoch term) {
+        return verify("leader epoch " + term.leaderEpoch() + " has ended");
     }
 
-    private static Optional<OperationError> doubt(String why) {
+    private static Optional<OperationError> verify(String why) {
         return Optional.of(new OperationError(Reason.NOT_LEADER, why));
     }
 }

@@ -1,24 +1,25 @@
 package io.millrace.partition.epoch;
 
-import io.millrace.common.TopicId;
 import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.common.TopicId;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 
 /** Encodes the RPC with which a leader checks that a replica follows it in a leader epoch. Stateless. */
 final class LeaderEpochRpc {
-    static final PeerRequest<Term, Boolean> KIND = new PeerRequest<>("term", 1, new TermCodec(), new FollowsCodec());
+    static final PeerRequest<PartitionEpoch, Boolean> KIND =
+            new PeerRequest<>("term", 1, new RequestCodec(), new ResponseCodec());
 
     private LeaderEpochRpc() {}
 
     /** A partition's leader epoch. Immutable. */
-    record Term(TopicId topicId, int partition, int leaderEpoch) {}
+    record PartitionEpoch(TopicId topicId, int partition, int leaderEpoch) {}
 
-    private static final class TermCodec implements PeerCodec<Term> {
+    private static final class RequestCodec implements PeerCodec<PartitionEpoch> {
         @Override
-        public void write(DataOutput out, Term term) throws IOException {
+        public void write(DataOutput out, PartitionEpoch term) throws IOException {
             out.writeLong(term.topicId().mostSignificantBits());
             out.writeLong(term.topicId().leastSignificantBits());
             out.writeInt(term.partition());
@@ -26,12 +27,12 @@ final class LeaderEpochRpc {
         }
 
         @Override
-        public Term read(DataInput in) throws IOException {
-            return new Term(new TopicId(in.readLong(), in.readLong()), in.readInt(), in.readInt());
+        public PartitionEpoch read(DataInput in) throws IOException {
+            return new PartitionEpoch(new TopicId(in.readLong(), in.readLong()), in.readInt(), in.readInt());
         }
     }
 
-    private static final class FollowsCodec implements PeerCodec<Boolean> {
+    private static final class ResponseCodec implements PeerCodec<Boolean> {
         @Override
         public void write(DataOutput out, Boolean follows) throws IOException {
             out.writeBoolean(follows);

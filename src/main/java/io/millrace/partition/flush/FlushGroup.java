@@ -10,26 +10,26 @@ import org.jspecify.annotations.Nullable;
 /**
  * The logs that one group commit makes durable, up to their ends at the time the group was formed.
  *
- * <p>Formed and finished on the owner's context. In between, {@link #forceRemaining} may run on several threads. Each
+ * <p>Formed and finished on the owner's context. In between, {@link #fsyncRemaining} may run on several threads. Each
  * ticket is claimed by one of them, and the owner reads the failures only after all have returned.
  */
 final class FlushGroup<M extends FlushMember> {
-    private final long beganNanos;
+    private final long startNanos;
     private final long sizeBytes;
     private final List<M> members;
     private final FlushTicket[] tickets;
-    private final boolean[] forced;
+    private final boolean[] synced;
     private final @Nullable Exception[] failures;
     private final AtomicInteger next = new AtomicInteger();
 
     /** Takes a ticket from each member, skipping those that cannot provide one. */
     FlushGroup(List<M> due, long nowNanos) {
-        beganNanos = nowNanos;
+        startNanos = nowNanos;
         List<M> taking = new ArrayList<>(due.size());
         List<FlushTicket> taken = new ArrayList<>(due.size());
         long bytes = 0;
         for (M member : due) {
-            bytes += member.flush().unflushedBytes();
+            bytes += member.flushState().unflushedBytes();
             member.beginFlush().ifPresent(ticket -> {
                 taking.add(member);
                 taken.add(ticket);
@@ -38,12 +38,12 @@ final class FlushGroup<M extends FlushMember> {
         sizeBytes = bytes;
         members = List.copyOf(taking);
         tickets = taken.toArray(FlushTicket[]::new);
-        forced = new boolean[tickets.length];
+        synced = new boolean[tickets.length];
         failures = new Exception[tickets.length];
     }
 
-    long beganNanos() {
-        return beganNanos;
+    long startNanos() {
+        return startNanos;
     }
 
     /** Returns the record bytes appended since each member's last flush. */
@@ -68,7 +68,7 @@ final class FlushGroup<M extends FlushMember> {
     /** Returns whether one of the logs has replicas on other brokers. Runs on the owner's context. */
     boolean replicated() {
         for (M member : members) {
-            if (member.replicated()) {
+            if (member.isReplicated()) {
                 return true;
             }
         }
@@ -80,11 +80,11 @@ final class FlushGroup<M extends FlushMember> {
     }
 
     /** Fsyncs tickets until all are claimed. Blocks on disk I/O. A failure of one does not stop the others. */
-    void forceRemaining() {
+    void fsyncRemaining() {
         for (int i = next.getAndIncrement(); i < tickets.length; i = next.getAndIncrement()) {
             try {
-                tickets[i].force();
-                forced[i] = true;
+                tickets[i].fsync();
+                synced[i] = true;
             } catch (Exception failure) {
                 failures[i] = failure;
             }
@@ -100,7 +100,7 @@ final class FlushGroup<M extends FlushMember> {
 
     /** A ticket that no thread ran, because the pool rejected the task, also counts as failed. */
     private @Nullable Exception failureOf(int index) {
-        if (forced[index]) {
+        if (synced[index]) {
             return null;
         }
         Exception failure = failures[index];

@@ -6,13 +6,13 @@ import org.jspecify.annotations.Nullable;
 
 /** A partition as a participant in its owner's group commits. Owned by the partition's context. */
 public interface FlushMember {
-    FlushState flush();
+    FlushState flushState();
 
     /** Returns whether the partition is about to move to another owner, which will flush it. */
-    boolean moving();
+    boolean isMoving();
 
     /** Returns whether the partition has replicas on other brokers. */
-    boolean replicated();
+    boolean isReplicated();
 
     /** Returns whether a request is waiting for unflushed data. */
     boolean flushAwaited();

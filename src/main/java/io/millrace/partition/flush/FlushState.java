@@ -21,15 +21,15 @@ public final class FlushState {
     private static final long UNFLUSHED_MS_MAX = 5_000;
 
     /** The corresponding limit with flush.before.ack, where consumers see only flushed data. */
-    private static final long UNSEEN_BYTES_MAX = 4L << 20;
+    private static final long MAX_INVISIBLE_BYTES = 4L << 20;
 
-    private static final long UNSEEN_MS_MAX = 100;
+    private static final long MAX_INVISIBLE_MS = 100;
     private static final long RETRY_NANOS = 1_000_000_000L;
 
     private final PartitionLog log;
     private long unflushedBytes;
 
-    /** When {@link #due} first saw unflushed data. Valid only while {@link #waiting}. */
+    /** When {@link #isDue} first saw unflushed data. Valid only while {@link #waiting}. */
     private long waitingSinceNanos;
 
     private boolean waiting;
@@ -40,10 +40,10 @@ public final class FlushState {
     private boolean failed;
 
     /** Whether a consumer has reached the end of the visible data while unflushed data exists. */
-    private boolean wanted;
+    private boolean flushRequested;
 
     private boolean queued;
-    private boolean underWay;
+    private boolean inFlight;
 
     public FlushState(PartitionLog log) {
         this.log = log;
@@ -53,17 +53,17 @@ public final class FlushState {
         unflushedBytes += sizeBytes;
     }
 
-    boolean clean() {
+    boolean isClean() {
         return log.flushedEnd().offset() >= log.logEnd().offset();
     }
 
     /** Records that a consumer is waiting for a flush. */
-    public void want() {
-        wanted = true;
+    public void requestFlush() {
+        flushRequested = true;
     }
 
-    public boolean wanted() {
-        return wanted;
+    public boolean flushRequested() {
+        return flushRequested;
     }
 
     /**
@@ -71,13 +71,13 @@ public final class FlushState {
      *
      * @param awaited whether a request is waiting for the flush
      */
-    public boolean due(long nowNanos, boolean awaited) {
-        if (clean()) {
+    public boolean isDue(long nowNanos, boolean awaited) {
+        if (isClean()) {
             return false;
         }
         TopicConfig config = log.config();
         boolean before = config.flushBeforeAck();
-        if ((before && awaited) || unflushedBytes >= (before ? UNSEEN_BYTES_MAX : UNFLUSHED_BYTES_MAX)) {
+        if ((before && awaited) || unflushedBytes >= (before ? MAX_INVISIBLE_BYTES : UNFLUSHED_BYTES_MAX)) {
             return true;
         }
         if (!waiting) {
@@ -86,8 +86,8 @@ public final class FlushState {
         }
         long waitedMs = (nowNanos - waitingSinceNanos) / 1_000_000;
         long unflushedMessages = log.logEnd().offset() - log.flushedEnd().offset();
-        return waitedMs >= (before ? UNSEEN_MS_MAX : UNFLUSHED_MS_MAX)
-                || FlushPolicy.of(config).due(unflushedMessages, waitedMs);
+        return waitedMs >= (before ? MAX_INVISIBLE_MS : UNFLUSHED_MS_MAX)
+                || FlushPolicy.of(config).isDue(unflushedMessages, waitedMs);
     }
 
     /** Returns whether a timer may flush. A failed flush is retried only after a backoff. */
@@ -103,12 +103,12 @@ public final class FlushState {
         return queued;
     }
 
-    void queue(boolean inQueue) {
+    void setQueued(boolean inQueue) {
         queued = inQueue;
     }
 
-    public boolean underWay() {
-        return underWay;
+    public boolean inFlight() {
+        return inFlight;
     }
 
     /** Returns whether the last flush failed. If so, only a new append or a timer retries it. */
@@ -118,8 +118,8 @@ public final class FlushState {
 
     public FlushTicket begin() {
         queued = false;
-        underWay = true;
-        wanted = false;
+        inFlight = true;
+        flushRequested = false;
         waiting = false;
         unflushedBytes = 0;
         return log.prepareFlush();
@@ -127,22 +127,22 @@ public final class FlushState {
 
     /** Undoes a {@link #begin} that failed. */
     public void abandon() {
-        underWay = false;
+        inFlight = false;
         failed = true;
     }
 
     public void onFlushed() {
-        underWay = false;
+        inFlight = false;
         failed = false;
     }
 
     /** Returns a preallocation task that speeds up later flushes, if one is due. */
-    Optional<Runnable> spaceAhead() {
-        return log.spaceAhead();
+    Optional<Runnable> preallocationTask() {
+        return log.preallocationTask();
     }
 
     public void onFailed(long nowNanos) {
-        underWay = false;
+        inFlight = false;
         failed = true;
         retryAtNanos = nowNanos + RETRY_NANOS;
     }

@@ -28,11 +28,11 @@ public final class Flusher {
     private static final int BACKGROUND_THREADS = 4;
 
     /** The most logs to preallocate for at once. The others are considered again after their next flush. */
-    private static final int PREPARED_MAX = 2;
+    private static final int MAX_PREALLOCATIONS = 2;
 
     private final BlockingPool pool;
     private final FlushMeter meter;
-    private int prepared;
+    private int preallocations;
 
     public Flusher(BlockingPool pool, FlushMeter meter) {
         this.pool = pool;
@@ -40,15 +40,15 @@ public final class Flusher {
     }
 
     /** Records the metrics of a finished group. */
-    void finished(FlushGroup<?> group, long nowNanos) {
-        meter.flushed(nowNanos - group.beganNanos(), group.sizeBytes(), group.count());
+    void recordMetrics(FlushGroup<?> group, long nowNanos) {
+        meter.flushed(nowNanos - group.startNanos(), group.sizeBytes(), group.count());
     }
 
     /** Completes on the calling context when every ticket has been fsynced or has failed. */
-    Future<Void> force(FlushGroup<?> group) {
+    Future<Void> fsync(FlushGroup<?> group) {
         int threads = Math.min(group.count(), group.awaited() ? AWAITED_THREADS : BACKGROUND_THREADS);
         Callable<Void> work = () -> {
-            group.forceRemaining();
+            group.fsyncRemaining();
             return null;
         };
         List<Future<Void>> parts = new ArrayList<>(threads);
@@ -73,16 +73,16 @@ public final class Flusher {
     }
 
     /** Preallocates in the background for a log that needs it, unless too many preallocations are in progress. */
-    void prepareSpace(FlushState log) {
-        if (prepared < PREPARED_MAX) {
-            log.spaceAhead().ifPresent(work -> {
-                prepared++;
+    void preallocate(FlushState log) {
+        if (preallocations < MAX_PREALLOCATIONS) {
+            log.preallocationTask().ifPresent(work -> {
+                preallocations++;
                 pool.run(() -> {
                             work.run();
                             return null;
                         })
                         .onComplete(done -> {
-                            prepared--;
+                            preallocations--;
                             if (done.failed() && !(done.cause() instanceof RejectedExecutionException)) {
                                 LOG.error("Log preallocation failed", done.cause());
                             }

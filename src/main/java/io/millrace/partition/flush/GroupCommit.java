@@ -19,36 +19,36 @@ import org.slf4j.LoggerFactory;
 public final class GroupCommit<M extends FlushMember> {
     private static final Logger log = LoggerFactory.getLogger(GroupCommit.class);
 
-    /** The limits on group size and duration for flushing inline, within a duty cycle; see {@link #mayHoldTurn}. */
-    private static final int HOLDING_TURN_MAX = 3;
+    /** The limits on group size and duration for flushing inline, within a duty cycle; see {@link #shouldFlushInline}. */
+    private static final int MAX_INLINE_LOGS = 3;
 
-    private static final long HOLDING_TURN_NANOS_MAX = 2_000_000;
+    private static final long MAX_INLINE_NANOS = 2_000_000;
 
     /** The corresponding limits for replicated logs. */
-    private static final int REPLICATED_HOLDING_TURN_MAX = 8;
+    private static final int MAX_REPLICATED_INLINE_LOGS = 8;
 
-    private static final long REPLICATED_HOLDING_TURN_NANOS_MAX = 10_000_000;
+    private static final long MAX_REPLICATED_INLINE_NANOS = 10_000_000;
 
     private final Vertx vertx;
     private final Clock clock;
     private final Flusher flusher;
     private final Consumer<List<M>> finished;
-    private final GroupCommitThrottle pace = new GroupCommitThrottle();
+    private final GroupCommitThrottle throttle = new GroupCommitThrottle();
     private final List<M> due = new ArrayList<>();
     private final Promise<Void> stopped = Promise.promise();
 
     /** True from the start of a group until this context is notified of its end, which is after the last fsync. */
-    private boolean underWay;
+    private boolean inFlight;
 
     /** Whether a timer will start the next group. */
-    private boolean gathering;
+    private boolean lingering;
 
     /** The duration of the last group. The initial value sends the first group to the pool. */
     private long lastNanos = Long.MAX_VALUE;
 
     private boolean stopping;
 
-    /** The number of finished groups, and its value at the last call to {@link #movesOn}. */
+    /** The number of finished groups, and its value at the last call to {@link #isProgressing}. */
     private long endedCount;
 
     private long endedCountSeen;
@@ -65,23 +65,23 @@ public final class GroupCommit<M extends FlushMember> {
 
     /** Adds a partition to the next group. */
     public void queue(M member) {
-        if (!member.flush().queued()) {
-            member.flush().queue(true);
+        if (!member.flushState().queued()) {
+            member.flushState().setQueued(true);
             due.add(member);
         }
     }
 
-    public void forget(M member) {
-        if (member.flush().queued()) {
+    public void remove(M member) {
+        if (member.flushState().queued()) {
             due.remove(member);
-            member.flush().queue(false);
+            member.flushState().setQueued(false);
         }
     }
 
     /** Starts the next group, unless it is empty, another is in flight, or the rate limit delays it. */
     public void start() {
         due.removeIf(this::leftToNextOwner);
-        if (due.isEmpty() || underWay || gather()) {
+        if (due.isEmpty() || inFlight || maybeLinger()) {
             return;
         }
         FlushGroup<M> group = new FlushGroup<>(due, clock.nowNanos());
@@ -89,18 +89,18 @@ public final class GroupCommit<M extends FlushMember> {
         if (group.count() == 0) {
             return;
         }
-        if (group.awaited() && mayHoldTurn(group)) {
-            group.forceRemaining();
+        if (group.awaited() && shouldFlushInline(group)) {
+            group.fsyncRemaining();
             finish(group);
             return;
         }
-        pace.began(group.beganNanos(), group.sizeBytes());
-        underWay = true;
-        flusher.force(group).onComplete(done -> {
+        throttle.onGroupStart(group.startNanos(), group.sizeBytes());
+        inFlight = true;
+        flusher.fsync(group).onComplete(done -> {
             if (done.failed()) {
                 log.error("Failed to flush {}", Amounts.count(group.count(), "partition"), done.cause());
             }
-            underWay = false;
+            inFlight = false;
             try {
                 finish(group);
                 start();
@@ -118,15 +118,15 @@ public final class GroupCommit<M extends FlushMember> {
      * times as high. With more logs, overlapping appends with the fsync gains 10%. For replicated logs, however, fewer
      * threads are better: three brokers use a sixth less CPU time.
      */
-    private boolean mayHoldTurn(FlushGroup<M> group) {
+    private boolean shouldFlushInline(FlushGroup<M> group) {
         return group.replicated()
-                ? group.count() <= REPLICATED_HOLDING_TURN_MAX && lastNanos < REPLICATED_HOLDING_TURN_NANOS_MAX
-                : group.count() <= HOLDING_TURN_MAX && lastNanos < HOLDING_TURN_NANOS_MAX;
+                ? group.count() <= MAX_REPLICATED_INLINE_LOGS && lastNanos < MAX_REPLICATED_INLINE_NANOS
+                : group.count() <= MAX_INLINE_LOGS && lastNanos < MAX_INLINE_NANOS;
     }
 
     /** Returns whether no group is in flight, or one has finished since the last call. */
-    public boolean movesOn() {
-        boolean moves = !underWay || endedCount != endedCountSeen;
+    public boolean isProgressing() {
+        boolean moves = !inFlight || endedCount != endedCountSeen;
         endedCountSeen = endedCount;
         return moves;
     }
@@ -134,33 +134,33 @@ public final class GroupCommit<M extends FlushMember> {
     private void finish(FlushGroup<M> group) {
         endedCount++;
         long nowNanos = clock.nowNanos();
-        lastNanos = nowNanos - group.beganNanos();
-        flusher.finished(group, nowNanos);
+        lastNanos = nowNanos - group.startNanos();
+        flusher.recordMetrics(group, nowNanos);
         group.finish(nowNanos);
         for (M member : group.members()) {
-            flusher.prepareSpace(member.flush());
+            flusher.preallocate(member.flushState());
         }
         finished.accept(group.members());
     }
 
     /** Returns whether the next group must linger for more appends, and if so schedules its start. */
-    private boolean gather() {
-        long waitNanos = stopping ? 0 : pace.waitNanos(clock.nowNanos());
-        if (waitNanos > 0 && !gathering) {
-            gathering = true;
+    private boolean maybeLinger() {
+        long waitNanos = stopping ? 0 : throttle.waitNanos(clock.nowNanos());
+        if (waitNanos > 0 && !lingering) {
+            lingering = true;
             vertx.setTimer(Math.max(1, waitNanos / 1_000_000), ignored -> {
-                gathering = false;
+                lingering = false;
                 start();
             });
         }
-        return gathering;
+        return lingering;
     }
 
     private boolean leftToNextOwner(M member) {
-        if (member.moving()) {
-            member.flush().queue(false); // Another flush here would only delay the move.
+        if (member.isMoving()) {
+            member.flushState().setQueued(false); // Another flush here would only delay the move.
         }
-        return member.moving();
+        return member.isMoving();
     }
 
     /**
@@ -169,14 +169,14 @@ public final class GroupCommit<M extends FlushMember> {
      */
     public Future<Void> stop() {
         stopping = true;
-        gathering = false;
+        lingering = false;
         start();
         endIfStopped();
         return stopped.future();
     }
 
     private void endIfStopped() {
-        if (stopping && !underWay) {
+        if (stopping && !inFlight) {
             stopped.tryComplete();
         }
     }

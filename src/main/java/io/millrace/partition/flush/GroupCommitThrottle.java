@@ -14,17 +14,17 @@ final class GroupCommitThrottle {
     /** Well below the time that clients' in-flight requests cover at that rate. With 10 ms, clients stalled. */
     private static final long LARGE_GROUP_INTERVAL_NANOS = 4_000_000;
 
-    private long lastBeganNanos;
+    private long lastStartNanos;
     private long lastBytes;
 
     /** Records the start of a group of the given size. */
-    void began(long nowNanos, long bytes) {
-        lastBeganNanos = nowNanos;
+    void onGroupStart(long nowNanos, long bytes) {
+        lastStartNanos = nowNanos;
         lastBytes = bytes;
     }
 
     /** Returns how long the next group must wait; 0 or less for no delay. */
     long waitNanos(long nowNanos) {
-        return lastBytes < LARGE_GROUP_BYTES ? 0 : lastBeganNanos + LARGE_GROUP_INTERVAL_NANOS - nowNanos;
+        return lastBytes < LARGE_GROUP_BYTES ? 0 : lastStartNanos + LARGE_GROUP_INTERVAL_NANOS - nowNanos;
     }
 }

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tracks whether a partition's writes and fsyncs succeed. Logs changes of state rather than every failure. Owned by the
- * partition's context; any thread may call {@link #failing}.
+ * partition's context; any thread may call {@link #diskError}.
  */
 public final class StorageHealth {
     private static final Logger log = LoggerFactory.getLogger(StorageHealth.class);
@@ -24,9 +24,9 @@ public final class StorageHealth {
     /**
      * Whether the last logged state is that writes fail. A disk with space for a probe may still have none for records.
      */
-    private boolean toldOfWrites;
+    private boolean writeFailureLogged;
 
-    private volatile boolean forcesFail;
+    private volatile boolean fsyncsFail;
 
     /** Whether the last failure was caused by the open file limit rather than by the disk. */
     private volatile boolean outOfDescriptors;
@@ -39,12 +39,12 @@ public final class StorageHealth {
     }
 
     /** Describes the disk failure as a sentence fragment, or returns empty if the disk is healthy. */
-    public Optional<String> failing() {
-        if (outOfDescriptors && (writesFail || forcesFail)) {
+    public Optional<String> diskError() {
+        if (outOfDescriptors && (writesFail || fsyncsFail)) {
             return Optional.of(
                     "the process has too many open files (ulimit -n) to write in " + partitionLog.directory());
         }
-        return writesFail || forcesFail
+        return writesFail || fsyncsFail
                 ? Optional.of((writesFail ? "writes" : "fsyncs") + " are failing in " + partitionLog.directory())
                 : Optional.empty();
     }
@@ -55,7 +55,7 @@ public final class StorageHealth {
      *
      * @return whether the disk has just recovered
      */
-    public boolean healed(long nowMs) {
+    public boolean probeRecovery(long nowMs) {
         if (!writesFail || nowMs < nextProbeMs) {
             return false;
         }
@@ -70,48 +70,48 @@ public final class StorageHealth {
         return true;
     }
 
-    public void written() {
+    public void onWriteSuccess() {
         writesFail = false;
-        if (toldOfWrites) {
-            toldOfWrites = false;
+        if (writeFailureLogged) {
+            writeFailureLogged = false;
             log.info("{}: writes are succeeding again in {}", partitionLog.topicPartition(), partitionLog.directory());
         }
     }
 
-    public void forced() {
-        if (forcesFail) {
-            forcesFail = false;
+    public void onFsyncSuccess() {
+        if (fsyncsFail) {
+            fsyncsFail = false;
             log.info("{}: fsyncs are succeeding again in {}", partitionLog.topicPartition(), partitionLog.directory());
         }
     }
 
     public OperationError writeFailed(IOException failure) {
-        OperationError operationError = refusal("could not write", failure);
+        OperationError operationError = storageError("could not write", failure);
         outOfDescriptors = FileErrorMessages.isOutOfDescriptors(failure);
         writesFail = true;
-        if (!toldOfWrites) {
-            toldOfWrites = true;
+        if (!writeFailureLogged) {
+            writeFailureLogged = true;
             log.warn("{}", operationError.message());
         }
         return operationError;
     }
 
-    public OperationError forceFailed(Exception failure) {
-        OperationError operationError = refusal("could not fsync", failure);
+    public OperationError fsyncFailed(Exception failure) {
+        OperationError operationError = storageError("could not fsync", failure);
         outOfDescriptors = FileErrorMessages.isOutOfDescriptors(failure);
-        if (!forcesFail) {
-            forcesFail = true;
+        if (!fsyncsFail) {
+            fsyncsFail = true;
             log.warn("{}", operationError.message());
         }
         return operationError;
     }
 
     /** Returns the client error for a failed disk operation. */
-    public OperationError refusal(String what, Exception failure) {
+    public OperationError storageError(String what, Exception failure) {
         return new OperationError(
                 OperationError.Reason.STORAGE_ERROR,
                 partitionLog.topicPartition() + ": " + what + " in " + partitionLog.directory() + " ("
-                        + EmbeddedMessage.inside(failure.getMessage()) + "): " + FileErrorMessages.remedy(failure)
+                        + EmbeddedMessage.asClause(failure.getMessage()) + "): " + FileErrorMessages.remedy(failure)
                         + "; writes resume automatically");
     }
 }

@@ -3,13 +3,13 @@ package io.millrace.partition.housekeeping;
 import io.millrace.common.Clock;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
-import io.millrace.partition.HostedPartition;
-import io.millrace.partition.HostedPartitions;
-import io.millrace.partition.waiting.BlockingPool;
-import io.millrace.log.CleanableSegment.SegmentGone;
+import io.millrace.log.CleanableSegment.SegmentDeletedException;
 import io.millrace.log.compaction.CleaningPlan;
 import io.millrace.log.compaction.LogCleaner;
 import io.millrace.log.directory.CleanerCheckpoint;
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ final class Compaction {
 
     private final Context context;
     private final Clock clock;
-    private final HostedPartitions directory;
+    private final HostedPartitions hostedPartitions;
     private final BlockingPool cleaners;
     private final long mapBytes;
     private final Map<Path, CleanerCheckpoint> checkpoints = new HashMap<>();
@@ -58,10 +58,10 @@ final class Compaction {
      *
      * @param mapBytes the offset map size of each cleaner thread
      */
-    Compaction(Context context, Clock clock, HostedPartitions directory, BlockingPool cleaners, long mapBytes) {
+    Compaction(Context context, Clock clock, HostedPartitions hostedPartitions, BlockingPool cleaners, long mapBytes) {
         this.context = context;
         this.clock = clock;
-        this.directory = directory;
+        this.hostedPartitions = hostedPartitions;
         this.cleaners = cleaners;
         this.mapBytes = mapBytes;
     }
@@ -69,7 +69,7 @@ final class Compaction {
     /** Compacts all logs that are due. Call on {@link #context}, and only after the previous round has completed. */
     Future<Void> round() {
         progressed = false;
-        List<HostedPartition> all = directory.all();
+        List<HostedPartition> all = hostedPartitions.all();
         failing.retainAll(new HashSet<>(all));
         topicIds.keySet()
                 .retainAll(all.stream().map(HostedPartition::topicPartition).collect(Collectors.toSet()));
@@ -101,7 +101,7 @@ final class Compaction {
 
     private Future<Void> round(Path logDir, List<HostedPartition> partitions) {
         return checkpoint(logDir).compose(checkpoint -> {
-            Future<Void> last = forgetOthers(checkpoint, partitions);
+            Future<Void> last = pruneCheckpoint(checkpoint, partitions);
             for (HostedPartition hosted : partitions) {
                 last = last.compose(before -> compact(hosted, checkpoint));
             }
@@ -110,7 +110,7 @@ final class Compaction {
     }
 
     /** Removes deleted logs from the checkpoint, including those whose name a new topic has reused. */
-    private Future<Void> forgetOthers(CleanerCheckpoint checkpoint, List<HostedPartition> partitions) {
+    private Future<Void> pruneCheckpoint(CleanerCheckpoint checkpoint, List<HostedPartition> partitions) {
         Set<TopicPartition> same = new HashSet<>();
         for (HostedPartition hosted : partitions) {
             TopicId before = topicIds.put(hosted.topicPartition(), hosted.topicId());
@@ -138,10 +138,11 @@ final class Compaction {
         }
         OptionalLong firstDirty = checkpoint.firstDirtyOffset(hosted.topicPartition());
         return hosted.planCompaction(context, firstDirty, clock.nowMs())
-                .compose(plan -> plan.isEmpty() ? Future.succeededFuture() : carryOut(hosted, plan.get(), checkpoint))
+                .compose(
+                        plan -> plan.isEmpty() ? Future.succeededFuture() : executePlan(hosted, plan.get(), checkpoint))
                 .onSuccess(done -> failing.remove(hosted))
                 .recover(failure -> {
-                    if (!isOrderly(failure) && failing.add(hosted)) {
+                    if (!isBenignAbort(failure) && failing.add(hosted)) {
                         log.warn("{}: compaction failed, will retry: {}", hosted.topicPartition(), failure.toString());
                     }
                     return Future.succeededFuture();
@@ -149,11 +150,11 @@ final class Compaction {
     }
 
     /** Returns whether a compaction ended because it was no longer needed, rather than because of an error. */
-    private static boolean isOrderly(Throwable failure) {
-        return failure instanceof SegmentGone || failure instanceof LogCleaner.Stopped;
+    private static boolean isBenignAbort(Throwable failure) {
+        return failure instanceof SegmentDeletedException || failure instanceof LogCleaner.AbortedException;
     }
 
-    private Future<Void> carryOut(HostedPartition hosted, CleaningPlan plan, CleanerCheckpoint checkpoint) {
+    private Future<Void> executePlan(HostedPartition hosted, CleaningPlan plan, CleanerCheckpoint checkpoint) {
         return cleaners.run(() -> new LogCleaner(mapBytes, () -> stopping).clean(plan))
                 .compose(cleaned -> hosted.installCompacted(context, cleaned)
                         .compose(installed -> installed

@@ -3,9 +3,9 @@ package io.millrace.partition.housekeeping;
 import io.millrace.common.Clock;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.HousekeepingConfig;
+import io.millrace.log.directory.LogManager;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.BlockingPool;
-import io.millrace.log.directory.LogManager;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -35,7 +35,7 @@ public final class Housekeeping {
     private final Vertx vertx;
     private final Context control;
     private final HousekeepingConfig config;
-    private final LongSupplier compactionPauseMs;
+    private final LongSupplier cleanerBackoffMs;
     private final LogManager logs;
     private final BlockingPool files;
     private final BlockingPool cleaners;
@@ -51,20 +51,20 @@ public final class Housekeeping {
      * Creates the housekeeping of a broker, without starting it.
      *
      * @param config the broker's startup config
-     * @param compactionPauseMs supplies the compaction backoff, which can change at runtime and is read before each
+     * @param cleanerBackoffMs supplies the compaction backoff, which can change at runtime and is read before each
      *     backoff
      */
     public Housekeeping(
             Vertx vertx,
             BrokerConfig config,
-            LongSupplier compactionPauseMs,
+            LongSupplier cleanerBackoffMs,
             Clock clock,
             LogManager logs,
             HostedPartitions directory) {
         this.vertx = vertx;
         this.control = vertx.getOrCreateContext();
         this.config = config.housekeeping();
-        this.compactionPauseMs = compactionPauseMs;
+        this.cleanerBackoffMs = cleanerBackoffMs;
         this.logs = logs;
         this.files = new BlockingPool(vertx, "millrace-housekeeping", 1);
         this.logScrubber = new LogScrubber(this.config, clock, logs, files);
@@ -100,7 +100,7 @@ public final class Housekeeping {
             repeat("file deletion", () -> REMOVAL_MS, this::removeFiles);
             repeat("early checkpoint", () -> BACKLOG_CHECK_MS, this::checkpointLargeBacklog);
             repeat("scrub", () -> LogScrubber.STEP_INTERVAL_MS, logScrubber::step);
-            repeat("compaction", () -> compaction.mayHaveWork() ? 0 : compactionPauseMs.getAsLong(), compaction::round);
+            repeat("compaction", () -> compaction.mayHaveWork() ? 0 : cleanerBackoffMs.getAsLong(), compaction::round);
         });
     }
 
@@ -143,12 +143,12 @@ public final class Housekeeping {
             if (!stopped) {
                 // Composed, so that a job that throws counts as failed and runs again.
                 Future<Void> run = Future.succeededFuture().compose(begin -> job.get());
-                runs.put(name, run.onComplete(done -> again(name, delayMs, job, done)));
+                runs.put(name, run.onComplete(done -> reschedule(name, delayMs, job, done)));
             }
         });
     }
 
-    private void again(String name, LongSupplier delayMs, Supplier<Future<Void>> job, AsyncResult<Void> done) {
+    private void reschedule(String name, LongSupplier delayMs, Supplier<Future<Void>> job, AsyncResult<Void> done) {
         if (done.failed()) {
             log.warn(
                     "Housekeeping task '{}' failed, retrying in {} ms: {}",

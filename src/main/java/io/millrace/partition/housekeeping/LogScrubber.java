@@ -2,10 +2,10 @@ package io.millrace.partition.housekeeping;
 
 import io.millrace.common.Clock;
 import io.millrace.common.config.HousekeepingConfig;
-import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.log.LogScrub;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.directory.LogManager;
+import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -35,7 +35,7 @@ final class LogScrubber {
     private final long intervalNanos;
 
     /** The logs that remain to be scrubbed in this round. */
-    private final Deque<PartitionLog> left = new ArrayDeque<>();
+    private final Deque<PartitionLog> remaining = new ArrayDeque<>();
 
     private @Nullable LogScrub current;
     private boolean firstRound = true;
@@ -52,12 +52,12 @@ final class LogScrubber {
 
     /** Runs the next step, if a round is in progress or due. */
     Future<Void> step() {
-        if (current == null && left.isEmpty()) {
+        if (current == null && remaining.isEmpty()) {
             if (clock.nowNanos() - nextRoundNanos < 0) {
                 return Future.succeededFuture();
             }
             nextRoundNanos = clock.nowNanos() + intervalNanos;
-            left.addAll(List.copyOf(logs.logs()));
+            remaining.addAll(List.copyOf(logs.logs()));
         }
         boolean all = !firstRound;
         return files.run(() -> {
@@ -68,15 +68,15 @@ final class LogScrubber {
 
     private void read(boolean all) {
         long bytes = 0;
-        while (bytes < stepBytes && (current != null || !left.isEmpty())) {
+        while (bytes < stepBytes && (current != null || !remaining.isEmpty())) {
             if (current == null) {
-                current = left.removeFirst().damage().scrub(all);
+                current = remaining.removeFirst().corruption().scrub(all);
             }
             long read = read(current, stepBytes - bytes);
             bytes += read;
             current = read == 0 ? null : current;
         }
-        if (current == null && left.isEmpty()) {
+        if (current == null && remaining.isEmpty()) {
             firstRound = false;
         }
     }

@@ -1,11 +1,11 @@
 package io.millrace.partition.housekeeping;
 
+import io.millrace.common.TopicId;
+import io.millrace.common.memory.HeapAccount;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.placement.PartitionFootprint;
 import io.millrace.metadata.runtime.ImageListener;
-import io.millrace.common.TopicId;
-import io.millrace.common.memory.HeapAccount;
 import io.millrace.partition.ImageDiff;
 import io.vertx.core.Future;
 import java.util.HashMap;

@@ -16,22 +16,22 @@ public final class PartitionOwnerScaler implements ImageListener {
     private static final Logger log = LoggerFactory.getLogger(PartitionOwnerScaler.class);
 
     private final PartitionVerticles verticles;
-    private final ToIntFunction<ClusterImage> wanted;
+    private final ToIntFunction<ClusterImage> targetCount;
 
     /**
      * Creates the listener.
      *
-     * @param wanted returns the number of owners for a metadata image
+     * @param targetCount returns the number of owners for a metadata image
      */
-    public PartitionOwnerScaler(PartitionVerticles verticles, ToIntFunction<ClusterImage> wanted) {
+    public PartitionOwnerScaler(PartitionVerticles verticles, ToIntFunction<ClusterImage> targetCount) {
         this.verticles = verticles;
-        this.wanted = wanted;
+        this.targetCount = targetCount;
     }
 
     /** Does not wait for the partitions to move, so that a stalled disk cannot block metadata updates. */
     @Override
     public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
-        int count = wanted.applyAsInt(current);
+        int count = targetCount.applyAsInt(current);
         if (count != verticles.count()) {
             verticles
                     .resize(count)

@@ -1,12 +1,12 @@
 package io.millrace.partition.housekeeping;
 
 import io.millrace.common.Outcome;
-import io.millrace.partition.HostedPartition;
-import io.millrace.partition.HostedPartitions;
-import io.millrace.partition.waiting.BlockingPool;
-import io.millrace.partition.replica.ReplicationTokenBucket;
 import io.millrace.log.directory.FutureReplica;
 import io.millrace.log.directory.LogMoves;
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.replica.ReplicationTokenBucket;
+import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -92,30 +92,30 @@ public final class ReplicaMoves {
         }
         present.ifPresent(FutureReplica::cancel);
         if (target.equals(hosted.log().directory().getParent())) {
-            return present.isEmpty() ? Future.succeededFuture() : forget(present.get());
+            return present.isEmpty() ? Future.succeededFuture() : persistCancellation(present.get());
         }
         return copier.run(() -> {
                     if (present.isPresent()) {
-                        moves.abandon(present.get());
+                        moves.abort(present.get());
                     }
                     return moves.begin(hosted.log(), target);
                 })
                 .map(copy -> {
-                    follow(hosted, copy)
+                    runMove(hosted, copy)
                             .onComplete(done -> log.debug("{}: the move ended: {}", hosted.topicPartition(), done));
                     return null;
                 });
     }
 
     /** Persists a cancellation, which must happen before it is reported. The worker deletes the copy. */
-    private Future<Void> forget(FutureReplica copy) {
+    private Future<Void> persistCancellation(FutureReplica copy) {
         return copier.run(() -> {
-            moves.forget(copy);
+            moves.unmark(copy);
             return null;
         });
     }
 
-    private Future<Void> follow(HostedPartition hosted, FutureReplica copy) {
+    private Future<Void> runMove(HostedPartition hosted, FutureReplica copy) {
         long rate = bytesPerSecond.getAsLong();
         if (rate == ReplicationTokenBucket.UNLIMITED) {
             return step(hosted, copy, Long.MAX_VALUE);
@@ -126,21 +126,21 @@ public final class ReplicaMoves {
 
     private Future<Void> step(HostedPartition hosted, FutureReplica copy, long maxBytes) {
         return copier.run(() -> {
-                    copy.follow(maxBytes);
+                    copy.catchUp(maxBytes);
                     return copy;
                 })
-                .compose(ignored -> hosted.relocate(context, moves, copy))
+                .compose(ignored -> hosted.promoteFutureReplica(context, moves, copy))
                 .compose(outcome -> {
                     if (outcome instanceof Outcome.Refused<Boolean> refused) {
                         return Future.failedFuture(
-                                new IOException(refused.refusal().message()));
+                                new IOException(refused.error().message()));
                     }
-                    return ((Outcome.Done<Boolean>) outcome).value() ? Future.succeededFuture() : follow(hosted, copy);
+                    return ((Outcome.Done<Boolean>) outcome).value() ? Future.succeededFuture() : runMove(hosted, copy);
                 })
-                .recover(failure -> giveUp(hosted, copy, failure));
+                .recover(failure -> abort(hosted, copy, failure));
     }
 
-    private Future<Void> giveUp(HostedPartition hosted, FutureReplica copy, Throwable failure) {
+    private Future<Void> abort(HostedPartition hosted, FutureReplica copy, Throwable failure) {
         if (stopping
                 || !moves.find(hosted.topicPartition()).filter(copy::equals).isPresent()) {
             return Future.succeededFuture(); // The next startup restarts the move, or it was already canceled.
@@ -154,7 +154,7 @@ public final class ReplicaMoves {
                     failure.getMessage());
         }
         return copier.run(() -> {
-            moves.abandon(copy);
+            moves.abort(copy);
             return null;
         });
     }

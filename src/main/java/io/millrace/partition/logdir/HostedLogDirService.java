@@ -1,17 +1,17 @@
 package io.millrace.partition.logdir;
 
-import io.millrace.metadata.ClusterView;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
-import io.millrace.partition.HostedPartition;
-import io.millrace.partition.HostedPartitions;
-import io.millrace.partition.housekeeping.ReplicaMoves;
-import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.directory.FutureReplica;
 import io.millrace.log.directory.LogManager;
 import io.millrace.log.directory.LogManager.LogDirState;
+import io.millrace.metadata.ClusterView;
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.housekeeping.ReplicaMoves;
+import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,15 +48,16 @@ public final class HostedLogDirService implements LogDirService {
     }
 
     @Override
-    public Future<List<LogDirFacts>> describe() {
-        return coldReads.run(() -> logs.directories().stream().map(this::facts).toList());
+    public Future<List<LogDirDescription>> describe() {
+        return coldReads.run(
+                () -> logs.directories().stream().map(this::describeDir).toList());
     }
 
-    private LogDirFacts facts(LogDirState directory) {
-        List<ReplicaFacts> replicas = new ArrayList<>();
+    private LogDirDescription describeDir(LogDirState directory) {
+        List<ReplicaInfo> replicas = new ArrayList<>();
         for (PartitionLog log : logs.logs()) {
             if (isIn(directory.path(), log)) {
-                replicas.add(new ReplicaFacts(
+                replicas.add(new ReplicaInfo(
                         log.topicPartition(), log.sizeBytes(), log.logEnd().offset(), 0, false));
             }
         }
@@ -64,10 +65,10 @@ public final class HostedLogDirService implements LogDirService {
             if (copy.target().equals(directory.path())) {
                 long lag = Math.max(0, copy.log().logEnd().offset() - copy.endOffset());
                 replicas.add(
-                        new ReplicaFacts(copy.log().topicPartition(), copy.sizeBytes(), copy.endOffset(), lag, true));
+                        new ReplicaInfo(copy.log().topicPartition(), copy.sizeBytes(), copy.endOffset(), lag, true));
             }
         }
-        return new LogDirFacts(
+        return new LogDirDescription(
                 directory.path(), directory.totalBytes(), directory.usableBytes(), directory.offlineReason(), replicas);
     }
 
@@ -78,7 +79,7 @@ public final class HostedLogDirService implements LogDirService {
     }
 
     private Future<Outcome<Path>> alter(ReplicaMove move) {
-        Optional<OperationError> refusal = refusal(move.target());
+        Optional<OperationError> refusal = validateTarget(move.target());
         if (refusal.isPresent()) {
             return Future.succeededFuture(new Outcome.Refused<>(refusal.get()));
         }
@@ -97,7 +98,7 @@ public final class HostedLogDirService implements LogDirService {
                         "Failed to move " + partition + " to " + move.target() + ": " + failure.getMessage())));
     }
 
-    private Optional<OperationError> refusal(Path target) {
+    private Optional<OperationError> validateTarget(Path target) {
         Optional<LogDirState> directory = logs.directories().stream()
                 .filter(candidate -> candidate.path().equals(target))
                 .findFirst();

@@ -10,7 +10,7 @@ import java.util.Optional;
 /** This broker's log directories, for DescribeLogDirs and AlterReplicaLogDirs. */
 public interface LogDirService {
     /** Every directory of {@code log.dirs}, in that order, with the replicas in it. */
-    Future<List<LogDirFacts>> describe();
+    Future<List<LogDirDescription>> describe();
 
     /**
      * Moves replicas to other log directories of this broker. Moves fail independently.
@@ -27,9 +27,9 @@ public interface LogDirService {
      *
      * @param offlineReason why it is not usable; empty while it is online
      */
-    record LogDirFacts(
-            Path path, long totalBytes, long usableBytes, Optional<String> offlineReason, List<ReplicaFacts> replicas) {
-        public LogDirFacts {
+    record LogDirDescription(
+            Path path, long totalBytes, long usableBytes, Optional<String> offlineReason, List<ReplicaInfo> replicas) {
+        public LogDirDescription {
             replicas = List.copyOf(replicas);
         }
     }
@@ -41,6 +41,6 @@ public interface LogDirService {
      *     replica's log end offset minus its own
      * @param future whether it is a future replica, which will replace the current one
      */
-    record ReplicaFacts(
+    record ReplicaInfo(
             TopicPartition topicPartition, long sizeBytes, long logEndOffset, long offsetLag, boolean future) {}
 }

@@ -10,7 +10,7 @@ import io.millrace.metadata.controller.IsrMember;
  */
 final class FollowerProgress {
     /** The log start offset of a follower whose version does not report one. */
-    static final long NOT_SAID = -1;
+    static final long NOT_REPORTED = -1;
 
     private static final long NEVER_MS = Long.MIN_VALUE / 2;
 
@@ -21,20 +21,20 @@ final class FollowerProgress {
     private long acknowledgedEnd;
 
     /**
-     * The follower's durable log start offset, which it would have as leader even after a crash; {@link #NOT_SAID} if
+     * The follower's durable log start offset, which it would have as leader even after a crash; {@link #NOT_REPORTED} if
      * its version does not report one.
      */
     private long logStart;
 
     /** The last time the follower was fully caught up with the leader. */
-    private long caughtUpMs = NEVER_MS;
+    private long lastCaughtUpMs = NEVER_MS;
 
     /** Until this time the follower is ineligible for the ISR, so nothing waits for it to join. */
-    private long turnedAwayUntilMs = NEVER_MS;
+    private long ineligibleUntilMs = NEVER_MS;
 
     private long lastFetchMs;
     private long leaderEndAtLastFetch = Long.MAX_VALUE;
-    private boolean heard;
+    private boolean hasFetched;
 
     FollowerProgress(int nodeId) {
         this.nodeId = nodeId;
@@ -57,7 +57,7 @@ final class FollowerProgress {
      * fetching.
      */
     void assumeCaughtUp(long nowMs) {
-        caughtUpMs = nowMs;
+        lastCaughtUpMs = nowMs;
     }
 
     /**
@@ -76,14 +76,14 @@ final class FollowerProgress {
             leaderEndAtLastFetch = Long.MAX_VALUE;
         }
         if (endOffset >= leaderEnd) {
-            caughtUpMs = Math.max(caughtUpMs, nowMs);
+            lastCaughtUpMs = Math.max(lastCaughtUpMs, nowMs);
         } else if (endOffset >= leaderEndAtLastFetch) {
-            caughtUpMs = Math.max(caughtUpMs, lastFetchMs);
+            lastCaughtUpMs = Math.max(lastCaughtUpMs, lastFetchMs);
         }
         acknowledgedEnd = Math.max(acknowledgedEnd, endOffset);
         lastFetchMs = nowMs;
         leaderEndAtLastFetch = leaderEnd;
-        heard = true;
+        hasFetched = true;
         return true;
     }
 
@@ -95,19 +95,19 @@ final class FollowerProgress {
     }
 
     /** Returns whether the follower has, as far as is known, deleted everything before {@code offset}. */
-    boolean startsAt(long offset) {
-        return logStart == NOT_SAID || logStart >= offset;
+    boolean hasDeletedBefore(long offset) {
+        return logStart == NOT_REPORTED || logStart >= offset;
     }
 
     /** Returns the lower of {@code offset} and the first offset that the follower may have. */
-    long lowestStart(long offset) {
-        return startsAt(offset) ? offset : logStart;
+    long lowestLogStart(long offset) {
+        return hasDeletedBefore(offset) ? offset : logStart;
     }
 
     /** Called before the leader appends. A follower that has the entire log counts as caught up until now. */
     void onLeaderAppend(long leaderEndBefore, long nowMs) {
-        if (heard && acknowledgedEnd >= leaderEndBefore) {
-            caughtUpMs = Math.max(caughtUpMs, nowMs);
+        if (hasFetched && acknowledgedEnd >= leaderEndBefore) {
+            lastCaughtUpMs = Math.max(lastCaughtUpMs, nowMs);
         }
     }
 
@@ -115,14 +115,14 @@ final class FollowerProgress {
      * Stops waiting for the follower to join the ISR until the given time, because its broker is shutting down or has
      * only just started.
      */
-    void turnAway(long untilMs) {
-        turnedAwayUntilMs = untilMs;
+    void markIneligible(long untilMs) {
+        ineligibleUntilMs = untilMs;
     }
 
     /** Forgets that the follower was nearly caught up. It counts again only after its next fetch. */
-    void lose() {
-        heard = false;
-        caughtUpMs = NEVER_MS;
+    void onLost() {
+        hasFetched = false;
+        lastCaughtUpMs = NEVER_MS;
         leaderEndAtLastFetch = Long.MAX_VALUE;
     }
 
@@ -130,26 +130,26 @@ final class FollowerProgress {
      * Called when the follower leaves the ISR. It counts again only after its next fetch, unless it is fully caught up.
      * In that case it has nothing new to report, and never would if the ISR is too small to accept writes.
      */
-    void leave(long leaderEnd) {
-        boolean hasAll = has(leaderEnd);
-        lose();
-        heard = hasAll;
+    void onIsrRemoval(long leaderEnd) {
+        boolean hasAll = hasReplicated(leaderEnd);
+        onLost();
+        hasFetched = hasAll;
     }
 
     /** Returns whether the follower has not been caught up for longer than {@code lagMaxMs}. */
-    boolean lags(long leaderEnd, long nowMs, long lagMaxMs) {
-        return acknowledgedEnd < leaderEnd && nowMs - caughtUpMs > lagMaxMs;
+    boolean isLagging(long leaderEnd, long nowMs, long lagMaxMs) {
+        return acknowledgedEnd < leaderEnd && nowMs - lastCaughtUpMs > lagMaxMs;
     }
 
     /** Returns whether a fetch in this leader epoch showed the follower caught up within the last {@code withinMs}. */
-    boolean near(long nowMs, long withinMs) {
-        return heard && nowMs >= turnedAwayUntilMs && nowMs - caughtUpMs < withinMs;
+    boolean wasRecentlyCaughtUp(long nowMs, long withinMs) {
+        return hasFetched && nowMs >= ineligibleUntilMs && nowMs - lastCaughtUpMs < withinMs;
     }
 
     /**
      * Returns whether the follower has fetched in this leader epoch and has everything before {@code offsetExclusive}.
      */
-    boolean has(long offsetExclusive) {
-        return heard && acknowledgedEnd >= offsetExclusive;
+    boolean hasReplicated(long offsetExclusive) {
+        return hasFetched && acknowledgedEnd >= offsetExclusive;
     }
 }

@@ -43,7 +43,7 @@ public final class FollowerState {
      * Returns whether a response belongs to this leader epoch and continues the current log. A delayed or duplicate one
      * may not.
      */
-    public boolean admits(FetchPoint answered, int lastEpoch) {
+    public boolean acceptsResponse(FetchPoint answered, int lastEpoch) {
         return answered.leaderEpoch() == leaderEpoch
                 && answered.fetchOffset() == logEnd
                 && answered.lastFetchedEpoch() == lastEpoch;

@@ -1,10 +1,10 @@
 package io.millrace.partition.replica;
 
+import io.millrace.common.Invariants;
+import io.millrace.common.TopicId;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.controller.IsrMember;
 import io.millrace.metadata.controller.IsrProposal;
-import io.millrace.common.Invariants;
-import io.millrace.common.TopicId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -34,7 +34,7 @@ final class InSyncReplicas {
      * About as long as a broker takes to shut down. No longer, because a starting broker may need the high watermark to
      * wait once it is active.
      */
-    private static final long TURNED_AWAY_MS = 3_000;
+    private static final long INELIGIBLE_MS = 3_000;
 
     private final TopicId topicId;
     private PartitionRegistration registration;
@@ -42,15 +42,15 @@ final class InSyncReplicas {
     private @Nullable IsrProposal proposed;
 
     /** Whether the proposal may have been committed without a confirmation. */
-    private boolean inDoubt;
+    private boolean outcomeUnknown;
 
     /** Whether a response to the proposal is outstanding. */
-    private boolean underWay;
+    private boolean inFlight;
 
     /** The members of proposals that may have been committed, but whose retry was rejected. */
-    private final Set<Integer> doubted = new HashSet<>();
+    private final Set<Integer> possiblyInIsr = new HashSet<>();
 
-    private long quietUntilMs = Long.MIN_VALUE;
+    private long backoffUntilMs = Long.MIN_VALUE;
 
     InSyncReplicas(TopicId topicId, PartitionRegistration registration, long nowMs) {
         Invariants.check(
@@ -106,7 +106,7 @@ final class InSyncReplicas {
         long lowest = leaderEnd;
         for (int i = 0; i < followers.size(); i++) {
             FollowerProgress follower = followers.get(i);
-            if (counts(follower.nodeId()) || follower.near(nowMs, JOIN_WAIT_MS)) {
+            if (isInMaximalIsr(follower.nodeId()) || follower.wasRecentlyCaughtUp(nowMs, JOIN_WAIT_MS)) {
                 lowest = Math.min(lowest, follower.acknowledgedEnd());
             }
         }
@@ -126,28 +126,28 @@ final class InSyncReplicas {
     }
 
     /** Returns the smallest log start offset among the leader and all followers that may be in the ISR. */
-    long lowestStart(long leaderStart) {
+    long lowestLogStart(long leaderStart) {
         long lowest = leaderStart;
         for (FollowerProgress follower : followers) {
-            if (counts(follower.nodeId())) {
-                lowest = follower.lowestStart(lowest);
+            if (isInMaximalIsr(follower.nodeId())) {
+                lowest = follower.lowestLogStart(lowest);
             }
         }
         return lowest;
     }
 
     /** Returns the followers that are in the ISR or may have been added to it. */
-    List<Integer> counted() {
+    List<Integer> maximalIsrFollowers() {
         return followers.stream()
                 .map(FollowerProgress::nodeId)
-                .filter(this::counts)
+                .filter(this::isInMaximalIsr)
                 .toList();
     }
 
-    private boolean counts(int nodeId) {
+    private boolean isInMaximalIsr(int nodeId) {
         return registration.isr().contains(nodeId)
                 || (proposed != null && contains(proposed.isr(), nodeId))
-                || doubted.contains(nodeId);
+                || possiblyInIsr.contains(nodeId);
     }
 
     private static boolean contains(List<IsrMember> members, int nodeId) {
@@ -170,22 +170,22 @@ final class InSyncReplicas {
      * @param deletedBefore the offset below which a follower must have deleted its records to join
      */
     Optional<IsrProposal> propose(long leaderEnd, long joinOffset, long deletedBefore, long nowMs, long lagMaxMs) {
-        if (nowMs < quietUntilMs) {
+        if (nowMs < backoffUntilMs) {
             return Optional.empty();
         }
         if (proposed != null) {
-            if (underWay) {
+            if (inFlight) {
                 return Optional.empty();
             }
-            underWay = true;
+            inFlight = true;
             return Optional.of(proposed);
         }
         List<IsrMember> wanted = wanted(leaderEnd, joinOffset, deletedBefore, nowMs, lagMaxMs);
-        if (sameMembers(wanted) && doubted.isEmpty()) {
+        if (sameMembers(wanted) && possiblyInIsr.isEmpty()) {
             return Optional.empty();
         }
-        inDoubt = false;
-        underWay = true;
+        outcomeUnknown = false;
+        inFlight = true;
         proposed = new IsrProposal(
                 topicId,
                 registration.partition(),
@@ -201,10 +201,10 @@ final class InSyncReplicas {
         wanted.add(new IsrMember(registration.leader(), IsrMember.ANY_EPOCH));
         for (FollowerProgress follower : followers) {
             if (registration.isr().contains(follower.nodeId())) {
-                if (!follower.lags(leaderEnd, nowMs, lagMaxMs)) {
+                if (!follower.isLagging(leaderEnd, nowMs, lagMaxMs)) {
                     wanted.add(new IsrMember(follower.nodeId(), IsrMember.ANY_EPOCH));
                 }
-            } else if (follower.has(joinOffset) && follower.startsAt(deletedBefore)) {
+            } else if (follower.hasReplicated(joinOffset) && follower.hasDeletedBefore(deletedBefore)) {
                 wanted.add(new IsrMember(follower.nodeId(), follower.brokerEpoch()));
             }
         }
@@ -221,28 +221,28 @@ final class InSyncReplicas {
      * proposal, unless an earlier attempt may have been committed. Retrying that one is pointless, since the cause of
      * the rejection may be permanent.
      */
-    void onRefused(IsrProposal proposal, long nowMs) {
+    void onRejected(IsrProposal proposal, long nowMs) {
         if (!proposal.equals(proposed)) {
             return; // A response to a superseded proposal; another may be in flight.
         }
-        quietUntilMs = nowMs + RETRY_MS;
+        backoffUntilMs = nowMs + RETRY_MS;
         for (IsrMember member : proposal.isr()) {
-            if (inDoubt) {
-                doubted.add(member.nodeId());
+            if (outcomeUnknown) {
+                possiblyInIsr.add(member.nodeId());
             } else if (!registration.isr().contains(member.nodeId())) {
-                find(member.nodeId()).ifPresent(follower -> follower.turnAway(nowMs + TURNED_AWAY_MS));
+                find(member.nodeId()).ifPresent(follower -> follower.markIneligible(nowMs + INELIGIBLE_MS));
             }
         }
         proposed = null;
-        inDoubt = false;
+        outcomeUnknown = false;
     }
 
     /** Handles an unknown outcome. The proposed members count until a newer registration resolves it. */
     void onUnknown(IsrProposal proposal, long nowMs) {
         if (proposal.equals(proposed)) {
-            inDoubt = true;
-            underWay = false;
-            quietUntilMs = nowMs + RETRY_MS;
+            outcomeUnknown = true;
+            inFlight = false;
+            backoffUntilMs = nowMs + RETRY_MS;
         }
     }
 
@@ -251,7 +251,7 @@ final class InSyncReplicas {
      *
      * @return false if it is not newer than the current one
      */
-    boolean adopt(PartitionRegistration next, long leaderEnd) {
+    boolean updateRegistration(PartitionRegistration next, long leaderEnd) {
         if (next.leaderEpoch() != registration.leaderEpoch()
                 || next.partitionEpoch() <= registration.partitionEpoch()) {
             return false;
@@ -261,13 +261,13 @@ final class InSyncReplicas {
             boolean left = registration.isr().contains(follower.nodeId())
                     && !next.isr().contains(follower.nodeId());
             if (left) {
-                follower.leave(leaderEnd);
+                follower.onIsrRemoval(leaderEnd);
             }
         }
         registration = next;
         proposed = null;
-        inDoubt = false;
-        doubted.clear();
+        outcomeUnknown = false;
+        possiblyInIsr.clear();
         return true;
     }
 }

@@ -1,12 +1,12 @@
 package io.millrace.partition.replica;
 
-import io.millrace.metadata.PartitionRegistration;
-import io.millrace.metadata.controller.IsrOutcome;
-import io.millrace.metadata.controller.IsrProposal;
 import io.millrace.common.Invariants;
 import io.millrace.common.OperationError;
 import io.millrace.common.TopicId;
 import io.millrace.common.text.Amounts;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.controller.IsrOutcome;
+import io.millrace.metadata.controller.IsrProposal;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,7 +27,7 @@ public final class LeaderState {
 
     private final long epochStartOffset;
     private final HighWatermark highWatermark;
-    private final InSyncReplicas inSync;
+    private final InSyncReplicas isr;
     private long acknowledgedEnd;
     private long logEnd;
 
@@ -54,18 +54,18 @@ public final class LeaderState {
                 epochStartOffset);
         this.epochStartOffset = epochStartOffset;
         this.highWatermark = new HighWatermark(highWatermark);
-        this.inSync = new InSyncReplicas(topicId, registration, nowMs);
+        this.isr = new InSyncReplicas(topicId, registration, nowMs);
         this.acknowledgedEnd = highWatermark;
         this.logEnd = epochStartOffset;
     }
 
     public int leaderEpoch() {
-        return inSync.registration().leaderEpoch();
+        return isr.registration().leaderEpoch();
     }
 
     /** Returns the latest committed registration known in this leader epoch. */
     public PartitionRegistration registration() {
-        return inSync.registration();
+        return isr.registration();
     }
 
     /** Returns the first offset of this leader epoch. Records below it were written by earlier leaders. */
@@ -83,28 +83,28 @@ public final class LeaderState {
     }
 
     /** Rejects an append before it is written if it could never be acknowledged. */
-    public Optional<OperationError> admit(short acks, int minInSyncReplicas) {
-        int required = registration().requiredInSync(minInSyncReplicas);
-        if (acks != ACKS_ALL || inSync.count() >= required) {
+    public Optional<OperationError> checkAppend(short acks, int minInSyncReplicas) {
+        int required = registration().effectiveMinIsr(minInSyncReplicas);
+        if (acks != ACKS_ALL || isr.count() >= required) {
             return Optional.empty();
         }
         return Optional.of(new OperationError(
                 OperationError.Reason.NOT_ENOUGH_REPLICAS,
                 "acks=all requires " + required + " in-sync replicas (min.insync.replicas), but the ISR has "
-                        + inSync.count() + "; start more replicas or lower min.insync.replicas"));
+                        + isr.count() + "; start more replicas or lower min.insync.replicas"));
     }
 
     /**
      * Rejects the acknowledgement of records that were appended with enough in-sync replicas, but committed by too few.
      */
-    public Optional<OperationError> admitAcknowledgement(int minInSyncReplicas) {
-        int required = registration().requiredInSync(minInSyncReplicas);
-        if (inSync.count() >= required) {
+    public Optional<OperationError> checkMinIsrAfterAppend(int minInSyncReplicas) {
+        int required = registration().effectiveMinIsr(minInSyncReplicas);
+        if (isr.count() >= required) {
             return Optional.empty();
         }
         return Optional.of(new OperationError(
                 OperationError.Reason.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
-                "the records were written, but the ISR has shrunk to " + Amounts.count(inSync.count(), "replica")
+                "the records were written, but the ISR has shrunk to " + Amounts.count(isr.count(), "replica")
                         + " and min.insync.replicas is " + required
                         + "; the records are lost if those replicas fail, so retry the request"));
     }
@@ -117,11 +117,11 @@ public final class LeaderState {
     public boolean onLocalProgress(long acknowledgedEnd, long logEnd, long nowMs) {
         Invariants.check(acknowledgedEnd <= logEnd, "acknowledged end %d is above log end %d", acknowledgedEnd, logEnd);
         if (logEnd > this.logEnd) {
-            inSync.onLeaderAppend(this.logEnd, nowMs);
+            isr.onLeaderAppend(this.logEnd, nowMs);
         }
         this.acknowledgedEnd = acknowledgedEnd;
         this.logEnd = logEnd;
-        return advance(nowMs);
+        return maybeAdvanceHighWatermark(nowMs);
     }
 
     /**
@@ -132,10 +132,10 @@ public final class LeaderState {
      * @return true if the high watermark advanced
      */
     public boolean onFollowerFetch(int followerId, long brokerEpoch, long acknowledged, long nowMs) {
-        Optional<FollowerProgress> follower = inSync.find(followerId);
+        Optional<FollowerProgress> follower = isr.find(followerId);
         return follower.isPresent()
                 && follower.get().onFetch(brokerEpoch, Math.min(acknowledged, logEnd), logEnd, nowMs)
-                && advance(nowMs);
+                && maybeAdvanceHighWatermark(nowMs);
     }
 
     /**
@@ -143,7 +143,7 @@ public final class LeaderState {
      * version does not report one.
      */
     public void onFollowerLogStart(int followerId, long brokerEpoch, long logStart) {
-        inSync.find(followerId).ifPresent(follower -> follower.onLogStart(brokerEpoch, logStart));
+        isr.find(followerId).ifPresent(follower -> follower.onLogStart(brokerEpoch, logStart));
     }
 
     /**
@@ -161,17 +161,17 @@ public final class LeaderState {
      * @param logStart the leader's durable log start offset
      */
     public long lowWatermark(long logStart) {
-        return inSync.lowestStart(logStart);
+        return isr.lowestLogStart(logStart);
     }
 
     /** Returns the followers that could become leader in a clean election. */
-    public List<Integer> possibleSuccessors() {
-        return inSync.counted();
+    public List<Integer> electableFollowers() {
+        return isr.maximalIsrFollowers();
     }
 
     /** Returns the offset below which all replicas, including out-of-sync ones, have every record. */
-    public long heldByAll() {
-        return inSync.lowestEndOfAll(acknowledgedEnd);
+    public long fullyReplicatedOffset() {
+        return isr.lowestEndOfAll(acknowledgedEnd);
     }
 
     /**
@@ -179,19 +179,19 @@ public final class LeaderState {
      * advanced.
      */
     public boolean onFollowerLost(int followerId, long nowMs) {
-        inSync.find(followerId).ifPresent(FollowerProgress::lose);
-        return advance(nowMs);
+        isr.find(followerId).ifPresent(FollowerProgress::onLost);
+        return maybeAdvanceHighWatermark(nowMs);
     }
 
     /** Advances the clock, which may end the wait for a follower that was about to join the ISR. */
-    public boolean onTime(long nowMs) {
-        return advance(nowMs);
+    public boolean onTick(long nowMs) {
+        return maybeAdvanceHighWatermark(nowMs);
     }
 
     /** Returns the ISR change to propose now, if any. Its outcome must be reported to {@link #onOutcome}. */
     public Optional<IsrProposal> propose(long nowMs, long lagMaxMs) {
         long joinOffset = Math.max(highWatermark.offset(), epochStartOffset);
-        return inSync.propose(logEnd, joinOffset, deletedBefore, nowMs, lagMaxMs);
+        return isr.propose(logEnd, joinOffset, deletedBefore, nowMs, lagMaxMs);
     }
 
     /**
@@ -202,17 +202,17 @@ public final class LeaderState {
      */
     public boolean onOutcome(IsrProposal proposal, Optional<IsrOutcome> outcome, long nowMs) {
         if (outcome.isEmpty()) {
-            inSync.onUnknown(proposal, nowMs);
+            isr.onUnknown(proposal, nowMs);
             return false;
         }
         if (outcome.get() instanceof IsrOutcome.Accepted accepted) {
-            return adopt(accepted.registration(), nowMs);
+            return updateRegistration(accepted.registration(), nowMs);
         }
-        if (outcome.get() instanceof IsrOutcome.Stale stale && inSync.adopt(stale.current(), logEnd)) {
-            return advance(nowMs);
+        if (outcome.get() instanceof IsrOutcome.Stale stale && isr.updateRegistration(stale.current(), logEnd)) {
+            return maybeAdvanceHighWatermark(nowMs);
         }
-        inSync.onRefused(proposal, nowMs);
-        return advance(nowMs);
+        isr.onRejected(proposal, nowMs);
+        return maybeAdvanceHighWatermark(nowMs);
     }
 
     /**
@@ -220,11 +220,11 @@ public final class LeaderState {
      *
      * @return true if the high watermark advanced
      */
-    public boolean adopt(PartitionRegistration registration, long nowMs) {
-        return inSync.adopt(registration, logEnd) && advance(nowMs);
+    public boolean updateRegistration(PartitionRegistration registration, long nowMs) {
+        return isr.updateRegistration(registration, logEnd) && maybeAdvanceHighWatermark(nowMs);
     }
 
-    private boolean advance(long nowMs) {
-        return highWatermark.advance(inSync.lowestEnd(acknowledgedEnd, nowMs), logEnd);
+    private boolean maybeAdvanceHighWatermark(long nowMs) {
+        return highWatermark.advance(isr.lowestEnd(acknowledgedEnd, nowMs), logEnd);
     }
 }

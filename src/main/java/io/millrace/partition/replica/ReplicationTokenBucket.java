@@ -16,39 +16,39 @@ public final class ReplicationTokenBucket {
 
     private long bytesPerSecond = UNLIMITED;
     private double bytes;
-    private long filledNanos;
+    private long lastRefillNanos;
 
     /** Sets the rate. The bucket starts empty when throttling is enabled. */
-    public void rate(long next, long nowNanos) {
+    public void setRate(long next, long nowNanos) {
         Invariants.check(next > 0, "rate=%d", next);
         if (next == bytesPerSecond) {
             return;
         }
-        fill(nowNanos);
+        refill(nowNanos);
         bytes = bytesPerSecond == UNLIMITED ? 0 : Math.min(bytes, (double) next);
         bytesPerSecond = next;
-        filledNanos = nowNanos;
+        lastRefillNanos = nowNanos;
     }
 
     /** Returns whether replication must wait for more tokens. */
-    public boolean isSpent(long nowNanos) {
+    public boolean isExhausted(long nowNanos) {
         if (bytesPerSecond == UNLIMITED) {
             return false;
         }
-        fill(nowNanos);
+        refill(nowNanos);
         return bytes < 0;
     }
 
-    public void spend(long byteCount, long nowNanos) {
+    public void consume(long byteCount, long nowNanos) {
         if (bytesPerSecond != UNLIMITED) {
-            fill(nowNanos);
+            refill(nowNanos);
             bytes -= byteCount;
         }
     }
 
-    private void fill(long nowNanos) {
-        double earned = (double) bytesPerSecond * ((nowNanos - filledNanos) / NANOS_PER_SECOND);
+    private void refill(long nowNanos) {
+        double earned = (double) bytesPerSecond * ((nowNanos - lastRefillNanos) / NANOS_PER_SECOND);
         bytes = Math.min((double) bytesPerSecond, bytes + earned);
-        filledNanos = nowNanos;
+        lastRefillNanos = nowNanos;
     }
 }

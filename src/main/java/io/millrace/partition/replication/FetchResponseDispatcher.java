@@ -1,8 +1,8 @@
 package io.millrace.partition.replication;
 
 import io.millrace.common.Outcome;
-import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.partition.replication.FollowedPartition.State;
+import io.millrace.partition.role.LeaderFetchResult;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -18,13 +18,13 @@ final class FetchResponseDispatcher {
     private static final Logger log = LoggerFactory.getLogger(FetchResponseDispatcher.class);
 
     /** The backoff after fetching from a broker that is not yet, or no longer, the leader. */
-    private static final long NOT_LEADING_REST_MS = 20;
+    private static final long NOT_LEADER_BACKOFF_MS = 20;
 
     /** The maximum wait for a flush before fetching the next records anyway. */
     private static final long FLUSH_WAIT_MS = 20;
 
     /** The backoff after the local log failed to append the fetched records. */
-    private static final long FAILED_REST_MS = 250;
+    private static final long FAILURE_BACKOFF_MS = 250;
 
     private final int leaderId;
     private final int nodeId;
@@ -32,13 +32,13 @@ final class FetchResponseDispatcher {
     private final Context context;
     private final FollowedPartitions partitions;
     private final ReplicationThrottle throttle;
-    private final Runnable onNews;
+    private final Runnable onUpdate;
     private int unappliedBytes;
 
     /**
      * Creates a dispatcher with nothing pending.
      *
-     * @param onNews called when there is an update to send to the leader
+     * @param onUpdate called when there is an update to send to the leader
      */
     FetchResponseDispatcher(
             int leaderId,
@@ -47,14 +47,14 @@ final class FetchResponseDispatcher {
             Context context,
             FollowedPartitions partitions,
             ReplicationThrottle throttle,
-            Runnable onNews) {
+            Runnable onUpdate) {
         this.leaderId = leaderId;
         this.nodeId = nodeId;
         this.vertx = vertx;
         this.context = context;
         this.partitions = partitions;
         this.throttle = throttle;
-        this.onNews = onNews;
+        this.onUpdate = onUpdate;
     }
 
     /** Returns the record bytes that partition owners have yet to apply. */
@@ -68,27 +68,29 @@ final class FetchResponseDispatcher {
         if (partition == null) {
             return;
         }
-        if (answer.answer().isEmpty()) {
+        if (answer.result().isEmpty()) {
             if (partition.state() == State.STANDING) {
-                rest(partition, State.RESTING, NOT_LEADING_REST_MS);
+                backOff(partition, State.RESTING, NOT_LEADER_BACKOFF_MS);
             }
             return;
         }
-        LeaderFetchResult said = answer.answer().get();
+        LeaderFetchResult said = answer.result().get();
         partition
                 .hosted()
                 .log()
-                .noteHeldByAll(
-                        answer.heldByAll() == PartitionFetchResponse.NOT_SAID ? Long.MAX_VALUE : answer.heldByAll());
-        if (!answer.endsWait()) {
+                .setFullyReplicatedOffset(
+                        answer.fullyReplicatedOffset() == PartitionFetchResponse.NOT_REPORTED
+                                ? Long.MAX_VALUE
+                                : answer.fullyReplicatedOffset());
+        if (!answer.completesFetch()) {
             // The owner only has to publish the new high watermark.
-            partition.hosted().follow(context, said);
-        } else if (partition.awaits(said)) {
-            partition.become(State.APPLYING);
+            partition.hosted().applyLeaderFetch(context, said);
+        } else if (partition.expects(said)) {
+            partition.transitionTo(State.APPLYING);
             int sizeBytes = said.sizeBytes();
             unappliedBytes += sizeBytes;
-            message.hold();
-            partition.hosted().follow(context, said).onComplete(done -> {
+            message.retain();
+            partition.hosted().applyLeaderFetch(context, said).onComplete(done -> {
                 message.release();
                 onApplied(partition, sizeBytes, done);
             });
@@ -104,22 +106,22 @@ final class FetchResponseDispatcher {
                         partition.hosted().topicPartition(),
                         leaderId);
             }
-            next(partition, applied.value(), sizeBytes);
+            scheduleNextFetch(partition, applied.value(), sizeBytes);
         } else {
             String why = done.succeeded()
-                    ? ((Outcome.Refused<Boolean>) done.result()).refusal().message()
+                    ? ((Outcome.Refused<Boolean>) done.result()).error().message()
                     : String.valueOf(done.cause());
             if (partition.failing(true)) {
                 log.warn(
                         "{}: failed to replicate from broker {}, retrying every {} ms: {}",
                         partition.hosted().topicPartition(),
                         leaderId,
-                        FAILED_REST_MS,
+                        FAILURE_BACKOFF_MS,
                         why);
             }
-            rest(partition, State.RESTING, FAILED_REST_MS);
+            backOff(partition, State.RESTING, FAILURE_BACKOFF_MS);
         }
-        onNews.run();
+        onUpdate.run();
     }
 
     /**
@@ -127,42 +129,42 @@ final class FetchResponseDispatcher {
      * the flush. After a small response, it is sent together with the acknowledgement. If the response did not apply,
      * the fetch position has changed, or will once the owner publishes it.
      */
-    private void next(FollowedPartition partition, boolean applied, int sizeBytes) {
+    private void scheduleNextFetch(FollowedPartition partition, boolean applied, int sizeBytes) {
         boolean flushing = partition.hosted().followerPosition().flushing();
-        throttle.copied(partition.hosted(), nodeId, sizeBytes);
+        throttle.recordBytes(partition.hosted(), nodeId, sizeBytes);
         if (!applied) {
-            rest(partition, State.RESTING, NOT_LEADING_REST_MS);
-            partitions.tellIfNew(partition);
-        } else if (throttle.holds(partition.hosted(), nodeId)) {
-            holdBack(partition);
+            backOff(partition, State.RESTING, NOT_LEADER_BACKOFF_MS);
+            partitions.enqueueIfChanged(partition);
+        } else if (throttle.isThrottled(partition.hosted(), nodeId)) {
+            delayForThrottle(partition);
         } else if (flushing && sizeBytes < ReplicaFetcher.CHUNK_BYTES / 2) {
-            rest(partition, State.FLUSHING, FLUSH_WAIT_MS);
+            backOff(partition, State.FLUSHING, FLUSH_WAIT_MS);
         } else {
-            partitions.want(partition);
+            partitions.enqueue(partition);
         }
     }
 
-    private void holdBack(FollowedPartition partition) {
-        partition.become(State.HELD);
-        vertx.setTimer(ReplicationThrottle.LOOK_AGAIN_MS, ignored -> {
+    private void delayForThrottle(FollowedPartition partition) {
+        partition.transitionTo(State.HELD);
+        vertx.setTimer(ReplicationThrottle.RECHECK_INTERVAL_MS, ignored -> {
             if (partition.state() != State.HELD) {
                 return;
             }
-            if (throttle.holds(partition.hosted(), nodeId)) {
-                holdBack(partition);
+            if (throttle.isThrottled(partition.hosted(), nodeId)) {
+                delayForThrottle(partition);
             } else {
-                partitions.want(partition);
-                onNews.run();
+                partitions.enqueue(partition);
+                onUpdate.run();
             }
         });
     }
 
-    private void rest(FollowedPartition partition, State how, long restMs) {
-        partition.become(how);
+    private void backOff(FollowedPartition partition, State how, long restMs) {
+        partition.transitionTo(how);
         vertx.setTimer(restMs, ignored -> {
             if (partition.state() == how) {
-                partitions.want(partition);
-                onNews.run();
+                partitions.enqueue(partition);
+                onUpdate.run();
             }
         });
     }

@@ -1,7 +1,6 @@
 package io.millrace.partition.replication;
 
 import io.millrace.common.PartitionId;
-
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.role.FollowerPosition;
 import io.millrace.partition.role.LeaderFetchResult;
@@ -40,7 +39,7 @@ final class FollowedPartition {
     private final PartitionId key;
     private final HostedPartition hosted;
     private State state = State.WANTED;
-    private @Nullable PartitionFetch told;
+    private @Nullable PartitionFetch lastSent;
 
     /** Whether the current failure has been logged, to suppress repeats. */
     private boolean failing;
@@ -62,7 +61,7 @@ final class FollowedPartition {
         return state;
     }
 
-    void become(State next) {
+    void transitionTo(State next) {
         state = next;
     }
 
@@ -70,13 +69,13 @@ final class FollowedPartition {
      * Returns the current position and records it as sent. If it differs from that of the parked fetch, because a new
      * leader epoch started while an acknowledgement was queued, the fetch is parked at the new position.
      */
-    PartitionFetch tell() {
+    PartitionFetch nextFetch() {
         FollowerPosition now = hosted.followerPosition();
-        if (state == State.STANDING && told != null && !now.point().equals(told.point())) {
+        if (state == State.STANDING && lastSent != null && !now.point().equals(lastSent.point())) {
             state = State.WANTED;
         }
         PartitionFetch telling = PartitionFetch.at(key, now, state == State.WANTED);
-        told = telling;
+        lastSent = telling;
         if (state == State.WANTED) {
             state = State.STANDING;
         }
@@ -88,8 +87,8 @@ final class FollowedPartition {
      *
      * @return whether an update should be sent to the leader now
      */
-    boolean hasNews() {
-        PartitionFetch before = told;
+    boolean hasUpdate() {
+        PartitionFetch before = lastSent;
         if (state == State.WANTED) {
             return true;
         }
@@ -110,8 +109,8 @@ final class FollowedPartition {
     }
 
     /** Returns whether a response matches the last position sent, and so must be applied. */
-    boolean awaits(LeaderFetchResult answer) {
-        return state == State.STANDING && told != null && told.point().equals(answer.point());
+    boolean expects(LeaderFetchResult answer) {
+        return state == State.STANDING && lastSent != null && lastSent.point().equals(answer.point());
     }
 
     /** Sets the failure flag, and returns whether it changed. */

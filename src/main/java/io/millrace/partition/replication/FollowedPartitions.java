@@ -1,7 +1,6 @@
 package io.millrace.partition.replication;
 
 import io.millrace.common.PartitionId;
-
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.replication.FollowedPartition.State;
 import java.util.ArrayList;
@@ -21,9 +20,9 @@ final class FollowedPartitions {
     private final Map<PartitionId, FollowedPartition> partitions = new HashMap<>();
 
     /** The partitions whose position must be sent to the leader, in FIFO order. */
-    private final Map<PartitionId, FollowedPartition> untold = new LinkedHashMap<>();
+    private final Map<PartitionId, FollowedPartition> unsent = new LinkedHashMap<>();
 
-    private final List<PartitionId> ended = new ArrayList<>();
+    private final List<PartitionId> removed = new ArrayList<>();
 
     /** Adds a partition, or rechecks the position of one already in the session. */
     void update(PartitionId key, HostedPartition hosted) {
@@ -32,14 +31,14 @@ final class FollowedPartitions {
             known = new FollowedPartition(key, hosted);
             partitions.put(key, known);
         }
-        ended.remove(key);
-        tellIfNew(known);
+        removed.remove(key);
+        enqueueIfChanged(known);
     }
 
     void remove(PartitionId key) {
         if (partitions.remove(key) != null) {
-            untold.remove(key);
-            ended.add(key);
+            unsent.remove(key);
+            removed.add(key);
         }
     }
 
@@ -48,52 +47,52 @@ final class FollowedPartitions {
         return partitions.get(key);
     }
 
-    private boolean holds(FollowedPartition partition) {
+    private boolean contains(FollowedPartition partition) {
         return partitions.get(partition.key()) == partition;
     }
 
     // ---- updates for the leader
 
-    void tellIfNew(FollowedPartition partition) {
-        if (holds(partition) && partition.hasNews()) {
-            untold.put(partition.key(), partition);
+    void enqueueIfChanged(FollowedPartition partition) {
+        if (contains(partition) && partition.hasUpdate()) {
+            unsent.put(partition.key(), partition);
         }
     }
 
-    void want(FollowedPartition partition) {
-        if (holds(partition)) {
-            partition.become(State.WANTED);
-            untold.put(partition.key(), partition);
+    void enqueue(FollowedPartition partition) {
+        if (contains(partition)) {
+            partition.transitionTo(State.WANTED);
+            unsent.put(partition.key(), partition);
         }
     }
 
     /** Queues all positions to be sent again, because the leader has lost the session. */
-    void tellAgain() {
-        ended.clear();
+    void resendAll() {
+        removed.clear();
         for (FollowedPartition partition : partitions.values()) {
             if (partition.state() == State.STANDING) {
-                want(partition);
+                enqueue(partition);
             }
         }
     }
 
-    boolean hasNews() {
-        return !untold.isEmpty() || !ended.isEmpty();
+    boolean hasUpdates() {
+        return !unsent.isEmpty() || !removed.isEmpty();
     }
 
     /** Returns whether any fetch is parked at the leader, which could then respond without a further update. */
-    boolean anyStanding() {
+    boolean anyParked() {
         return partitions.values().stream().anyMatch(partition -> partition.state() == State.STANDING);
     }
 
     /** Dequeues the next updates for the leader: all removed partitions and up to {@code max} positions. */
-    List<PartitionFetch> takeNews(int max) {
-        List<PartitionFetch> fetches = new ArrayList<>(Math.min(untold.size() + ended.size(), max));
-        ended.forEach(key -> fetches.add(PartitionFetch.end(key)));
-        ended.clear();
-        Iterator<FollowedPartition> next = untold.values().iterator();
+    List<PartitionFetch> drainUpdates(int max) {
+        List<PartitionFetch> fetches = new ArrayList<>(Math.min(unsent.size() + removed.size(), max));
+        removed.forEach(key -> fetches.add(PartitionFetch.removal(key)));
+        removed.clear();
+        Iterator<FollowedPartition> next = unsent.values().iterator();
         while (next.hasNext() && fetches.size() < max) {
-            fetches.add(next.next().tell());
+            fetches.add(next.next().nextFetch());
             next.remove();
         }
         return fetches;

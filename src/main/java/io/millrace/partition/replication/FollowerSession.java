@@ -1,8 +1,7 @@
 package io.millrace.partition.replication;
 
-import io.millrace.common.PartitionId;
-
 import io.millrace.common.Clock;
+import io.millrace.common.PartitionId;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.role.LeaderFetchResult;
@@ -34,12 +33,12 @@ final class FollowerSession {
     private static final int WAITING_MAX = 2;
 
     /** How stale a follower's high watermark may get on an idle partition. Scanning all partitions has a cost. */
-    private static final long NEWS_INTERVAL_NANOS = 50_000_000;
+    private static final long OFFSET_UPDATE_NANOS = 50_000_000;
 
     private final ReplicaFetchRequest first;
     private final Vertx vertx;
     private final Context context;
-    private final HostedPartitions directory;
+    private final HostedPartitions hostedPartitions;
     private final BlockingPool coldReads;
     private final Clock clock;
     private final ReplicationThrottle throttle;
@@ -49,63 +48,63 @@ final class FollowerSession {
     private final Map<PartitionId, ParkedReplicaFetch> ready = new LinkedHashMap<>();
 
     /** The fetches that are ready but throttled. */
-    private final Map<PartitionId, ParkedReplicaFetch> held = new LinkedHashMap<>();
+    private final Map<PartitionId, ParkedReplicaFetch> throttledFetches = new LinkedHashMap<>();
 
     /** The fetches for partitions that this broker does not know. */
-    private final List<PartitionFetch> strangers = new ArrayList<>();
+    private final List<PartitionFetch> unknownPartitions = new ArrayList<>();
 
     /** The parked requests, oldest first. */
-    private final Deque<Waiting> waiting = new ArrayDeque<>();
+    private final Deque<ParkedRequest> waiting = new ArrayDeque<>();
 
     private int nextSequence;
-    private long lastNewsNanos;
+    private long lastOffsetUpdateNanos;
 
     /** Whether the next response must be sent immediately with offset updates, because a log start offset changed. */
-    private boolean newsDue;
+    private boolean offsetUpdateDue;
 
     /** A parked request, which is a credit for one response. */
-    private record Waiting(Promise<OutgoingMessage> promise, int maxBytes, long timerId) {}
+    private record ParkedRequest(Promise<OutgoingMessage> promise, int maxBytes, long timerId) {}
 
     FollowerSession(
             ReplicaFetchRequest first,
             Vertx vertx,
             Context context,
-            HostedPartitions directory,
+            HostedPartitions hostedPartitions,
             BlockingPool coldReads,
             Clock clock,
             ReplicationThrottle throttle) {
         this.first = first;
         this.vertx = vertx;
         this.context = context;
-        this.directory = directory;
+        this.hostedPartitions = hostedPartitions;
         this.coldReads = coldReads;
         this.clock = clock;
         this.throttle = throttle;
-        this.lastNewsNanos = clock.nowNanos();
+        this.lastOffsetUpdateNanos = clock.nowNanos();
     }
 
     /**
      * Returns whether a request is the next in this session. If not, a message was lost and the follower starts a new
      * session.
      */
-    boolean continuedBy(ReplicaFetchRequest request) {
+    boolean isNextRequest(ReplicaFetchRequest request) {
         return request.sessionId() == first.sessionId()
                 && request.brokerEpoch() == first.brokerEpoch()
                 && request.sequence() == nextSequence;
     }
 
-    Future<OutgoingMessage> take(ReplicaFetchRequest request) {
+    Future<OutgoingMessage> handle(ReplicaFetchRequest request) {
         nextSequence++;
-        request.fetches().forEach(this::renew);
+        request.fetches().forEach(this::updateFetch);
         Promise<OutgoingMessage> promise = Promise.promise();
         if (request.maxBytes() == 0) {
-            answer(promise, 0);
+            respond(promise, 0);
         } else {
             park(promise, request);
         }
         serve();
         while (waiting.size() > WAITING_MAX) {
-            sendHome(waiting.getFirst());
+            completeRequest(waiting.getFirst());
         }
         return promise.future();
     }
@@ -116,14 +115,14 @@ final class FollowerSession {
                 timer -> waiting.stream()
                         .filter(expired -> expired.timerId() == timer)
                         .findFirst()
-                        .ifPresent(this::sendHome));
-        waiting.addLast(new Waiting(promise, request.maxBytes(), timerId));
+                        .ifPresent(this::completeRequest));
+        waiting.addLast(new ParkedRequest(promise, request.maxBytes(), timerId));
     }
 
     /** Completes parked requests while there is something to send. */
     private void serve() {
-        while (!waiting.isEmpty() && (nextReady().isPresent() || newsDue || !strangers.isEmpty())) {
-            sendHome(waiting.getFirst());
+        while (!waiting.isEmpty() && (nextReady().isPresent() || offsetUpdateDue || !unknownPartitions.isEmpty())) {
+            completeRequest(waiting.getFirst());
         }
     }
 
@@ -137,11 +136,11 @@ final class FollowerSession {
             ParkedReplicaFetch next = ready.values().iterator().next();
             PartitionSnapshot snapshot = next.hosted().snapshot();
             // Cheap checks first: the divergence check needs a lookup, which is repeated for the response.
-            if (!next.hasRecords(snapshot) && next.counted() && agrees(next, snapshot)) {
+            if (!next.hasRecords(snapshot) && next.ackRecorded() && agrees(next, snapshot)) {
                 ready.remove(next.fetch().key());
                 waitOrServe(next, snapshot);
-            } else if (throttle.holds(next.hosted(), first.followerId()) && agrees(next, snapshot)) {
-                hold(next);
+            } else if (throttle.isThrottled(next.hosted(), first.followerId()) && agrees(next, snapshot)) {
+                deferThrottled(next);
             } else {
                 return Optional.of(next);
             }
@@ -150,15 +149,15 @@ final class FollowerSession {
     }
 
     private static boolean agrees(ParkedReplicaFetch fetch, PartitionSnapshot snapshot) {
-        return fetch.objection(fetch.fetch(), snapshot).isEmpty();
+        return fetch.errorResponse(fetch.fetch(), snapshot).isEmpty();
     }
 
-    private void hold(ParkedReplicaFetch next) {
+    private void deferThrottled(ParkedReplicaFetch next) {
         ready.remove(next.fetch().key());
-        if (held.isEmpty()) {
-            vertx.setTimer(ReplicationThrottle.LOOK_AGAIN_MS, ignored -> lookAgain());
+        if (throttledFetches.isEmpty()) {
+            vertx.setTimer(ReplicationThrottle.RECHECK_INTERVAL_MS, ignored -> recheckThrottled());
         }
-        held.put(next.fetch().key(), next);
+        throttledFetches.put(next.fetch().key(), next);
     }
 
     /**
@@ -166,65 +165,65 @@ final class FollowerSession {
      * the follower.
      */
     private void waitOrServe(ParkedReplicaFetch fetch, PartitionSnapshot seen) {
-        newsDue |= fetch.hasUrgentNews(seen);
+        offsetUpdateDue |= fetch.hasLogStartUpdate(seen);
         if (!fetch.await(seen)) {
             ready.put(fetch.fetch().key(), fetch);
         }
     }
 
-    private void lookAgain() {
-        ready.putAll(held);
-        held.clear();
+    private void recheckThrottled() {
+        ready.putAll(throttledFetches);
+        throttledFetches.clear();
         serve();
     }
 
     /** Completes a parked request with whatever is available. */
-    private void sendHome(Waiting home) {
+    private void completeRequest(ParkedRequest home) {
         waiting.remove(home);
         vertx.cancelTimer(home.timerId());
-        answer(home.promise(), home.maxBytes());
+        respond(home.promise(), home.maxBytes());
     }
 
     // ---- parked fetches
 
-    private void renew(PartitionFetch fetch) {
+    private void updateFetch(PartitionFetch fetch) {
         ParkedReplicaFetch known = fetches.get(fetch.key());
         Optional<HostedPartition> hosted =
-                directory.find(fetch.key().topicId(), fetch.key().partition());
+                hostedPartitions.find(fetch.key().topicId(), fetch.key().partition());
         if (known != null && (hosted.isEmpty() || hosted.get() != known.hosted() || !fetch.following())) {
-            forget(known);
+            removeFetch(known);
             known = null;
         }
         if (!fetch.following()) {
             return;
         }
         if (hosted.isEmpty()) {
-            strangers.add(fetch);
+            unknownPartitions.add(fetch);
             return;
         }
         if (known == null) {
             known = new ParkedReplicaFetch(hosted.get(), fetch, context, this::onReady);
             fetches.put(fetch.key(), known);
         }
-        boolean standing = known.renew(fetch);
-        place(known, fetch, standing);
+        boolean standing = known.update(fetch);
+        processFetch(known, fetch, standing);
     }
 
-    private void forget(ParkedReplicaFetch fetch) {
-        fetch.leave();
+    private void removeFetch(ParkedReplicaFetch fetch) {
+        fetch.unpark();
         fetches.remove(fetch.fetch().key());
         ready.remove(fetch.fetch().key());
-        held.remove(fetch.fetch().key());
+        throttledFetches.remove(fetch.fetch().key());
     }
 
     /**
      * Records the follower's acknowledgement if its log does not diverge, and checks whether there is anything to
      * return.
      */
-    private void place(ParkedReplicaFetch standing, PartitionFetch told, boolean waits) {
+    private void processFetch(ParkedReplicaFetch standing, PartitionFetch told, boolean waits) {
         PartitionSnapshot snapshot = standing.hosted().snapshot();
-        boolean agrees = standing.objection(told, snapshot).isEmpty();
-        standing.counted(agrees);
+        boolean agrees = standing.errorResponse(told, snapshot).isEmpty();
+        standing.ackRecorded(agrees);
         if (agrees) {
             standing.hosted()
                     .onFollowerFetch(
@@ -245,7 +244,7 @@ final class FollowerSession {
     }
 
     private void onReady(ParkedReplicaFetch fetch) {
-        if (fetches.get(fetch.fetch().key()) == fetch && fetch.standing()) {
+        if (fetches.get(fetch.fetch().key()) == fetch && fetch.awaitingResponse()) {
             ready.put(fetch.fetch().key(), fetch);
             serve();
         }
@@ -254,23 +253,23 @@ final class FollowerSession {
     // ---- responses
 
     /** Responds with the ready fetches, and periodically with high watermark and log start offset updates. */
-    private void answer(Promise<OutgoingMessage> promise, int maxBytes) {
+    private void respond(Promise<OutgoingMessage> promise, int maxBytes) {
         ReplicaResponseBuilder reply = new ReplicaResponseBuilder(maxBytes);
-        strangers.forEach(reply::notLeading);
-        strangers.clear();
+        unknownPartitions.forEach(reply::addNotLeader);
+        unknownPartitions.clear();
         Optional<ParkedReplicaFetch> next = nextReady();
-        while (next.isPresent() && reply.hasRoom() && add(reply, next.get())) {
+        while (next.isPresent() && reply.hasCapacity() && add(reply, next.get())) {
             ParkedReplicaFetch served = next.get();
             ready.remove(served.fetch().key());
-            served.answered();
-            served.leave();
+            served.markCompleted();
+            served.unpark();
             next = nextReady();
         }
         long nowNanos = clock.nowNanos();
-        if (newsDue || nowNanos - lastNewsNanos >= NEWS_INTERVAL_NANOS) {
-            newsDue = false;
-            lastNewsNanos = nowNanos;
-            addNews(reply);
+        if (offsetUpdateDue || nowNanos - lastOffsetUpdateNanos >= OFFSET_UPDATE_NANOS) {
+            offsetUpdateDue = false;
+            lastOffsetUpdateNanos = nowNanos;
+            addOffsetUpdates(reply);
         }
         Future<OutgoingMessage> written =
                 reply.isCold() ? coldReads.run(reply::encode) : Future.succeededFuture(reply.encode());
@@ -280,39 +279,39 @@ final class FollowerSession {
     /** Adds the response for one fetch. Returns false if it does not fit. */
     private boolean add(ReplicaResponseBuilder reply, ParkedReplicaFetch fetch) {
         PartitionSnapshot snapshot = fetch.hosted().snapshot();
-        Optional<Optional<LeaderFetchResult>> objection = fetch.objection(fetch.fetch(), snapshot);
+        Optional<Optional<LeaderFetchResult>> objection = fetch.errorResponse(fetch.fetch(), snapshot);
         if (objection.isPresent()) {
-            reply.say(fetch.fetch(), objection.get());
+            reply.addResult(fetch.fetch(), objection.get());
             return true;
         }
         if (!fetch.hasRecords(snapshot)) {
-            reply.notLeading(
+            reply.addNotLeader(
                     fetch.fetch()); // It was not the leader when the fetch arrived; the follower resends its position.
             return true;
         }
-        fetch.told(snapshot);
+        fetch.markSent(snapshot);
         int before = reply.sizeBytes();
-        boolean fits = reply.read(fetch.hosted(), fetch.fetch(), snapshot);
-        throttle.copied(fetch.hosted(), first.followerId(), reply.sizeBytes() - before);
+        boolean fits = reply.addRecords(fetch.hosted(), fetch.fetch(), snapshot);
+        throttle.recordBytes(fetch.hosted(), first.followerId(), reply.sizeBytes() - before);
         return fits;
     }
 
-    private void addNews(ReplicaResponseBuilder reply) {
+    private void addOffsetUpdates(ReplicaResponseBuilder reply) {
         for (ParkedReplicaFetch fetch : fetches.values()) {
             PartitionSnapshot snapshot = fetch.hosted().snapshot();
-            if (fetch.hasNews(snapshot)) {
-                reply.news(fetch.hosted(), fetch.fetch(), snapshot);
-                fetch.told(snapshot);
+            if (fetch.hasOffsetUpdate(snapshot)) {
+                reply.addOffsetUpdate(fetch.hosted(), fetch.fetch(), snapshot);
+                fetch.markSent(snapshot);
             }
         }
     }
 
     /** Closes the session and completes parked requests with empty responses. */
     void close() {
-        List.copyOf(fetches.values()).forEach(this::forget);
-        strangers.clear();
+        List.copyOf(fetches.values()).forEach(this::removeFetch);
+        unknownPartitions.clear();
         while (!waiting.isEmpty()) {
-            sendHome(waiting.getFirst());
+            completeRequest(waiting.getFirst());
         }
     }
 }

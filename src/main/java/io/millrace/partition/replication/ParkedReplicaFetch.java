@@ -26,19 +26,19 @@ final class ParkedReplicaFetch implements FetchWaiter {
     private volatile PartitionFetch fetch;
 
     /** The high watermark last sent to the follower. */
-    private long toldHighWatermark;
+    private long sentHighWatermark;
 
     /**
      * The log start offset last sent to the follower. No update is needed while nothing has been deleted from the log's
      * start.
      */
-    private long toldLogStart;
+    private long sentLogStart;
 
     /** Whether the follower is waiting for more than an offset update. */
-    private boolean standing;
+    private boolean awaitingResponse;
 
     /** Whether the leader has recorded the follower's latest acknowledgement. */
-    private boolean counted;
+    private boolean ackRecorded;
 
     ParkedReplicaFetch(
             HostedPartition hosted, PartitionFetch fetch, Context context, Consumer<ParkedReplicaFetch> onReady) {
@@ -56,34 +56,34 @@ final class ParkedReplicaFetch implements FetchWaiter {
         return fetch;
     }
 
-    boolean standing() {
-        return standing;
+    boolean awaitingResponse() {
+        return awaitingResponse;
     }
 
-    boolean counted() {
-        return counted;
+    boolean ackRecorded() {
+        return ackRecorded;
     }
 
-    void counted(boolean now) {
-        counted = now;
+    void ackRecorded(boolean now) {
+        ackRecorded = now;
     }
 
     /** Updates the follower's position, and returns whether it is waiting for a response. */
-    boolean renew(PartitionFetch next) {
-        toldHighWatermark = next.highWatermark();
-        if (next.logStart() != PartitionFetch.NOT_SAID) {
-            toldLogStart = next.logStart(); // Resent until the follower has persisted it.
+    boolean update(PartitionFetch next) {
+        sentHighWatermark = next.highWatermark();
+        if (next.logStart() != PartitionFetch.NOT_REPORTED) {
+            sentLogStart = next.logStart(); // Resent until the follower has persisted it.
         }
-        if (next.wanted()) {
+        if (next.wantsRecords()) {
             fetch = next;
-            standing = true;
+            awaitingResponse = true;
         }
-        return standing;
+        return awaitingResponse;
     }
 
     /** Marks the fetch as completed. The follower renews it after applying the response. */
-    void answered() {
-        standing = false;
+    void markCompleted() {
+        awaitingResponse = false;
     }
 
     // ---- choosing the response
@@ -95,8 +95,8 @@ final class ParkedReplicaFetch implements FetchWaiter {
      * @param asked the follower's position
      * @param snapshot the partition's current state
      */
-    Optional<Optional<LeaderFetchResult>> objection(PartitionFetch asked, PartitionSnapshot snapshot) {
-        if (snapshot.closed().isPresent() || snapshot.leaderEpoch() != asked.leaderEpoch()) {
+    Optional<Optional<LeaderFetchResult>> errorResponse(PartitionFetch asked, PartitionSnapshot snapshot) {
+        if (snapshot.clientError().isPresent() || snapshot.leaderEpoch() != asked.leaderEpoch()) {
             return Optional.of(Optional.empty());
         }
         if (asked.point().lastFetchedEpoch() >= 0) {
@@ -126,25 +126,25 @@ final class ParkedReplicaFetch implements FetchWaiter {
     }
 
     /** Returns whether the high watermark or log start offset has advanced since it was last sent. */
-    boolean hasNews(PartitionSnapshot snapshot) {
-        return standing
+    boolean hasOffsetUpdate(PartitionSnapshot snapshot) {
+        return awaitingResponse
                 && snapshot.leaderEpoch() == fetch.leaderEpoch()
-                && (Math.min(snapshot.highWatermark().offset(), fetch.fetchOffset()) > toldHighWatermark
-                        || snapshot.logStartOffset() > toldLogStart)
-                && objection(fetch, snapshot).isEmpty();
+                && (Math.min(snapshot.highWatermark().offset(), fetch.fetchOffset()) > sentHighWatermark
+                        || snapshot.logStartOffset() > sentLogStart)
+                && errorResponse(fetch, snapshot).isEmpty();
     }
 
     /**
      * Returns whether the log start offset has advanced. A request may be waiting on that update, so it must not wait
      * for records.
      */
-    boolean hasUrgentNews(PartitionSnapshot snapshot) {
-        return snapshot.logStartOffset() > toldLogStart && hasNews(snapshot);
+    boolean hasLogStartUpdate(PartitionSnapshot snapshot) {
+        return snapshot.logStartOffset() > sentLogStart && hasOffsetUpdate(snapshot);
     }
 
-    void told(PartitionSnapshot snapshot) {
-        toldHighWatermark = Math.max(toldHighWatermark, snapshot.highWatermark().offset());
-        toldLogStart = Math.max(toldLogStart, snapshot.logStartOffset());
+    void markSent(PartitionSnapshot snapshot) {
+        sentHighWatermark = Math.max(sentHighWatermark, snapshot.highWatermark().offset());
+        sentLogStart = Math.max(sentLogStart, snapshot.logStartOffset());
     }
 
     // ---- waiting
@@ -158,25 +158,25 @@ final class ParkedReplicaFetch implements FetchWaiter {
      */
     boolean await(PartitionSnapshot seen) {
         waiting.set(true);
-        hosted.fetches().park(this);
+        hosted.pendingFetches().park(this);
         PartitionSnapshot now = hosted.snapshot();
-        boolean servedOtherwise = now.closed().isPresent() || now.leaderEpoch() != seen.leaderEpoch();
-        return !(servedOtherwise ? disturbed() : advanced(seen, now));
+        boolean servedOtherwise = now.clientError().isPresent() || now.leaderEpoch() != seen.leaderEpoch();
+        return !(servedOtherwise ? onStateChanged() : onAdvanced(seen, now));
     }
 
-    void leave() {
+    void unpark() {
         waiting.set(false);
-        hosted.fetches().unpark(this);
+        hosted.pendingFetches().unpark(this);
     }
 
     @Override
-    public boolean advanced(PartitionSnapshot before, PartitionSnapshot after) {
+    public boolean onAdvanced(PartitionSnapshot before, PartitionSnapshot after) {
         return (after.logEnd().offset() > fetch.fetchOffset() || after.logStartOffset() > before.logStartOffset())
                 && waiting.compareAndSet(true, false);
     }
 
     @Override
-    public boolean disturbed() {
+    public boolean onStateChanged() {
         return waiting.compareAndSet(true, false);
     }
 

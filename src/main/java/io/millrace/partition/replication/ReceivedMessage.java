@@ -11,17 +11,17 @@ import java.nio.ByteBuffer;
  */
 public final class ReceivedMessage {
     private final ByteBuffer bytes;
-    private final Runnable giveBack;
-    private int holders = 1;
+    private final Runnable onRelease;
+    private int refCount = 1;
 
     /**
      * Wraps a newly received message.
      *
-     * @param giveBack called once, when the last reference to {@code bytes} is released
+     * @param onRelease called once, when the last reference to {@code bytes} is released
      */
-    public ReceivedMessage(ByteBuffer bytes, Runnable giveBack) {
+    public ReceivedMessage(ByteBuffer bytes, Runnable onRelease) {
         this.bytes = bytes;
-        this.giveBack = giveBack;
+        this.onRelease = onRelease;
     }
 
     public ByteBuffer bytes() {
@@ -29,17 +29,17 @@ public final class ReceivedMessage {
     }
 
     /** Increments the reference count. */
-    void hold() {
-        Invariants.check(holders > 0, "the message was already released");
-        holders++;
+    void retain() {
+        Invariants.check(refCount > 0, "the message was already released");
+        refCount++;
     }
 
     /** Decrements the reference count. */
     public void release() {
-        Invariants.check(holders > 0, "the message was already released");
-        holders--;
-        if (holders == 0) {
-            giveBack.run();
+        Invariants.check(refCount > 0, "the message was already released");
+        refCount--;
+        if (refCount == 0) {
+            onRelease.run();
         }
     }
 }

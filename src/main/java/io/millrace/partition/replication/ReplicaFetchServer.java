@@ -3,8 +3,8 @@ package io.millrace.partition.replication;
 import io.millrace.common.Clock;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.PartitionVerticles;
+import io.millrace.partition.replication.ReplicaMessages.MalformedMessageException;
 import io.millrace.partition.waiting.BlockingPool;
-import io.millrace.partition.replication.ReplicaMessages.UnreadableMessage;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -25,7 +25,7 @@ public final class ReplicaFetchServer {
 
     private final Vertx vertx;
     private final Clock clock;
-    private final HostedPartitions directory;
+    private final HostedPartitions hostedPartitions;
     private final PartitionVerticles verticles;
     private final ReplicaTransport transport;
     private final BlockingPool coldReads;
@@ -38,14 +38,14 @@ public final class ReplicaFetchServer {
             Vertx vertx,
             Context context,
             Clock clock,
-            HostedPartitions directory,
+            HostedPartitions hostedPartitions,
             PartitionVerticles verticles,
             ReplicaTransport transport,
             BlockingPool coldReads,
             ReplicationThrottle throttle) {
         this.vertx = vertx;
         this.clock = clock;
-        this.directory = directory;
+        this.hostedPartitions = hostedPartitions;
         this.verticles = verticles;
         this.transport = transport;
         this.coldReads = coldReads;
@@ -69,14 +69,14 @@ public final class ReplicaFetchServer {
     /**
      * Closes the session of a broker that left the cluster, and lets leaders stop waiting for it as early as possible.
      */
-    public void memberLost(int nodeId) {
+    public void onBrokerLost(int nodeId) {
         context.runOnContext(ignored -> {
             FollowerSession session = sessions.remove(nodeId);
             if (session != null) {
                 log.info("Closing the fetch session of broker {}, which left the cluster", nodeId);
                 session.close();
             }
-            directory.all().forEach(hosted -> hosted.onFollowerLost(nodeId));
+            hostedPartitions.all().forEach(hosted -> hosted.onFollowerLost(nodeId));
         });
     }
 
@@ -91,7 +91,7 @@ public final class ReplicaFetchServer {
             Future<OutgoingMessage> reply = session(request);
             verticles.wakeOwners();
             return reply;
-        } catch (UnreadableMessage unreadable) {
+        } catch (MalformedMessageException unreadable) {
             log.warn("Rejected a replica fetch request: {}", unreadable.getMessage());
             return Future.failedFuture(unreadable);
         }
@@ -99,7 +99,7 @@ public final class ReplicaFetchServer {
 
     private Future<OutgoingMessage> session(ReplicaFetchRequest request) {
         FollowerSession session = sessions.get(request.followerId());
-        if (session == null || !session.continuedBy(request)) {
+        if (session == null || !session.isNextRequest(request)) {
             if (request.sequence() != 0) {
                 return Future.succeededFuture(OutgoingMessage.of(ReplicaMessages.unknownSession()));
             }
@@ -107,9 +107,9 @@ public final class ReplicaFetchServer {
                 session.close();
             }
             log.info("Broker {} started a fetch session", request.followerId());
-            session = new FollowerSession(request, vertx, context, directory, coldReads, clock, throttle);
+            session = new FollowerSession(request, vertx, context, hostedPartitions, coldReads, clock, throttle);
             sessions.put(request.followerId(), session);
         }
-        return session.take(request);
+        return session.handle(request);
     }
 }

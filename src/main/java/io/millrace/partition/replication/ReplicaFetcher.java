@@ -1,7 +1,6 @@
 package io.millrace.partition.replication;
 
 import io.millrace.common.PartitionId;
-
 import io.millrace.partition.HostedPartition;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
@@ -32,7 +31,7 @@ final class ReplicaFetcher {
     private static final int MAX_WAIT_MS = 250;
 
     /** How long after its response was due a request is considered lost. */
-    private static final long LOST_AFTER_MS = 2_000;
+    private static final long RESPONSE_GRACE_MS = 2_000;
 
     private static final long RESTART_MS = 100;
 
@@ -43,11 +42,11 @@ final class ReplicaFetcher {
     private final ReplicaTransport transport;
     private final Runnable wakeOwners;
     private final FollowedPartitions partitions = new FollowedPartitions();
-    private final FetchResponseDispatcher answers;
+    private final FetchResponseDispatcher dispatcher;
 
     private long sessionId;
     private int sequence;
-    private int underWay;
+    private int inFlight;
     private boolean restarting;
     private boolean failing;
     private boolean closed;
@@ -69,15 +68,16 @@ final class ReplicaFetcher {
         this.transport = transport;
         this.wakeOwners = wakeOwners;
         this.sessionId = firstSessionId;
-        this.answers = new FetchResponseDispatcher(leaderId, nodeId, vertx, context, partitions, throttle, this::pump);
+        this.dispatcher = new FetchResponseDispatcher(
+                leaderId, nodeId, vertx, context, partitions, throttle, this::maybeSendRequests);
     }
 
-    /** Adds a partition, or rechecks the position of one already in the session. Call {@link #pump} afterwards. */
+    /** Adds a partition, or rechecks the position of one already in the session. Call {@link #maybeSendRequests} afterwards. */
     void update(PartitionId key, HostedPartition hosted) {
         partitions.update(key, hosted);
     }
 
-    /** Removes a partition. Call {@link #pump} afterwards. */
+    /** Removes a partition. Call {@link #maybeSendRequests} afterwards. */
     void remove(PartitionId key) {
         partitions.remove(key);
     }
@@ -85,18 +85,18 @@ final class ReplicaFetcher {
     // ---- requests
 
     /** Sends any requests that are due. */
-    void pump() {
-        while (!closed && !restarting && underWay < REQUESTS_MAX && (partitions.hasNews() || mayWait())) {
+    void maybeSendRequests() {
+        while (!closed && !restarting && inFlight < REQUESTS_MAX && (partitions.hasUpdates() || mayWait())) {
             send();
         }
     }
 
     private boolean mayWait() {
-        return underWay == 0 && hasRoom() && partitions.anyStanding();
+        return inFlight == 0 && hasCapacity() && partitions.anyParked();
     }
 
-    private boolean hasRoom() {
-        return answers.unappliedBytes() + (underWay + 1) * CHUNK_BYTES <= BYTES_MAX;
+    private boolean hasCapacity() {
+        return dispatcher.unappliedBytes() + (inFlight + 1) * CHUNK_BYTES <= BYTES_MAX;
     }
 
     private void send() {
@@ -105,26 +105,26 @@ final class ReplicaFetcher {
                 brokerEpoch.getAsLong(),
                 sessionId,
                 sequence++,
-                hasRoom() ? CHUNK_BYTES : 0,
+                hasCapacity() ? CHUNK_BYTES : 0,
                 MAX_WAIT_MS,
-                partitions.takeNews(FETCHES_PER_REQUEST_MAX));
+                partitions.drainUpdates(FETCHES_PER_REQUEST_MAX));
         long ofSession = sessionId;
-        underWay++;
+        inFlight++;
         transport
-                .request(leaderId, ReplicaMessages.encode(request), MAX_WAIT_MS + LOST_AFTER_MS)
-                .onComplete(reply -> onReply(ofSession, reply));
+                .request(leaderId, ReplicaMessages.encode(request), MAX_WAIT_MS + RESPONSE_GRACE_MS)
+                .onComplete(reply -> onResponse(ofSession, reply));
     }
 
     // ---- responses
 
-    private void onReply(long ofSession, AsyncResult<ReceivedMessage> reply) {
+    private void onResponse(long ofSession, AsyncResult<ReceivedMessage> reply) {
         boolean givenUp = closed || ofSession != sessionId;
         if (!givenUp) {
-            underWay--;
+            inFlight--;
         }
         if (reply.succeeded()) {
             if (!givenUp) {
-                take(reply.result());
+                handleResponse(reply.result());
             }
             reply.result().release();
         } else if (!givenUp) {
@@ -132,25 +132,25 @@ final class ReplicaFetcher {
         }
     }
 
-    private void take(ReceivedMessage message) {
+    private void handleResponse(ReceivedMessage message) {
         try {
-            Optional<List<PartitionFetchResponse>> said = ReplicaMessages.decodeReply(message.bytes());
+            Optional<List<PartitionFetchResponse>> said = ReplicaMessages.decodeResponse(message.bytes());
             if (said.isEmpty()) {
                 restart("the leader does not recognize the session");
                 return;
             }
-            works();
-            said.get().forEach(answer -> answers.apply(answer, message));
+            onSuccess();
+            said.get().forEach(answer -> dispatcher.apply(answer, message));
             wakeOwners.run();
-            pump();
-        } catch (ReplicaMessages.UnreadableMessage unreadable) {
+            maybeSendRequests();
+        } catch (ReplicaMessages.MalformedMessageException unreadable) {
             restart(String.valueOf(unreadable.getMessage()));
         }
     }
 
     // ---- the session
 
-    private void works() {
+    private void onSuccess() {
         if (failing) {
             failing = false;
             log.info("Broker {} is responding to fetch requests again", leaderId);
@@ -165,19 +165,19 @@ final class ReplicaFetcher {
         }
         sessionId++;
         sequence = 0;
-        underWay = 0;
-        partitions.tellAgain();
+        inFlight = 0;
+        partitions.resendAll();
         if (!restarting) {
             restarting = true;
             vertx.setTimer(RESTART_MS, ignored -> {
                 restarting = false;
-                pump();
+                maybeSendRequests();
             });
         }
     }
 
     /** Stops waiting for responses because the leader's broker left the cluster. */
-    void lost() {
+    void onLeaderLost() {
         restart("broker " + leaderId + " left the cluster");
         transport.disconnect(leaderId);
     }

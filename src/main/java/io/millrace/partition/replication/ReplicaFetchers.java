@@ -1,8 +1,7 @@
 package io.millrace.partition.replication;
 
-import io.millrace.common.PartitionId;
-
 import io.millrace.common.Clock;
+import io.millrace.common.PartitionId;
 import io.millrace.partition.FollowerListener;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.role.FollowerPosition;
@@ -36,7 +35,7 @@ public final class ReplicaFetchers implements FollowerListener {
     private final ReplicationThrottle throttle;
     private final Context context;
 
-    private final Set<HostedPartition> moved = ConcurrentHashMap.newKeySet();
+    private final Set<HostedPartition> onPositionChanged = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final Map<Integer, ReplicaFetcher> fetchers = new HashMap<>();
     private final Map<PartitionId, Assignment> assignments = new HashMap<>();
@@ -71,24 +70,24 @@ public final class ReplicaFetchers implements FollowerListener {
     }
 
     @Override
-    public void moved(HostedPartition partition) {
-        moved.add(partition);
+    public void onPositionChanged(HostedPartition partition) {
+        onPositionChanged.add(partition);
         if (scheduled.compareAndSet(false, true)) {
-            context.runOnContext(ignored -> look());
+            context.runOnContext(ignored -> processChanges());
         }
     }
 
-    private void look() {
+    private void processChanges() {
         scheduled.set(false);
         if (stopped) {
             return;
         }
         Set<ReplicaFetcher> touched = new LinkedHashSet<>();
-        for (HostedPartition partition : List.copyOf(moved)) {
-            moved.remove(partition);
+        for (HostedPartition partition : List.copyOf(onPositionChanged)) {
+            onPositionChanged.remove(partition);
             assign(partition, touched);
         }
-        touched.forEach(ReplicaFetcher::pump);
+        touched.forEach(ReplicaFetcher::maybeSendRequests);
     }
 
     private void assign(HostedPartition partition, Set<ReplicaFetcher> touched) {
@@ -98,36 +97,36 @@ public final class ReplicaFetchers implements FollowerListener {
         Assignment before = assignments.get(key);
         if (!position.following()) {
             if (before != null && before.hosted() == partition) {
-                leave(key, before, touched);
+                unassign(key, before, touched);
             }
             return;
         }
-        ReplicaFetcher fetcher = fetchers.computeIfAbsent(position.leader(), this::fetcherFrom);
+        ReplicaFetcher fetcher = fetchers.computeIfAbsent(position.leader(), this::fetcherFor);
         if (before != null && before.fetcher() != fetcher) {
-            leave(key, before, touched);
+            unassign(key, before, touched);
         }
         assignments.put(key, new Assignment(partition, fetcher));
         fetcher.update(key, partition);
         touched.add(fetcher);
     }
 
-    private void leave(PartitionId key, Assignment before, Set<ReplicaFetcher> touched) {
+    private void unassign(PartitionId key, Assignment before, Set<ReplicaFetcher> touched) {
         assignments.remove(key);
         before.fetcher().remove(key);
         touched.add(before.fetcher());
     }
 
-    private ReplicaFetcher fetcherFrom(int leaderId) {
+    private ReplicaFetcher fetcherFor(int leaderId) {
         return new ReplicaFetcher(
                 leaderId, nodeId, brokerEpoch, vertx, context, transport, wakeOwners, throttle, clock.nowNanos());
     }
 
     /** Abandons the in-flight requests to a broker that left the cluster. */
-    public void memberLost(int lostNodeId) {
+    public void onBrokerLost(int lostNodeId) {
         context.runOnContext(ignored -> {
             @Nullable ReplicaFetcher fetcher = fetchers.get(lostNodeId);
             if (fetcher != null) {
-                fetcher.lost();
+                fetcher.onLeaderLost();
             }
         });
     }

@@ -1,10 +1,9 @@
 package io.millrace.partition.replication;
 
 import io.millrace.common.PartitionId;
-
 import io.millrace.common.TopicId;
-import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.partition.replica.FetchPoint;
+import io.millrace.partition.role.LeaderFetchResult;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -31,15 +30,15 @@ import java.util.Optional;
 final class ReplicaMessages {
     static final byte VERSION = 1;
 
-    static final int REPLY_HEAD_BYTES = 6;
+    static final int RESPONSE_HEADER_BYTES = 6;
 
     /** The size of one partition's entry in a response, excluding records. */
-    static final int ANSWER_BYTES = 37 + 20 + 8;
+    static final int PARTITION_ENTRY_BYTES = 37 + 20 + 8;
 
-    private static final int LEAST_ANSWER_BYTES = 37;
-    private static final int HELD_BYTES = 8;
+    private static final int MIN_PARTITION_ENTRY_BYTES = 37;
+    private static final int REPLICATED_OFFSET_BYTES = 8;
 
-    private static final int REQUEST_HEAD_BYTES = 37;
+    private static final int REQUEST_HEADER_BYTES = 37;
     private static final int FETCH_BYTES = 53;
     private static final int LOG_START_BYTES = 8;
 
@@ -49,13 +48,13 @@ final class ReplicaMessages {
     private static final byte RECORDS = 0;
     private static final byte DIVERGING = 1;
     private static final byte OUT_OF_RANGE = 2;
-    private static final byte NOT_LEADING = 3;
+    private static final byte NOT_LEADER = 3;
 
     private ReplicaMessages() {}
 
     /** Thrown for a message that is corrupt or has an unsupported version. */
-    static final class UnreadableMessage extends Exception {
-        UnreadableMessage(String message) {
+    static final class MalformedMessageException extends Exception {
+        MalformedMessageException(String message) {
             super(message);
         }
     }
@@ -63,7 +62,7 @@ final class ReplicaMessages {
     // ---- requests
 
     static ByteBuffer encode(ReplicaFetchRequest request) {
-        ByteBuffer out = ByteBuffer.allocate(REQUEST_HEAD_BYTES
+        ByteBuffer out = ByteBuffer.allocate(REQUEST_HEADER_BYTES
                 + (FETCH_BYTES + LOG_START_BYTES) * request.fetches().size());
         out.put(VERSION).putInt(request.followerId()).putLong(request.brokerEpoch());
         out.putLong(request.sessionId()).putInt(request.sequence());
@@ -73,7 +72,7 @@ final class ReplicaMessages {
             putKey(out, fetch.key());
             putPoint(out, fetch.point());
             out.putLong(fetch.acknowledgedEnd()).putLong(fetch.highWatermark());
-            out.put((byte) (fetch.wanted() ? 1 : 0));
+            out.put((byte) (fetch.wantsRecords() ? 1 : 0));
         }
         for (PartitionFetch fetch : request.fetches()) {
             out.putLong(fetch.logStart());
@@ -81,7 +80,7 @@ final class ReplicaMessages {
         return out.flip();
     }
 
-    static ReplicaFetchRequest decodeRequest(ByteBuffer in) throws UnreadableMessage {
+    static ReplicaFetchRequest decodeRequest(ByteBuffer in) throws MalformedMessageException {
         try {
             checkVersion(in);
             int followerId = in.getInt();
@@ -95,20 +94,20 @@ final class ReplicaMessages {
             int logStarts = in.position() + FETCH_BYTES * count;
             boolean said = in.limit() - logStarts >= LOG_START_BYTES * count;
             for (int i = 0; i < count; i++) {
-                long logStart = said ? in.getLong(logStarts + LOG_START_BYTES * i) : PartitionFetch.NOT_SAID;
+                long logStart = said ? in.getLong(logStarts + LOG_START_BYTES * i) : PartitionFetch.NOT_REPORTED;
                 fetches.add(
                         new PartitionFetch(key(in), point(in), in.getLong(), in.getLong(), logStart, in.get() != 0));
             }
             return new ReplicaFetchRequest(followerId, brokerEpoch, sessionId, sequence, maxBytes, maxWaitMs, fetches);
         } catch (BufferUnderflowException cut) {
-            throw new UnreadableMessage("a replica fetch request is truncated");
+            throw new MalformedMessageException("a replica fetch request is truncated");
         }
     }
 
     // ---- responses
 
     static ByteBuffer unknownSession() {
-        return ByteBuffer.allocate(REPLY_HEAD_BYTES)
+        return ByteBuffer.allocate(RESPONSE_HEADER_BYTES)
                 .put(VERSION)
                 .put(UNKNOWN_SESSION)
                 .putInt(0)
@@ -116,10 +115,10 @@ final class ReplicaMessages {
     }
 
     /**
-     * Starts a response. Write to it with {@link #putRecords}, {@link #put} and then {@link #putHeldByAll}, and end it
+     * Starts a response. Write to it with {@link #putRecords}, {@link #put} and then {@link #putFullyReplicatedOffset}, and end it
      * with {@link #finish}.
      */
-    static ByteBuffer beginReply(int capacity) {
+    static ByteBuffer beginResponse(int capacity) {
         return ByteBuffer.allocate(capacity).put(VERSION).put(OK).putInt(0);
     }
 
@@ -131,32 +130,32 @@ final class ReplicaMessages {
      * Writes the offset that all replicas of a partition have reached. Call once per partition, in order, after the
      * last partition entry.
      */
-    static void putHeldByAll(ByteBuffer reply, long offset) {
+    static void putFullyReplicatedOffset(ByteBuffer reply, long offset) {
         reply.putLong(offset);
     }
 
     /** Writes the header of a partition entry with records. The caller appends {@code length} bytes after it. */
     static void putRecords(ByteBuffer out, PartitionFetch fetch, long highWatermark, long logStart, int length) {
-        putAnswer(out, fetch, RECORDS);
+        putEntryHeader(out, fetch, RECORDS);
         out.putLong(highWatermark).putLong(logStart).putInt(length);
     }
 
-    static void put(ByteBuffer out, PartitionFetch fetch, Optional<LeaderFetchResult> answer) {
-        if (answer.isEmpty()) {
-            putAnswer(out, fetch, NOT_LEADING);
-        } else if (answer.get() instanceof LeaderFetchResult.Diverging diverging) {
-            putAnswer(out, fetch, DIVERGING);
+    static void put(ByteBuffer out, PartitionFetch fetch, Optional<LeaderFetchResult> readResult) {
+        if (readResult.isEmpty()) {
+            putEntryHeader(out, fetch, NOT_LEADER);
+        } else if (readResult.get() instanceof LeaderFetchResult.Diverging diverging) {
+            putEntryHeader(out, fetch, DIVERGING);
             out.putInt(diverging.epoch()).putLong(diverging.endOffsetExclusive());
-        } else if (answer.get() instanceof LeaderFetchResult.OutOfRange range) {
-            putAnswer(out, fetch, OUT_OF_RANGE);
+        } else if (readResult.get() instanceof LeaderFetchResult.OutOfRange range) {
+            putEntryHeader(out, fetch, OUT_OF_RANGE);
             out.putLong(range.logStartOffset()).putLong(range.logEndOffset());
-        } else if (answer.get() instanceof LeaderFetchResult.Records records) {
+        } else if (readResult.get() instanceof LeaderFetchResult.Records records) {
             putRecords(out, fetch, records.highWatermark(), records.logStartOffset(), records.sizeBytes());
             out.put(records.records());
         }
     }
 
-    private static void putAnswer(ByteBuffer out, PartitionFetch fetch, byte kind) {
+    private static void putEntryHeader(ByteBuffer out, PartitionFetch fetch, byte kind) {
         putKey(out, fetch.key());
         putPoint(out.put(kind), fetch.point());
     }
@@ -166,30 +165,30 @@ final class ReplicaMessages {
      *
      * @return empty if the leader does not know the session
      */
-    static Optional<List<PartitionFetchResponse>> decodeReply(ByteBuffer in) throws UnreadableMessage {
+    static Optional<List<PartitionFetchResponse>> decodeResponse(ByteBuffer in) throws MalformedMessageException {
         try {
             checkVersion(in);
             boolean known = in.get() == OK;
-            int count = count(in, LEAST_ANSWER_BYTES);
+            int count = count(in, MIN_PARTITION_ENTRY_BYTES);
             List<PartitionId> keys = new ArrayList<>(count);
             List<Optional<LeaderFetchResult>> said = new ArrayList<>(count);
             for (int i = 0; i < count; i++) {
                 keys.add(key(in));
-                said.add(answer(in));
+                said.add(readResult(in));
             }
-            boolean held = in.remaining() >= HELD_BYTES * count;
+            boolean held = in.remaining() >= REPLICATED_OFFSET_BYTES * count;
             List<PartitionFetchResponse> answers = new ArrayList<>(count);
             for (int i = 0; i < count; i++) {
                 answers.add(new PartitionFetchResponse(
-                        keys.get(i), said.get(i), held ? in.getLong() : PartitionFetchResponse.NOT_SAID));
+                        keys.get(i), said.get(i), held ? in.getLong() : PartitionFetchResponse.NOT_REPORTED));
             }
             return known ? Optional.of(answers) : Optional.empty();
         } catch (BufferUnderflowException cut) {
-            throw new UnreadableMessage("a replica fetch response is truncated");
+            throw new MalformedMessageException("a replica fetch response is truncated");
         }
     }
 
-    private static Optional<LeaderFetchResult> answer(ByteBuffer in) throws UnreadableMessage {
+    private static Optional<LeaderFetchResult> readResult(ByteBuffer in) throws MalformedMessageException {
         byte kind = in.get();
         FetchPoint point = point(in);
         return switch (kind) {
@@ -197,15 +196,15 @@ final class ReplicaMessages {
                 Optional.of(new LeaderFetchResult.Records(point, in.getLong(), in.getLong(), records(in, in.getInt())));
             case DIVERGING -> Optional.of(new LeaderFetchResult.Diverging(point, in.getInt(), in.getLong()));
             case OUT_OF_RANGE -> Optional.of(new LeaderFetchResult.OutOfRange(point, in.getLong(), in.getLong()));
-            case NOT_LEADING -> Optional.empty();
-            default -> throw new UnreadableMessage("a replica fetch response has unknown type " + kind);
+            case NOT_LEADER -> Optional.empty();
+            default -> throw new MalformedMessageException("a replica fetch response has unknown type " + kind);
         };
     }
 
-    private static ByteBuffer records(ByteBuffer in, int length) throws UnreadableMessage {
+    private static ByteBuffer records(ByteBuffer in, int length) throws MalformedMessageException {
         if (length < 0 || length > in.remaining()) {
-            throw new UnreadableMessage("a replica fetch response declares " + length + " bytes of records, but "
-                    + in.remaining() + " bytes remain");
+            throw new MalformedMessageException("a replica fetch response declares " + length
+                    + " bytes of records, but " + in.remaining() + " bytes remain");
         }
         ByteBuffer records = in.slice(in.position(), length);
         in.position(in.position() + length);
@@ -214,10 +213,10 @@ final class ReplicaMessages {
 
     // ---- common parts
 
-    private static void checkVersion(ByteBuffer in) throws UnreadableMessage {
+    private static void checkVersion(ByteBuffer in) throws MalformedMessageException {
         byte version = in.get();
         if (version != VERSION) {
-            throw new UnreadableMessage(
+            throw new MalformedMessageException(
                     "a replication message has version " + version + ", but this broker supports version " + VERSION
                             + "; run the same version of Millrace on all brokers");
         }
@@ -226,10 +225,10 @@ final class ReplicaMessages {
     /**
      * Reads a count and checks it against the remaining bytes, so that a corrupt count cannot cause a large allocation.
      */
-    private static int count(ByteBuffer in, int leastBytes) throws UnreadableMessage {
+    private static int count(ByteBuffer in, int leastBytes) throws MalformedMessageException {
         int count = in.getInt();
         if (count < 0 || (long) count * leastBytes > in.remaining()) {
-            throw new UnreadableMessage(
+            throw new MalformedMessageException(
                     "a replication message declares " + count + " entries, but " + in.remaining() + " bytes remain");
         }
         return count;

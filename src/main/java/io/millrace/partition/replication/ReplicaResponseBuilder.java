@@ -1,10 +1,10 @@
 package io.millrace.partition.replication;
 
 import io.millrace.common.Outcome;
+import io.millrace.log.record.RecordSlice;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.partition.waiting.PartitionSnapshot;
-import io.millrace.log.record.RecordSlice;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -38,27 +38,29 @@ final class ReplicaResponseBuilder {
 
     private sealed interface Part {
         /** Returns the offset that all replicas of the partition have reached. */
-        long heldByAll();
+        long fullyReplicatedOffset();
     }
 
     /** A partition response that needs no log read. */
-    private record Said(PartitionFetch fetch, Optional<LeaderFetchResult> answer, long heldByAll) implements Part {}
+    private record ResultPart(PartitionFetch fetch, Optional<LeaderFetchResult> result, long fullyReplicatedOffset)
+            implements Part {}
 
     /** Hot records, known to be near the end of the log. */
-    private record Found(HostedPartition hosted, PartitionFetch fetch, PartitionSnapshot snapshot, RecordSlice slice)
+    private record HotRecords(
+            HostedPartition hosted, PartitionFetch fetch, PartitionSnapshot snapshot, RecordSlice slice)
             implements Part {
         @Override
-        public long heldByAll() {
-            return hosted.log().heldByAll();
+        public long fullyReplicatedOffset() {
+            return hosted.log().fullyReplicatedOffset();
         }
     }
 
     /** Cold records, for which even the lookup may block on disk. */
-    private record Cold(HostedPartition hosted, PartitionFetch fetch, PartitionSnapshot snapshot, int maxBytes)
+    private record ColdRecords(HostedPartition hosted, PartitionFetch fetch, PartitionSnapshot snapshot, int maxBytes)
             implements Part {
         @Override
-        public long heldByAll() {
-            return hosted.log().heldByAll();
+        public long fullyReplicatedOffset() {
+            return hosted.log().fullyReplicatedOffset();
         }
     }
 
@@ -67,7 +69,7 @@ final class ReplicaResponseBuilder {
         return bytes;
     }
 
-    boolean hasRoom() {
+    boolean hasCapacity() {
         return bytes < maxBytes;
     }
 
@@ -76,44 +78,44 @@ final class ReplicaResponseBuilder {
         return cold;
     }
 
-    void notLeading(PartitionFetch fetch) {
-        say(fetch, Optional.empty());
+    void addNotLeader(PartitionFetch fetch) {
+        addResult(fetch, Optional.empty());
     }
 
-    void say(PartitionFetch fetch, Optional<LeaderFetchResult> answer) {
-        parts.add(new Said(fetch, answer, 0));
+    void addResult(PartitionFetch fetch, Optional<LeaderFetchResult> answer) {
+        parts.add(new ResultPart(fetch, answer, 0));
     }
 
     /** Adds a high watermark and log start offset update. */
-    void news(HostedPartition hosted, PartitionFetch fetch, PartitionSnapshot snapshot) {
-        parts.add(new Said(
+    void addOffsetUpdate(HostedPartition hosted, PartitionFetch fetch, PartitionSnapshot snapshot) {
+        parts.add(new ResultPart(
                 fetch,
                 Optional.of(new LeaderFetchResult.Records(
                         fetch.point(),
                         snapshot.highWatermark().offset(),
                         snapshot.logStartOffset(),
                         ByteBuffer.allocate(0))),
-                hosted.log().heldByAll()));
+                hosted.log().fullyReplicatedOffset()));
     }
 
     /** Adds records starting at the fetch offset. Returns false if the first batch does not fit. */
-    boolean read(HostedPartition hosted, PartitionFetch fetch, PartitionSnapshot snapshot) {
+    boolean addRecords(HostedPartition hosted, PartitionFetch fetch, PartitionSnapshot snapshot) {
         int room = maxBytes - bytes;
         if (!hosted.log().isHot(fetch.fetchOffset())) {
-            parts.add(new Cold(hosted, fetch, snapshot, room));
+            parts.add(new ColdRecords(hosted, fetch, snapshot, room));
             cold = true;
             bytes = maxBytes; // The size is unknown until the lookup, so treat the response as full.
             return true;
         }
         Optional<RecordSlice> slice = open(hosted, fetch, snapshot, room, bytes == 0);
         if (slice.isEmpty()) {
-            notLeading(fetch);
+            addNotLeader(fetch);
             return true;
         }
         if (slice.get().sizeBytes() == 0) {
             return false;
         }
-        parts.add(new Found(hosted, fetch, snapshot, slice.get()));
+        parts.add(new HotRecords(hosted, fetch, snapshot, slice.get()));
         bytes += slice.get().sizeBytes();
         return true;
     }
@@ -144,11 +146,11 @@ final class ReplicaResponseBuilder {
         List<OutgoingMessage.Part> message = new ArrayList<>();
         boolean whole = false;
         try {
-            ByteBuffer out = ReplicaMessages.beginReply(Math.toIntExact(capacity()));
+            ByteBuffer out = ReplicaMessages.beginResponse(Math.toIntExact(capacity()));
             int cut = 0;
             for (Part part : parts) {
-                if (part instanceof Found found && !copied(found.slice())) {
-                    putHead(out, found);
+                if (part instanceof HotRecords found && !shouldCopy(found.slice())) {
+                    putHeader(out, found);
                     message.add(new OutgoingMessage.Bytes(out.slice(cut, out.position() - cut)));
                     message.add(new OutgoingMessage.Records(found.slice()));
                     cut = out.position();
@@ -157,7 +159,7 @@ final class ReplicaResponseBuilder {
                 }
             }
             for (Part part : parts) {
-                ReplicaMessages.putHeldByAll(out, part.heldByAll());
+                ReplicaMessages.putFullyReplicatedOffset(out, part.fullyReplicatedOffset());
             }
             ReplicaMessages.finish(out, parts.size());
             if (out.limit() > cut) {
@@ -174,58 +176,61 @@ final class ReplicaResponseBuilder {
 
     /** Looks up the cold records, and returns the buffer size needed, excluding slices that are not copied. */
     private long capacity() {
-        long capacity = ReplicaMessages.REPLY_HEAD_BYTES;
+        long capacity = ReplicaMessages.RESPONSE_HEADER_BYTES;
         for (int i = 0; i < parts.size(); i++) {
-            if (parts.get(i) instanceof Cold late) {
-                parts.set(i, found(late));
+            if (parts.get(i) instanceof ColdRecords late) {
+                parts.set(i, resolveCold(late));
             }
-            capacity += ReplicaMessages.ANSWER_BYTES;
-            if (parts.get(i) instanceof Found found && copied(found.slice())) {
+            capacity += ReplicaMessages.PARTITION_ENTRY_BYTES;
+            if (parts.get(i) instanceof HotRecords found && shouldCopy(found.slice())) {
                 capacity += found.slice().sizeBytes();
             }
         }
         return capacity;
     }
 
-    private boolean copied(RecordSlice slice) {
+    private boolean shouldCopy(RecordSlice slice) {
         return cold || slice.sizeBytes() <= COPIED_BYTES_MAX;
     }
 
-    private static Part found(Cold late) {
+    private static Part resolveCold(ColdRecords late) {
         Optional<RecordSlice> slice = open(late.hosted(), late.fetch(), late.snapshot(), late.maxBytes(), true);
         return slice.isPresent() && slice.get().sizeBytes() > 0
-                ? new Found(late.hosted(), late.fetch(), late.snapshot(), slice.get())
-                : new Said(late.fetch(), Optional.empty(), 0);
+                ? new HotRecords(late.hosted(), late.fetch(), late.snapshot(), slice.get())
+                : new ResultPart(late.fetch(), Optional.empty(), 0);
     }
 
-    private static void putHead(ByteBuffer out, Found found) {
-        PartitionSnapshot snapshot = found.snapshot();
+    private static void putHeader(ByteBuffer out, HotRecords resolveCold) {
+        PartitionSnapshot snapshot = resolveCold.snapshot();
         ReplicaMessages.putRecords(
                 out,
-                found.fetch(),
+                resolveCold.fetch(),
                 snapshot.highWatermark().offset(),
                 snapshot.logStartOffset(),
-                found.slice().sizeBytes());
+                resolveCold.slice().sizeBytes());
     }
 
     private static void put(ByteBuffer out, Part part) {
-        if (part instanceof Said said) {
-            ReplicaMessages.put(out, said.fetch(), said.answer());
-        } else if (part instanceof Found found) {
+        if (part instanceof ResultPart said) {
+            ReplicaMessages.put(out, said.fetch(), said.result());
+        } else if (part instanceof HotRecords found) {
             put(out, found);
         }
     }
 
-    private static void put(ByteBuffer out, Found found) {
+    private static void put(ByteBuffer out, HotRecords resolveCold) {
         int head = out.position();
-        int sizeBytes = found.slice().sizeBytes();
-        try (RecordSlice slice = found.slice()) {
-            putHead(out, found);
+        int sizeBytes = resolveCold.slice().sizeBytes();
+        try (RecordSlice slice = resolveCold.slice()) {
+            putHeader(out, resolveCold);
             copy(slice, out.slice(out.position(), sizeBytes));
             out.position(out.position() + sizeBytes);
         } catch (IOException failure) {
-            log.warn("{}: failed to read for a follower: {}", found.hosted().topicPartition(), failure.toString());
-            ReplicaMessages.put(out.position(head), found.fetch(), Optional.empty());
+            log.warn(
+                    "{}: failed to read for a follower: {}",
+                    resolveCold.hosted().topicPartition(),
+                    failure.toString());
+            ReplicaMessages.put(out.position(head), resolveCold.fetch(), Optional.empty());
         }
     }
 
@@ -238,7 +243,7 @@ final class ReplicaResponseBuilder {
     }
 
     private static void close(Part part) {
-        if (part instanceof Found found) {
+        if (part instanceof HotRecords found) {
             found.slice().close();
         }
     }

@@ -1,12 +1,12 @@
 package io.millrace.partition.replication;
 
+import io.millrace.common.Clock;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.TopicConfig;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.metadata.PartitionRegistration;
-import io.millrace.common.Clock;
-import io.millrace.common.config.BrokerConfig;
-import io.millrace.common.config.TopicConfig;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.replica.ReplicationTokenBucket;
 
@@ -25,13 +25,13 @@ public final class ReplicationThrottle {
     }
 
     /** The interval at which a throttled fetch is rechecked. */
-    static final long LOOK_AGAIN_MS = 50;
+    static final long RECHECK_INTERVAL_MS = 50;
 
     private final Side side;
     private final BrokerConfig startup;
     private final ClusterView cluster;
     private final Clock clock;
-    private final ReplicationTokenBucket budget = new ReplicationTokenBucket();
+    private final ReplicationTokenBucket tokenBucket = new ReplicationTokenBucket();
     private long knownVersion = Long.MIN_VALUE;
 
     public ReplicationThrottle(Side side, BrokerConfig startup, ClusterView cluster, Clock clock) {
@@ -42,34 +42,34 @@ public final class ReplicationThrottle {
     }
 
     /** Returns whether the replica on {@code followerId} is currently throttled. */
-    boolean holds(HostedPartition hosted, int followerId) {
+    boolean isThrottled(HostedPartition hosted, int followerId) {
         if (!isMarked(hosted)) {
             return false;
         }
-        ClusterImage image = follow();
-        return budget.isSpent(clock.nowNanos()) && !isInSync(image, hosted, followerId);
+        ClusterImage image = refreshRate();
+        return tokenBucket.isExhausted(clock.nowNanos()) && !isInSync(image, hosted, followerId);
     }
 
     /** Records bytes replicated to the replica on {@code followerId}. */
-    void copied(HostedPartition hosted, int followerId, int byteCount) {
-        if (byteCount > 0 && isMarked(hosted) && !isInSync(follow(), hosted, followerId)) {
-            budget.spend(byteCount, clock.nowNanos());
+    void recordBytes(HostedPartition hosted, int followerId, int byteCount) {
+        if (byteCount > 0 && isMarked(hosted) && !isInSync(refreshRate(), hosted, followerId)) {
+            tokenBucket.consume(byteCount, clock.nowNanos());
         }
     }
 
     private boolean isMarked(HostedPartition hosted) {
         TopicConfig config = hosted.log().config();
         return (side == Side.LEADER ? config.leaderThrottled() : config.followerThrottled())
-                .contain(hosted.topicPartition().partition(), startup.nodeId());
+                .contains(hosted.topicPartition().partition(), startup.nodeId());
     }
 
     /** Applies the rate from the current image, and returns that image. */
-    private ClusterImage follow() {
+    private ClusterImage refreshRate() {
         ClusterImage image = cluster.image();
         if (image.version() != knownVersion) {
             knownVersion = image.version();
             BrokerConfig config = EffectiveConfigs.ofBroker(startup, image);
-            budget.rate(
+            tokenBucket.setRate(
                     side == Side.LEADER
                             ? config.leaderReplicationThrottledRate()
                             : config.followerReplicationThrottledRate(),

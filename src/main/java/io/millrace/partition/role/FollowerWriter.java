@@ -2,15 +2,15 @@ package io.millrace.partition.role;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.partition.flush.FlushState;
-import io.millrace.partition.flush.StorageHealth;
-import io.millrace.log.record.RecordBatch;
-import io.millrace.partition.replica.FetchPoint;
-import io.millrace.partition.replica.FollowerState;
-import io.millrace.partition.replica.FollowerState.EpochAndEnd;
 import io.millrace.log.AppendOutcome;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.producer.AppendOrigin;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.partition.flush.FlushState;
+import io.millrace.partition.flush.StorageHealth;
+import io.millrace.partition.replica.FetchPoint;
+import io.millrace.partition.replica.FollowerState;
+import io.millrace.partition.replica.FollowerState.EpochAndEnd;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -37,7 +37,7 @@ public final class FollowerWriter {
 
     /** Applies a fetch response. The result is false if it is for another leader epoch or log end offset. */
     public Outcome<Boolean> apply(FollowerState state, LeaderFetchResult answer) {
-        if (!state.admits(answer.point(), lastEpoch())) {
+        if (!state.acceptsResponse(answer.point(), lastEpoch())) {
             return Outcome.done(false);
         }
         try {
@@ -59,8 +59,8 @@ public final class FollowerWriter {
      * Returns whether this replica may acknowledge records. It may not if its disk rejects writes or its log is
      * corrupt.
      */
-    public boolean vouches() {
-        return health.failing().isEmpty() && partitionLog.damage().first().isEmpty();
+    public boolean canAcknowledge() {
+        return health.diskError().isEmpty() && partitionLog.corruption().first().isEmpty();
     }
 
     /** Leader epoch of the last record of the log. */
@@ -72,23 +72,23 @@ public final class FollowerWriter {
     }
 
     private Outcome<Boolean> append(FollowerState state, LeaderFetchResult.Records answer) throws IOException {
-        followStart(state, answer); // First, because it may free disk space for the records.
+        advanceLogStart(state, answer); // First, because it may free disk space for the records.
         ByteBuffer records = answer.records();
         long start = partitionLog.logStartOffset();
-        boolean within = beginWithin(state, records);
+        boolean within = maybeRestartAtBatch(state, records);
         int end = records.limit();
         boolean appended = end == records.position();
-        for (int next = endOfPiece(records); next > records.position(); next = endOfPiece(records.limit(end))) {
+        for (int next = endOfChunk(records); next > records.position(); next = endOfChunk(records.limit(end))) {
             int sizeBytes = next - records.position();
             AppendOutcome outcome =
                     partitionLog.append(records.limit(next), state.leaderEpoch(), AppendOrigin.REPLICATION);
-            if (outcome instanceof AppendOutcome.Refused refused) {
-                return new Outcome.Refused<>(refused.refusal());
+            if (outcome instanceof AppendOutcome.Rejected refused) {
+                return new Outcome.Refused<>(refused.error());
             }
             records.position(next);
             appended = true;
             flush.onAppended(sizeBytes);
-            health.written();
+            health.onWriteSuccess();
             state.onAppended(partitionLog.logEnd().offset());
         }
         if (!appended) {
@@ -102,11 +102,11 @@ public final class FollowerWriter {
             partitionLog.advanceLogStart(start);
         }
         state.onLeaderHighWatermark(answer.highWatermark());
-        followStart(state, answer);
+        advanceLogStart(state, answer);
         return Outcome.done(true);
     }
 
-    private void followStart(FollowerState state, LeaderFetchResult.Records answer) throws IOException {
+    private void advanceLogStart(FollowerState state, LeaderFetchResult.Records answer) throws IOException {
         long logStart = Math.min(answer.logStartOffset(), state.highWatermark());
         if (logStart > partitionLog.logStartOffset()) {
             partitionLog.advanceLogStart(logStart);
@@ -118,7 +118,7 @@ public final class FollowerWriter {
      * DeleteRecords has moved the leader's log start offset into a batch. The start offset is advanced again as soon as
      * the batch is appended.
      */
-    private boolean beginWithin(FollowerState state, ByteBuffer records) throws IOException {
+    private boolean maybeRestartAtBatch(FollowerState state, ByteBuffer records) throws IOException {
         long next = partitionLog.logEnd().offset();
         if (next > partitionLog.logStartOffset() || records.remaining() < RecordBatch.HEADER_BYTES) {
             return false;
@@ -126,7 +126,7 @@ public final class FollowerWriter {
         batch.wrap(records, records.position());
         boolean within = batch.baseOffset() < next && batch.nextOffset() > next;
         if (within) {
-            partitionLog.restartAt(batch.baseOffset());
+            partitionLog.truncateFullyAndStartAt(batch.baseOffset());
             state.onRestarted(batch.baseOffset());
         }
         return within;
@@ -136,7 +136,7 @@ public final class FollowerWriter {
      * Returns the end of the complete batches to append together: as many as fit in the active segment, so that
      * segments roll where the leader's do. A trailing partial batch, caused by the fetch size limit, is excluded.
      */
-    private int endOfPiece(ByteBuffer records) {
+    private int endOfChunk(ByteBuffer records) {
         int end = records.position();
         long room = (long) partitionLog.config().segmentBytes()
                 - partitionLog.logEnd().position();
@@ -154,9 +154,9 @@ public final class FollowerWriter {
     }
 
     /** Truncates the log at its first corruption, so that the records are fetched again. */
-    public void cutDamage(FollowerState state) {
+    public void truncateCorruption(FollowerState state) {
         try {
-            partitionLog.cutDamage();
+            partitionLog.truncateAtCorruption();
             state.onTruncated(partitionLog.logEnd().offset());
         } catch (IOException failure) {
             health.writeFailed(failure);
@@ -164,7 +164,7 @@ public final class FollowerWriter {
     }
 
     /** Returns the truncation offset for a diverging epoch response. */
-    public long cutAt(FollowerState state, LeaderFetchResult.Diverging answer) {
+    public long truncationOffset(FollowerState state, LeaderFetchResult.Diverging answer) {
         Optional<EpochAndEnd> own = partitionLog
                 .endOffsetForEpoch(answer.epoch())
                 .map(end -> new EpochAndEnd(end.leaderEpoch(), end.endOffsetExclusive()));
@@ -172,7 +172,7 @@ public final class FollowerWriter {
     }
 
     private void truncate(FollowerState state, LeaderFetchResult.Diverging answer) throws IOException {
-        long target = cutAt(state, answer);
+        long target = truncationOffset(state, answer);
         if (target < state.highWatermark()) {
             log.warn(
                     "{} epoch {}: the leader does not have committed offsets {} to {}, because of an unclean"
@@ -209,7 +209,7 @@ public final class FollowerWriter {
             state.onTruncated(partitionLog.logEnd().offset());
         }
         if (answer.logStartOffset() > state.fetchOffset() || answer.logEndOffset() < partitionLog.logStartOffset()) {
-            partitionLog.restartAt(answer.logStartOffset());
+            partitionLog.truncateFullyAndStartAt(answer.logStartOffset());
             state.onRestarted(answer.logStartOffset());
         }
     }

@@ -1,8 +1,8 @@
 package io.millrace.partition.role;
 
-import io.millrace.metadata.PartitionRegistration;
 import io.millrace.common.OperationError;
 import io.millrace.common.TopicPartition;
+import io.millrace.metadata.PartitionRegistration;
 import java.util.Optional;
 
 /**
@@ -25,13 +25,13 @@ public record PartitionLeadership(int nodeId, PartitionRegistration registration
         return registration.leaderEpoch();
     }
 
-    public boolean leading() {
+    public boolean isLeader() {
         return leader() == nodeId;
     }
 
     /** Returns whether this broker mirrors the records from another cluster. */
     public boolean mirroring() {
-        return leading() && mirrorOf.isPresent();
+        return isLeader() && mirrorOf.isPresent();
     }
 
     /** Returns whether another replica is in sync, and so has all committed records. */
@@ -44,17 +44,17 @@ public record PartitionLeadership(int nodeId, PartitionRegistration registration
     }
 
     /** Returns whether this broker has the only replica, so that everything on its disk is committed. */
-    public boolean alone() {
+    public boolean isSoleReplica() {
         return registration.replicas().size() == 1;
     }
 
     /** Returns the error for client requests in this leader epoch, or empty if this broker is the leader. */
-    Optional<OperationError> closed(TopicPartition partition) {
-        if (leading()) {
+    Optional<OperationError> notLeaderError(TopicPartition partition) {
+        if (isLeader()) {
             return Optional.empty();
         }
         return registration
-                .withoutLeader(partition.topic())
+                .noLeaderError(partition.topic())
                 .or(() -> Optional.of(new OperationError(
                         OperationError.Reason.NOT_LEADER,
                         "this broker is not the leader of " + partition + "; the leader is broker " + leader()

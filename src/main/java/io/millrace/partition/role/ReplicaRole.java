@@ -15,7 +15,7 @@ public sealed interface ReplicaRole {
     long highWatermark();
 
     /** This broker accepts appends and serves followers. */
-    record Leading(LeaderState state) implements ReplicaRole {
+    record Leader(LeaderState state) implements ReplicaRole {
         @Override
         public int leaderEpoch() {
             return state.leaderEpoch();
@@ -33,7 +33,7 @@ public sealed interface ReplicaRole {
     }
 
     /** This broker replicates from {@code leader}, or waits while there is no leader. */
-    record Following(FollowerState state, int leader) implements ReplicaRole {
+    record Follower(FollowerState state, int leader) implements ReplicaRole {
         @Override
         public int leaderEpoch() {
             return state.leaderEpoch();

@@ -2,9 +2,9 @@ package io.millrace.partition.role;
 
 import io.millrace.common.Invariants;
 import io.millrace.common.OperationError;
+import io.millrace.log.PartitionLog;
 import io.millrace.partition.replica.FollowerState;
 import io.millrace.partition.replica.LeaderState;
-import io.millrace.log.PartitionLog;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,7 @@ public final class ReplicaState {
     private ReplicaRole role;
 
     /** Set while clients are not served: another broker leads, or the replica is removed, offline or shutting down. */
-    private @Nullable OperationError closed;
+    private @Nullable OperationError clientError;
 
     private boolean down;
     private boolean retired;
@@ -29,38 +29,39 @@ public final class ReplicaState {
     public ReplicaState(PartitionLog log, PartitionLeadership partitionLeadership, long nowMs) {
         this.log = log;
         this.partitionLeadership = partitionLeadership;
-        this.role = roleIn(partitionLeadership, firstHighWatermark(partitionLeadership), nowMs);
-        this.closed = partitionLeadership.closed(log.topicPartition()).orElse(null);
+        this.role = roleIn(partitionLeadership, initialHighWatermark(partitionLeadership), nowMs);
+        this.clientError =
+                partitionLeadership.notLeaderError(log.topicPartition()).orElse(null);
     }
 
     /**
      * For a sole replica, everything on disk is committed. Otherwise only the checkpointed high watermark is known
      * until the other replicas report.
      */
-    private long firstHighWatermark(PartitionLeadership partitionLeadership) {
-        return partitionLeadership.alone() ? log.flushedEnd().offset() : log.highWatermark();
+    private long initialHighWatermark(PartitionLeadership partitionLeadership) {
+        return partitionLeadership.isSoleReplica() ? log.flushedEnd().offset() : log.highWatermark();
     }
 
     private ReplicaRole roleIn(PartitionLeadership partitionLeadership, long highWatermark, long nowMs) {
         long logEnd = log.logEnd().offset();
-        if (partitionLeadership.leading()) {
+        if (partitionLeadership.isLeader()) {
             LeaderState leader =
                     new LeaderState(log.topicId(), partitionLeadership.registration(), highWatermark, logEnd, nowMs);
             leader.onDeleted(log.logStartOffset());
-            return new ReplicaRole.Leading(leader);
+            return new ReplicaRole.Leader(leader);
         }
-        return new ReplicaRole.Following(
+        return new ReplicaRole.Follower(
                 new FollowerState(partitionLeadership.leaderEpoch(), Math.min(highWatermark, logEnd), logEnd),
                 partitionLeadership.leader());
     }
 
     /** Returns the partition's latest leadership metadata. */
-    public PartitionLeadership term() {
+    public PartitionLeadership leadership() {
         return partitionLeadership;
     }
 
     /** Applies newer metadata within the current leader epoch. */
-    public void adopt(PartitionLeadership newer) {
+    public void updateLeadership(PartitionLeadership newer) {
         partitionLeadership = newer;
     }
 
@@ -79,17 +80,17 @@ public final class ReplicaState {
     /** Returns the leader state. Valid only while this partition is not closed. */
     public LeaderState leader() {
         Invariants.check(
-                role instanceof ReplicaRole.Leading, "this broker is not the leader in epoch %d", role.leaderEpoch());
-        return ((ReplicaRole.Leading) role).state();
+                role instanceof ReplicaRole.Leader, "this broker is not the leader in epoch %d", role.leaderEpoch());
+        return ((ReplicaRole.Leader) role).state();
     }
 
-    public boolean open() {
-        return closed == null;
+    public boolean isServing() {
+        return clientError == null;
     }
 
     /** Returns the error for client requests, if they are not served. */
-    public Optional<OperationError> closed() {
-        return Optional.ofNullable(closed);
+    public Optional<OperationError> clientError() {
+        return Optional.ofNullable(clientError);
     }
 
     /** Returns whether this partition is removed, offline or shutting down, and so no longer changes. */
@@ -103,23 +104,23 @@ public final class ReplicaState {
     }
 
     /** Assumes the role that {@code partitionLeadership} assigns to this broker, carrying over the high watermark. */
-    public void begin(PartitionLeadership partitionLeadership, long nowMs) {
+    public void beginEpoch(PartitionLeadership partitionLeadership, long nowMs) {
         this.partitionLeadership = partitionLeadership;
         // The high watermark is outside the log only if the log was restarted at the end of tiered storage.
         long committed = Math.max(
                 log.logStartOffset(),
                 Math.min(role.highWatermark(), log.logEnd().offset()));
         role = roleIn(partitionLeadership, committed, nowMs);
-        closed = partitionLeadership.closed(log.topicPartition()).orElse(null);
+        clientError = partitionLeadership.notLeaderError(log.topicPartition()).orElse(null);
     }
 
     /** Returns whether this broker leads the partition and mirrors it from another cluster. */
     public boolean mirroring() {
-        return open() && partitionLeadership.mirroring();
+        return isServing() && partitionLeadership.mirroring();
     }
 
     /** Returns the error for producers if this is a mirror partition, or empty if they may write. */
-    public Optional<OperationError> notForProducers() {
+    public Optional<OperationError> mirrorWriteError() {
         String topic = log.topicPartition().topic();
         return partitionLeadership
                 .mirrorOf()
@@ -139,8 +140,8 @@ public final class ReplicaState {
         role = roleIn(partitionLeadership, highWatermark, nowMs);
     }
 
-    public void goDown(OperationError reason) {
-        closed = reason;
+    public void markDown(OperationError reason) {
+        clientError = reason;
         down = true;
     }
 

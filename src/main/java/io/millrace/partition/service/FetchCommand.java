@@ -26,12 +26,12 @@ public record FetchCommand(
     }
 
     /** Returns a copy with different partitions. */
-    public FetchCommand of(List<PartitionRead> others) {
+    public FetchCommand withReads(List<PartitionRead> others) {
         return new FetchCommand(isolation, minBytes, maxBytes, maxWaitMs, others, clientRack);
     }
 
     /** Returns a copy that does not wait, for when there is already something to return. */
-    public FetchCommand atOnce() {
+    public FetchCommand withoutWait() {
         return new FetchCommand(isolation, minBytes, maxBytes, 0, reads, clientRack);
     }
 

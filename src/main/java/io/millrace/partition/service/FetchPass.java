@@ -1,18 +1,18 @@
 package io.millrace.partition.service;
 
-import io.millrace.metadata.RemoteLogRange;
 import io.millrace.common.AbortedTransaction;
 import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.EpochEnd;
 import io.millrace.common.FileErrorMessages;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.partition.HostedPartition;
-import io.millrace.partition.waiting.PartitionSnapshot;
-import io.millrace.log.record.RecordSlice;
-import io.millrace.partition.service.FetchCommand.PartitionRead;
-import io.millrace.log.LogPosition;
 import io.millrace.feature.tiering.runtime.TieredReads;
+import io.millrace.log.LogPosition;
+import io.millrace.log.record.RecordSlice;
+import io.millrace.metadata.RemoteLogRange;
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.service.FetchCommand.PartitionRead;
+import io.millrace.partition.waiting.PartitionSnapshot;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * One read pass over all partitions of a fetch, in order and within its byte limits.
  *
  * <p>Confined to one thread at a time: it starts on the caller's event loop and moves to a worker, at most once, when a
- * read may block on disk. Holds open slices until its outcomes are taken or it is {@link #abandon}ed.
+ * read may block on disk. Holds open slices until its outcomes are taken or it is {@link #release}ed.
  */
 final class FetchPass {
     private static final Logger log = LoggerFactory.getLogger(FetchPass.class);
@@ -35,23 +35,27 @@ final class FetchPass {
 
     private final FetchCommand command;
     private final PartitionLookup lookup;
-    private final ReplicaSelector nearer;
+    private final ReplicaSelector replicaSelector;
     private final Optional<TieredReads> tiered;
-    private final int[] arrivals;
+    private final int[] remoteReadCounts;
     private final @Nullable HostedPartition[] partitions;
     private final @Nullable PartitionSnapshot[] seen;
     private final List<Outcome<FetchedPartition>> outcomes;
     private long bytes;
-    private boolean urgent;
-    private boolean hopeless;
+    private boolean mustRespondNow;
+    private boolean needsErrorBackoff;
 
-    FetchPass(FetchCommand command, PartitionLookup lookup, ReplicaSelector nearer, Optional<TieredReads> tiered) {
+    FetchPass(
+            FetchCommand command,
+            PartitionLookup lookup,
+            ReplicaSelector replicaSelector,
+            Optional<TieredReads> tiered) {
         int count = command.reads().size();
         this.command = command;
         this.lookup = lookup;
-        this.nearer = nearer;
+        this.replicaSelector = replicaSelector;
         this.tiered = tiered;
-        this.arrivals = new int[count];
+        this.remoteReadCounts = new int[count];
         this.partitions = new HostedPartition[count];
         this.seen = new PartitionSnapshot[count];
         this.outcomes = new ArrayList<>(count);
@@ -59,12 +63,12 @@ final class FetchPass {
 
     /** Reads until disk I/O would be needed. Returns whether all partitions were read. */
     boolean readHot() {
-        return readOn(false);
+        return continueReading(false);
     }
 
     /** Reads the remaining partitions. May block on disk I/O. */
     void readCold() {
-        readOn(true);
+        continueReading(true);
     }
 
     /** Bytes found so far. */
@@ -73,13 +77,13 @@ final class FetchPass {
     }
 
     /** Returns whether the pass found an error or a divergence, which must be returned immediately. */
-    boolean urgent() {
-        return urgent;
+    boolean mustRespondNow() {
+        return mustRespondNow;
     }
 
     /** Returns whether a partition failed with an error that the client will retry in a tight loop. */
-    boolean hopeless() {
-        return hopeless;
+    boolean needsErrorBackoff() {
+        return needsErrorBackoff;
     }
 
     List<Outcome<FetchedPartition>> outcomes() {
@@ -97,9 +101,9 @@ final class FetchPass {
     }
 
     /** Returns whether data has arrived from remote storage since this pass read a partition. */
-    boolean arrivedSince(int index) {
+    boolean hasRemoteDataSince(int index) {
         HostedPartition hosted = partitions[index];
-        return hosted != null && hosted.arrivals() != arrivals[index];
+        return hosted != null && hosted.remoteReadCount() != remoteReadCounts[index];
     }
 
     int count() {
@@ -107,7 +111,7 @@ final class FetchPass {
     }
 
     /** Releases everything that was read. */
-    void abandon() {
+    void release() {
         for (Outcome<FetchedPartition> outcome : outcomes) {
             if (outcome instanceof Outcome.Done<FetchedPartition> done) {
                 done.value().records().close();
@@ -125,17 +129,17 @@ final class FetchPass {
         };
     }
 
-    private boolean readOn(boolean mayBlock) {
+    private boolean continueReading(boolean mayBlock) {
         for (int index = outcomes.size(); index < partitions.length; index++) {
             PartitionRead read = command.reads().get(index);
             Optional<HostedPartition> hosted = lookup.hosted(read.topicId(), read.topic(), read.partition());
             if (hosted.isEmpty()) {
-                refuse(lookup.absence(read.topicId(), read.topic(), read.partition()));
+                addError(lookup.notHostedError(read.topicId(), read.topic(), read.partition()));
                 continue;
             }
             PartitionSnapshot snapshot = hosted.get().snapshot();
             partitions[index] = hosted.get();
-            arrivals[index] = hosted.get().arrivals();
+            remoteReadCounts[index] = hosted.get().remoteReadCount();
             seen[index] = snapshot;
             if (!mayBlock && needsDisk(hosted.get(), snapshot, read)) {
                 return false;
@@ -143,15 +147,15 @@ final class FetchPass {
             try {
                 read(hosted.get(), snapshot, read);
             } catch (IOException failure) {
-                refuse(new OperationError(
+                addError(new OperationError(
                         OperationError.Reason.STORAGE_ERROR,
                         hosted.get().topicPartition() + ": failed to read offset " + read.offset() + " in "
-                                + hosted.get().log().directory() + " (" + EmbeddedMessage.inside(failure.getMessage())
+                                + hosted.get().log().directory() + " (" + EmbeddedMessage.asClause(failure.getMessage())
                                 + "): "
                                 + FileErrorMessages.readRemedy(failure)));
             } catch (RuntimeException broken) {
                 log.error("{}: failed to read offset {}", hosted.get().topicPartition(), read.offset(), broken);
-                refuse(new OperationError(
+                addError(new OperationError(
                         OperationError.Reason.UNKNOWN_SERVER_ERROR,
                         hosted.get().topicPartition() + ": read failed; see the broker log for details"));
             }
@@ -169,10 +173,10 @@ final class FetchPass {
         boolean asFollower =
                 command.clientRack().isPresent() && hosted.followerPosition().following();
         Optional<OperationError> refusal = asFollower
-                ? PartitionLookup.epochRefusal(hosted, snapshot, read.currentLeaderEpoch())
-                : PartitionLookup.refusal(hosted, snapshot, read.currentLeaderEpoch());
+                ? PartitionLookup.leaderEpochError(hosted, snapshot, read.currentLeaderEpoch())
+                : PartitionLookup.leaderError(hosted, snapshot, read.currentLeaderEpoch());
         if (refusal.isPresent()) {
-            refuse(refusal.get());
+            addError(refusal.get());
             return;
         }
         if (read.lastFetchedEpoch() != NO_EPOCH && diverges(hosted, snapshot, read)) {
@@ -180,46 +184,46 @@ final class FetchPass {
         }
         long firstOffset = hosted.firstOffset();
         if (read.offset() < firstOffset || read.offset() > snapshot.logEnd().offset()) {
-            refuse(outOfRange(hosted, snapshot, read));
+            addError(outOfRange(hosted, snapshot, read));
             return;
         }
-        OptionalInt instead = asFollower ? OptionalInt.empty() : nearerReplica(hosted, snapshot, read);
+        OptionalInt instead = asFollower ? OptionalInt.empty() : preferredReadReplica(hosted, snapshot, read);
         if (instead.isPresent()) {
-            urgent = true;
-            found(snapshot, RecordSlice.EMPTY, List.of(), Optional.empty(), instead);
+            mustRespondNow = true;
+            addResult(snapshot, RecordSlice.EMPTY, List.of(), Optional.empty(), instead);
             return;
         }
         LogPosition bound = bound(command.isolation(), snapshot);
         int maxBytes = (int) Math.max(0, Math.min(read.maxBytes(), command.maxBytes() - bytes));
         boolean first = bytes == 0;
         if (read.offset() >= bound.offset()) {
-            hosted.flushSoon(); // This reader is waiting for data that is appended but not yet flushed.
-            found(snapshot, RecordSlice.EMPTY, List.of(), Optional.empty());
+            hosted.requestFlush(); // This reader is waiting for data that is appended but not yet flushed.
+            addResult(snapshot, RecordSlice.EMPTY, List.of(), Optional.empty());
             return;
         }
         if (maxBytes == 0 && !first) {
-            found(snapshot, RecordSlice.EMPTY, List.of(), Optional.empty());
+            addResult(snapshot, RecordSlice.EMPTY, List.of(), Optional.empty());
             return;
         }
         if (read.offset() < snapshot.logStartOffset()) {
-            readStored(hosted, snapshot, read, maxBytes, first);
+            readRemote(hosted, snapshot, read, maxBytes, first);
             return;
         }
         Outcome<RecordSlice> slice = hosted.log().read(read.offset(), maxBytes, bound, first);
         if (slice instanceof Outcome.Refused<RecordSlice> refused) {
             if (read.offset() >= hosted.firstOffset()
                     && read.offset() < hosted.log().logStartOffset()) {
-                readStored(
+                readRemote(
                         hosted, snapshot, read, maxBytes, first); // The file was removed after the snapshot was taken.
                 return;
             }
             // Retention may have moved the log start since the snapshot.
-            boolean damaged = refused.refusal().reason() == OperationError.Reason.CORRUPT_MESSAGE;
-            refuse(damaged ? lookup.damaged(hosted, refused.refusal()) : refused.refusal());
+            boolean damaged = refused.error().reason() == OperationError.Reason.CORRUPT_MESSAGE;
+            addError(damaged ? lookup.corruptionError(hosted, refused.error()) : refused.error());
             return;
         }
         RecordSlice records = ((Outcome.Done<RecordSlice>) slice).value();
-        found(snapshot, records, aborted(hosted, records, read, bound), Optional.empty());
+        addResult(snapshot, records, aborted(hosted, records, read, bound), Optional.empty());
         hosted.traffic().fetched(records.sizeBytes());
     }
 
@@ -227,11 +231,11 @@ final class FetchPass {
      * Reads records that are only in remote storage. More data always follows them, so the fetch does not wait for
      * the minimum size of the response.
      */
-    private void readStored(
+    private void readRemote(
             HostedPartition hosted, PartitionSnapshot snapshot, PartitionRead read, int maxBytes, boolean first) {
-        Optional<RemoteLogRange> mark = hosted.tier().filter(known -> known.has(read.offset()));
+        Optional<RemoteLogRange> mark = hosted.remoteRange().filter(known -> known.contains(read.offset()));
         if (mark.isEmpty() || tiered.isEmpty()) {
-            refuse(new OperationError(
+            addError(new OperationError(
                     tiered.isEmpty() ? OperationError.Reason.STORAGE_ERROR : OperationError.Reason.OFFSET_NOT_AVAILABLE,
                     hosted.topicPartition() + ": offset " + read.offset() + " is in remote storage, "
                             + (tiered.isEmpty()
@@ -240,25 +244,25 @@ final class FetchPass {
                                     : "but this broker has not loaded the remote log metadata yet")));
             return;
         }
-        TieredReads.Found answer = tiered.get().read(hosted, mark.get(), read.offset(), maxBytes, first);
+        TieredReads.ReadResult answer = tiered.get().read(hosted, mark.get(), read.offset(), maxBytes, first);
         if (answer instanceof TieredReads.Records records) {
-            urgent |= records.slice().sizeBytes() > 0;
+            mustRespondNow |= records.slice().sizeBytes() > 0;
             boolean committed = command.isolation() == FetchIsolation.LAST_STABLE_OFFSET;
-            found(snapshot, records.slice(), committed ? records.aborted() : List.of(), Optional.empty());
+            addResult(snapshot, records.slice(), committed ? records.aborted() : List.of(), Optional.empty());
             hosted.traffic().fetched(records.slice().sizeBytes());
         } else if (answer instanceof TieredReads.Unreadable unreadable) {
-            hopeless = true;
-            outcomes.add(Outcome.refused(OperationError.Reason.RECORDS_UNREADABLE, unreadable.sentence()));
+            needsErrorBackoff = true;
+            outcomes.add(Outcome.refused(OperationError.Reason.RECORDS_UNREADABLE, unreadable.message()));
         } else {
-            found(snapshot, RecordSlice.EMPTY, List.of(), Optional.empty());
+            addResult(snapshot, RecordSlice.EMPTY, List.of(), Optional.empty());
         }
     }
 
-    private OptionalInt nearerReplica(HostedPartition hosted, PartitionSnapshot snapshot, PartitionRead read) {
+    private OptionalInt preferredReadReplica(HostedPartition hosted, PartitionSnapshot snapshot, PartitionRead read) {
         return command.clientRack().isEmpty()
                         || read.offset() > snapshot.highWatermark().offset()
                 ? OptionalInt.empty()
-                : nearer.of(
+                : replicaSelector.select(
                         hosted.topicId(), read.partition(), command.clientRack().get());
     }
 
@@ -279,31 +283,31 @@ final class FetchPass {
     private boolean diverges(HostedPartition hosted, PartitionSnapshot snapshot, PartitionRead read) {
         Optional<EpochEnd> end = hosted.log().endOffsetForEpoch(read.lastFetchedEpoch());
         if (end.isEmpty()) {
-            refuse(outOfRange(hosted, snapshot, read));
+            addError(outOfRange(hosted, snapshot, read));
             return true;
         }
         if (end.get().leaderEpoch() >= read.lastFetchedEpoch() && end.get().endOffsetExclusive() >= read.offset()) {
             return false;
         }
-        urgent = true;
-        found(snapshot, RecordSlice.EMPTY, List.of(), end);
+        mustRespondNow = true;
+        addResult(snapshot, RecordSlice.EMPTY, List.of(), end);
         return true;
     }
 
-    private void found(
+    private void addResult(
             PartitionSnapshot snapshot,
             RecordSlice records,
             List<AbortedTransaction> aborted,
             Optional<EpochEnd> diverging) {
-        found(snapshot, records, aborted, diverging, OptionalInt.empty());
+        addResult(snapshot, records, aborted, diverging, OptionalInt.empty());
     }
 
-    private void found(
+    private void addResult(
             PartitionSnapshot snapshot,
             RecordSlice records,
             List<AbortedTransaction> aborted,
             Optional<EpochEnd> diverging,
-            OptionalInt nearerReplica) {
+            OptionalInt preferredReadReplica) {
         bytes += records.sizeBytes();
         HostedPartition hosted = partitions[outcomes.size()];
         outcomes.add(Outcome.done(new FetchedPartition(
@@ -313,11 +317,11 @@ final class FetchPass {
                 aborted,
                 records,
                 diverging,
-                nearerReplica)));
+                preferredReadReplica)));
     }
 
-    private void refuse(OperationError operationError) {
-        urgent = true;
+    private void addError(OperationError operationError) {
+        mustRespondNow = true;
         outcomes.add(new Outcome.Refused<>(operationError));
     }
 
@@ -327,7 +331,7 @@ final class FetchPass {
      */
     private static OperationError outOfRange(HostedPartition hosted, PartitionSnapshot snapshot, PartitionRead read) {
         Optional<OperationError> separated =
-                read.offset() > snapshot.logEnd().offset() ? hosted.separated() : Optional.empty();
+                read.offset() > snapshot.logEnd().offset() ? hosted.isolationError() : Optional.empty();
         return separated.isPresent()
                 ? separated.get()
                 : new OperationError(

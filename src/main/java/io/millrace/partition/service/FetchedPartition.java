@@ -10,26 +10,33 @@ import java.util.OptionalInt;
 /**
  * The fetch result for one partition. The receiver must close {@code records}.
  *
- * @param aborted only for read_committed
- * @param diverging set when the reader's last epoch and offset do not match this log
- * @param nearerReplica the preferred read replica, which the reader should fetch from instead
+ * @param abortedTransactions only for read_committed
+ * @param divergingEpoch set when the reader's last epoch and offset do not match this log
+ * @param preferredReadReplica the preferred read replica, which the reader should fetch from instead
  */
 public record FetchedPartition(
         long highWatermark,
         long lastStableOffset,
         long logStartOffset,
-        List<AbortedTransaction> aborted,
+        List<AbortedTransaction> abortedTransactions,
         RecordSlice records,
-        Optional<EpochEnd> diverging,
-        OptionalInt nearerReplica) {
+        Optional<EpochEnd> divergingEpoch,
+        OptionalInt preferredReadReplica) {
     /** Creates a result without a preferred read replica. */
     public FetchedPartition(
             long highWatermark,
             long lastStableOffset,
             long logStartOffset,
-            List<AbortedTransaction> aborted,
+            List<AbortedTransaction> abortedTransactions,
             RecordSlice records,
-            Optional<EpochEnd> diverging) {
-        this(highWatermark, lastStableOffset, logStartOffset, aborted, records, diverging, OptionalInt.empty());
+            Optional<EpochEnd> divergingEpoch) {
+        this(
+                highWatermark,
+                lastStableOffset,
+                logStartOffset,
+                abortedTransactions,
+                records,
+                divergingEpoch,
+                OptionalInt.empty());
     }
 }

@@ -18,13 +18,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class HighWatermarkWait implements FetchWaiter {
     /** How long to wait for in-sync replicas after the local flush. Slower replicas are not awaited, as in Kafka. */
-    private static final long REPLICAS_MS = 100;
+    private static final long ISR_WAIT_MS = 100;
 
     /**
      * The maximum number of times the wait is extended for the local flush. A busy disk may need that long; a hung disk
      * times out.
      */
-    private static final int MAX_TURNS = 20;
+    private static final int MAX_EXTENSIONS = 20;
 
     private final Vertx vertx;
     private final Context context;
@@ -33,7 +33,7 @@ final class HighWatermarkWait implements FetchWaiter {
     private final AtomicBoolean claimed = new AtomicBoolean();
     private final Promise<PartitionSnapshot> promise = Promise.promise();
     private long timerId;
-    private int turns;
+    private int extensions;
 
     private HighWatermarkWait(Vertx vertx, HostedPartition hosted, long targetOffset) {
         this.vertx = vertx;
@@ -43,7 +43,7 @@ final class HighWatermarkWait implements FetchWaiter {
     }
 
     /** Returns the snapshot once the high watermark reaches the current log end offset, or after a short timeout. */
-    static Future<PartitionSnapshot> caughtUp(Vertx vertx, HostedPartition hosted) {
+    static Future<PartitionSnapshot> awaitCatchUp(Vertx vertx, HostedPartition hosted) {
         PartitionSnapshot now = hosted.snapshot();
         long target = hosted.log().logEnd().offset();
         if (reached(now, target)) {
@@ -55,26 +55,26 @@ final class HighWatermarkWait implements FetchWaiter {
     }
 
     private static boolean reached(PartitionSnapshot snapshot, long target) {
-        return snapshot.closed().isPresent() || snapshot.highWatermark().offset() >= target;
+        return snapshot.clientError().isPresent() || snapshot.highWatermark().offset() >= target;
     }
 
     private void begin() {
-        startTurn();
-        hosted.fetches().park(this);
+        startTimer();
+        hosted.pendingFetches().park(this);
         if (reached(hosted.snapshot(), targetOffset)) {
             if (claimed.compareAndSet(false, true)) {
                 deliver();
             }
             return;
         }
-        hosted.flushSoon();
+        hosted.requestFlush();
     }
 
-    private void startTurn() {
+    private void startTimer() {
         boolean flushed = flushed();
-        timerId = vertx.setTimer(REPLICAS_MS, ignored -> {
-            if (!flushed && ++turns < MAX_TURNS) {
-                startTurn();
+        timerId = vertx.setTimer(ISR_WAIT_MS, ignored -> {
+            if (!flushed && ++extensions < MAX_EXTENSIONS) {
+                startTimer();
             } else if (claimed.compareAndSet(false, true)) {
                 deliver();
             }
@@ -87,12 +87,12 @@ final class HighWatermarkWait implements FetchWaiter {
     }
 
     @Override
-    public boolean advanced(PartitionSnapshot before, PartitionSnapshot after) {
+    public boolean onAdvanced(PartitionSnapshot before, PartitionSnapshot after) {
         return reached(after, targetOffset) && claimed.compareAndSet(false, true);
     }
 
     @Override
-    public boolean disturbed() {
+    public boolean onStateChanged() {
         return claimed.compareAndSet(false, true);
     }
 
@@ -104,7 +104,7 @@ final class HighWatermarkWait implements FetchWaiter {
     @Override
     public void deliver() {
         vertx.cancelTimer(timerId);
-        hosted.fetches().unpark(this);
+        hosted.pendingFetches().unpark(this);
         promise.complete(hosted.snapshot());
     }
 }

@@ -1,11 +1,11 @@
 package io.millrace.partition.service;
 
-import io.millrace.metadata.ClusterView;
 import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
+import io.millrace.feature.tiering.runtime.TieredReads;
+import io.millrace.metadata.ClusterView;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.BlockingPool;
-import io.millrace.feature.tiering.runtime.TieredReads;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -20,14 +20,14 @@ public final class HostedFetchService implements FetchService {
     private final Vertx vertx;
     private final Clock clock;
     private final PartitionLookup lookup;
-    private final ReplicaSelector nearer;
+    private final ReplicaSelector replicaSelector;
     private final BlockingPool coldReads;
     private final Optional<TieredReads> tiered;
 
     /**
      * Creates the service.
      *
-     * @param nearer selects the preferred read replica
+     * @param replicaSelector selects the preferred read replica
      * @param coldReads the pool for reads that may block on disk; its queue is bounded by the fetches in flight
      * @param tiered reads records that are only in remote storage; empty without tiered storage
      */
@@ -36,13 +36,13 @@ public final class HostedFetchService implements FetchService {
             Clock clock,
             HostedPartitions directory,
             ClusterView cluster,
-            ReplicaSelector nearer,
+            ReplicaSelector replicaSelector,
             BlockingPool coldReads,
             Optional<TieredReads> tiered) {
         this.vertx = vertx;
         this.clock = clock;
         this.lookup = new PartitionLookup(directory, cluster);
-        this.nearer = nearer;
+        this.replicaSelector = replicaSelector;
         this.coldReads = coldReads;
         this.tiered = tiered;
     }
@@ -50,7 +50,8 @@ public final class HostedFetchService implements FetchService {
     @Override
     public Future<List<Outcome<FetchedPartition>>> fetch(FetchCommand command) {
         Context caller = vertx.getOrCreateContext();
-        WaitingFetch fetch = new WaitingFetch(command, lookup, nearer, tiered, vertx, caller, coldReads, clock);
+        WaitingFetch fetch =
+                new WaitingFetch(command, lookup, replicaSelector, tiered, vertx, caller, coldReads, clock);
         if (Vertx.currentContext() == null) {
             caller.runOnContext(ignored -> fetch.read(false));
         } else {

@@ -1,18 +1,18 @@
 package io.millrace.partition.service;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.RemoteLogRange;
 import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.EpochEnd;
 import io.millrace.common.FileErrorMessages;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.TimestampOffset;
+import io.millrace.feature.tiering.runtime.TieredReads;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.RemoteLogRange;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.partition.waiting.PartitionSnapshot;
-import io.millrace.feature.tiering.runtime.TieredReads;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -31,18 +31,18 @@ public final class HostedOffsetService implements OffsetService {
     private static final EpochEnd NO_EPOCH = new EpochEnd(-1, -1);
 
     /** Matches Kafka's remote.list.offsets.request.timeout.ms. */
-    private static final long SEARCH_SECONDS = 30;
+    private static final long REMOTE_TIMEOUT_SECONDS = 30;
 
     private final Vertx vertx;
     private final PartitionLookup lookup;
     private final BlockingPool coldReads;
     private final Optional<TieredReads> tiered;
-    private final Deletions deletions;
+    private final RemoteDeletions deletions;
 
     /** Marks the records before an offset as deleted in remote storage, for a partition that this broker leads. */
     @FunctionalInterface
-    public interface Deletions {
-        Future<Outcome<Boolean>> before(HostedPartition hosted, long offset);
+    public interface RemoteDeletions {
+        Future<Outcome<Boolean>> deleteBefore(HostedPartition hosted, long offset);
     }
 
     /**
@@ -56,7 +56,7 @@ public final class HostedOffsetService implements OffsetService {
             ClusterView cluster,
             BlockingPool coldReads,
             Optional<TieredReads> tiered,
-            Deletions deletions) {
+            RemoteDeletions deletions) {
         this.tiered = tiered;
         this.deletions = deletions;
         this.vertx = vertx;
@@ -66,7 +66,7 @@ public final class HostedOffsetService implements OffsetService {
 
     @Override
     public Future<Outcome<TimestampOffset>> find(PartitionRef partition, OffsetQuery query) {
-        Outcome<HostedPartition> served = lookup.served(partition);
+        Outcome<HostedPartition> served = lookup.resolveServing(partition);
         return served instanceof Outcome.Done<HostedPartition> done
                 ? find(done.value(), query)
                 : Future.succeededFuture(served.map(hosted -> NONE));
@@ -75,9 +75,9 @@ public final class HostedOffsetService implements OffsetService {
     private Future<Outcome<TimestampOffset>> find(HostedPartition hosted, OffsetQuery query) {
         PartitionSnapshot snapshot = hosted.snapshot();
         long first = hosted.firstOffset();
-        Optional<RemoteLogRange> stored = hosted.tier().filter(mark -> mark.has(first));
+        Optional<RemoteLogRange> stored = hosted.remoteRange().filter(mark -> mark.contains(first));
         if (query instanceof OffsetQuery.Earliest && tiered.isPresent() && stored.isPresent()) {
-            return epochOfStored(hosted, stored.get(), first)
+            return remoteEpochAt(hosted, stored.get(), first)
                     .map(epoch -> Outcome.done(new TimestampOffset(-1, first, epoch.orElse(-1))));
         }
         if (query instanceof OffsetQuery.EarliestReadable readable) {
@@ -85,18 +85,18 @@ public final class HostedOffsetService implements OffsetService {
                     .orElse(readable.fromOffset());
             return Future.succeededFuture(Outcome.done(new TimestampOffset(-1, next, -1)));
         }
-        Optional<TimestampOffset> edge = edge(hosted, snapshot, query);
+        Optional<TimestampOffset> edge = boundaryOffset(hosted, snapshot, query);
         if (edge.isPresent()) {
             return Future.succeededFuture(Outcome.done(edge.get()));
         }
         FetchIsolation isolation = isolationOf(query);
         return isolation == FetchIsolation.LOG_END
                 ? find(hosted, query, snapshot)
-                : HighWatermarkWait.caughtUp(vertx, hosted).compose(caughtUp -> find(hosted, query, caughtUp));
+                : HighWatermarkWait.awaitCatchUp(vertx, hosted).compose(caughtUp -> find(hosted, query, caughtUp));
     }
 
     /** The local log knows only the leader epochs of local records. */
-    private Future<OptionalInt> epochOfStored(HostedPartition hosted, RemoteLogRange mark, long offset) {
+    private Future<OptionalInt> remoteEpochAt(HostedPartition hosted, RemoteLogRange mark, long offset) {
         Optional<Integer> here = hosted.log().epochOf(offset);
         return here.isPresent() || tiered.isEmpty()
                 ? Future.succeededFuture(here.map(OptionalInt::of).orElse(OptionalInt.empty()))
@@ -104,9 +104,9 @@ public final class HostedOffsetService implements OffsetService {
     }
 
     /** Returns the requested boundary of the local or remote log; empty for other queries. */
-    private static Optional<TimestampOffset> edge(
+    private static Optional<TimestampOffset> boundaryOffset(
             HostedPartition hosted, PartitionSnapshot snapshot, OffsetQuery query) {
-        Optional<RemoteLogRange> mark = hosted.tier();
+        Optional<RemoteLogRange> mark = hosted.remoteRange();
         if (query instanceof OffsetQuery.Earliest) {
             return Optional.of(at(hosted, hosted.firstOffset()));
         }
@@ -114,7 +114,7 @@ public final class HostedOffsetService implements OffsetService {
             return Optional.of(at(hosted, snapshot.logStartOffset()));
         }
         if (query instanceof OffsetQuery.LatestTiered) {
-            return Optional.of(mark.map(known -> lastCopied(known, snapshot)).orElse(NONE));
+            return Optional.of(mark.map(known -> latestTiered(known, snapshot)).orElse(NONE));
         }
         if (query instanceof OffsetQuery.EarliestPendingUpload) {
             boolean tiered = hosted.log().config().tier().enabled();
@@ -125,9 +125,11 @@ public final class HostedOffsetService implements OffsetService {
     }
 
     /** A Kafka leader remembers the last offset it uploaded even after that data is deleted; its successor does not. */
-    private static TimestampOffset lastCopied(RemoteLogRange mark, PartitionSnapshot snapshot) {
+    private static TimestampOffset latestTiered(RemoteLogRange mark, PartitionSnapshot snapshot) {
         if (mark.isEmpty()) {
-            return mark.term() == snapshot.leaderEpoch() ? new TimestampOffset(-1, mark.endOffset() - 1, -1) : NONE;
+            return mark.leaderEpoch() == snapshot.leaderEpoch()
+                    ? new TimestampOffset(-1, mark.endOffset() - 1, -1)
+                    : NONE;
         }
         return new TimestampOffset(-1, mark.endOffset() - 1, mark.lastEpoch());
     }
@@ -151,18 +153,18 @@ public final class HostedOffsetService implements OffsetService {
             return Future.succeededFuture(Outcome.done(new TimestampOffset(-1, bound, snapshot.leaderEpoch())));
         }
         Callable<Outcome<TimestampOffset>> search = () -> search(hosted, query, bound);
-        Optional<RemoteLogRange> elsewhere = hosted.tier()
-                .filter(mark -> mark.has(hosted.firstOffset())
+        Optional<RemoteLogRange> elsewhere = hosted.remoteRange()
+                .filter(mark -> mark.contains(hosted.firstOffset())
                         && hosted.firstOffset() < hosted.log().logStartOffset());
         if (tiered.isPresent() && elsewhere.isPresent() && query instanceof OffsetQuery.AtTimestamp at) {
             return tiered.get()
-                    .since(hosted, elsewhere.get(), at.timestampMs(), hosted.firstOffset())
+                    .offsetForTimestamp(hosted, elsewhere.get(), at.timestampMs(), hosted.firstOffset())
                     .compose(found -> found.isPresent()
                             ? Future.succeededFuture(Outcome.done(found.get()))
                             : coldReads.run(search))
-                    .timeout(SEARCH_SECONDS, TimeUnit.SECONDS)
+                    .timeout(REMOTE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .recover(failed -> Future.succeededFuture(Outcome.refused(
-                            TieredReads.isLasting(failed)
+                            TieredReads.isPermanent(failed)
                                     ? OperationError.Reason.RECORDS_UNREADABLE
                                     : OperationError.Reason.TIMED_OUT,
                             hosted.topicPartition() + ": timestamp lookup in remote storage failed: "
@@ -191,17 +193,17 @@ public final class HostedOffsetService implements OffsetService {
             return Outcome.refused(
                     OperationError.Reason.STORAGE_ERROR,
                     hosted.topicPartition() + ": timestamp lookup failed in "
-                            + hosted.log().directory() + " (" + EmbeddedMessage.inside(failure.getMessage()) + "): "
+                            + hosted.log().directory() + " (" + EmbeddedMessage.asClause(failure.getMessage()) + "): "
                             + FileErrorMessages.readRemedy(failure));
         }
     }
 
     @Override
-    public Future<Outcome<EpochEnd>> endOfEpoch(PartitionRef partition, int leaderEpoch) {
-        Outcome<HostedPartition> served = lookup.served(partition);
+    public Future<Outcome<EpochEnd>> endOffsetForEpoch(PartitionRef partition, int leaderEpoch) {
+        Outcome<HostedPartition> served = lookup.resolveServing(partition);
         if (served instanceof Outcome.Done<HostedPartition> done) {
             // Without an end offset, the client assumes that the records it has read were lost.
-            Optional<OperationError> doubt = done.value().doubtAbout(leaderEpoch);
+            Optional<OperationError> doubt = done.value().unknownEpochError(leaderEpoch);
             if (doubt.isPresent()) {
                 return Future.succeededFuture(new Outcome.Refused<>(doubt.get()));
             }
@@ -213,12 +215,12 @@ public final class HostedOffsetService implements OffsetService {
 
     @Override
     public Future<Outcome<Long>> deleteRecords(PartitionRef partition, long beforeOffset, int timeoutMs) {
-        Outcome<HostedPartition> served = lookup.served(partition);
+        Outcome<HostedPartition> served = lookup.resolveServing(partition);
         if (served instanceof Outcome.Done<HostedPartition> done) {
             HostedPartition hosted = done.value();
             Context caller = vertx.getOrCreateContext();
-            return HighWatermarkWait.caughtUp(vertx, hosted)
-                    .compose(caughtUp -> hosted.tier().isEmpty()
+            return HighWatermarkWait.awaitCatchUp(vertx, hosted)
+                    .compose(caughtUp -> hosted.remoteRange().isEmpty()
                             ? hosted.deleteRecords(caller, beforeOffset, timeoutMs)
                             : deleteEverywhere(hosted, caller, beforeOffset, timeoutMs, caughtUp));
         }
@@ -237,9 +239,9 @@ public final class HostedOffsetService implements OffsetService {
             return hosted.deleteRecords(caller, beforeOffset, timeoutMs); // The local deletion rejects the request.
         }
         return deletions
-                .before(hosted, first)
+                .deleteBefore(hosted, first)
                 .compose(done -> done instanceof Outcome.Refused<Boolean> refused
-                        ? Future.succeededFuture(new Outcome.Refused<>(refused.refusal()))
+                        ? Future.succeededFuture(new Outcome.Refused<>(refused.error()))
                         : hosted.deleteRecords(caller, first, timeoutMs)
                                 .map(outcome -> outcome.map(low -> hosted.firstOffset())));
     }

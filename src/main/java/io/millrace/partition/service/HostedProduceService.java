@@ -1,21 +1,21 @@
 package io.millrace.partition.service;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
 import io.millrace.common.Clock;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.transaction.service.TransactionVerification;
+import io.millrace.log.AppendOutcome;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
 import io.millrace.partition.AppendBatch;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.PartitionVerticles;
 import io.millrace.partition.ProduceTransaction;
-import io.millrace.partition.replica.LeaderState;
 import io.millrace.partition.disk.DiskHeadroom;
 import io.millrace.partition.disk.LowDiskSpaceState;
-import io.millrace.coordinator.transaction.service.TransactionVerification;
-import io.millrace.log.AppendOutcome;
+import io.millrace.partition.replica.LeaderState;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -32,17 +32,17 @@ public final class HostedProduceService implements ProduceService {
     private final PartitionVerticles verticles;
     private final PartitionLookup lookup;
     private final TransactionVerification coordinators;
-    private final OrderedValidationQueue guarded;
-    private final LowDiskSpaceState reserve;
-    private final Supplier<Optional<OperationError>> doubt;
+    private final OrderedValidationQueue validationQueue;
+    private final LowDiskSpaceState lowSpaceState;
+    private final Supplier<Optional<OperationError>> staleAclError;
 
     /**
      * Creates a service for the partitions of {@code directory}.
      *
      * @param coordinators consulted before the first append of a transaction
      * @param guard consulted before every append to a topic that has record validation enabled
-     * @param reserve the free disk space state
-     * @param doubt the reason why credentials and ACLs may be stale; normally empty
+     * @param lowSpaceState the free disk space state
+     * @param staleAclError the reason why credentials and ACLs may be stale; normally empty
      */
     public HostedProduceService(
             Vertx vertx,
@@ -52,16 +52,16 @@ public final class HostedProduceService implements ProduceService {
             ClusterView cluster,
             TransactionVerification coordinators,
             ProduceValidator guard,
-            LowDiskSpaceState reserve,
-            Supplier<Optional<OperationError>> doubt) {
+            LowDiskSpaceState lowSpaceState,
+            Supplier<Optional<OperationError>> staleAclError) {
         this.vertx = vertx;
         this.clock = clock;
         this.verticles = verticles;
         this.lookup = new PartitionLookup(directory, cluster);
         this.coordinators = coordinators;
-        this.guarded = new OrderedValidationQueue(guard);
-        this.reserve = reserve;
-        this.doubt = doubt;
+        this.validationQueue = new OrderedValidationQueue(guard);
+        this.lowSpaceState = lowSpaceState;
+        this.staleAclError = staleAclError;
     }
 
     @Override
@@ -82,7 +82,7 @@ public final class HostedProduceService implements ProduceService {
                 ? new AppendBatch(caller, commands.size(), acks, deadlineNanos)
                 : AppendBatch.inTransaction(
                         caller, commands.size(), acks, deadlineNanos, inTransaction(caller, transaction.get()));
-        Optional<OperationError> doubted = doubt.get();
+        Optional<OperationError> doubted = staleAclError.get();
         for (int slot = 0; slot < commands.size(); slot++) {
             submit(caller, batch, slot, commands.get(slot), doubted);
         }
@@ -92,33 +92,34 @@ public final class HostedProduceService implements ProduceService {
 
     private ProduceTransaction inTransaction(Context caller, TransactionScope scope) {
         RequestVerification verification = new RequestVerification(caller, scope, coordinators);
-        return new ProduceTransaction(scope.transactionalId(), scope.adds(), verification);
+        return new ProduceTransaction(scope.transactionalId(), scope.addsPartitions(), verification);
     }
 
     private void submit(
             Context caller, AppendBatch batch, int slot, AppendCommand command, Optional<OperationError> doubted) {
         Optional<HostedPartition> hosted = lookup.hosted(command.topicId(), command.topic(), command.partition());
         if (hosted.isEmpty()) {
-            batch.refuse(slot, lookup.absence(command.topicId(), command.topic(), command.partition()));
+            batch.reject(slot, lookup.notHostedError(command.topicId(), command.topic(), command.partition()));
         } else if (InternalTopics.contains(hosted.get().topicPartition().topic())) {
-            batch.refuse(slot, notForClients(hosted.get().topicPartition()));
+            batch.reject(slot, internalTopicError(hosted.get().topicPartition()));
         } else if (doubted.isPresent()) {
-            hosted.get().refuse(batch, slot, command.records(), doubted.get());
-        } else if (reserve.isScarce() && !hasRoom(hosted.get())) {
-            reserve.countRefused();
-            hosted.get().refuse(batch, slot, command.records(), noRoom(hosted.get()));
-        } else if (hosted.get().log().config().schemaChecks().isOn()) {
-            look(caller, batch, slot, hosted.get(), command);
+            hosted.get().reject(batch, slot, command.records(), doubted.get());
+        } else if (lowSpaceState.isAnyLow() && !hasDiskSpace(hosted.get())) {
+            lowSpaceState.recordRejected();
+            hosted.get().reject(batch, slot, command.records(), diskFullError(hosted.get()));
+        } else if (hosted.get().log().config().schemaChecks().isEnabled()) {
+            validateAndAppend(caller, batch, slot, hosted.get(), command);
         } else {
             hosted.get().append(batch, slot, command.records());
         }
     }
 
-    private void look(Context caller, AppendBatch batch, int slot, HostedPartition partition, AppendCommand command) {
-        guarded.look(
+    private void validateAndAppend(
+            Context caller, AppendBatch batch, int slot, HostedPartition partition, AppendCommand command) {
+        validationQueue.validate(
                 caller, partition, command.records(), partition.log().config().schemaChecks(), complaint -> {
                     if (complaint.isPresent()) {
-                        partition.refuse(batch, slot, command.records(), complaint.get());
+                        partition.reject(batch, slot, command.records(), complaint.get());
                     } else {
                         partition.append(batch, slot, command.records());
                         verticles.wakeOwners();
@@ -126,31 +127,33 @@ public final class HostedProduceService implements ProduceService {
                 });
     }
 
-    private boolean hasRoom(HostedPartition partition) {
-        return reserve.of(partition).filter(DiskHeadroom::refuses).isEmpty();
+    private boolean hasDiskSpace(HostedPartition partition) {
+        return lowSpaceState.of(partition).filter(DiskHeadroom::rejectsWrites).isEmpty();
     }
 
     /** Kafka clients treat this as a storage error and retry. */
-    private OperationError noRoom(HostedPartition partition) {
-        String why = reserve.of(partition).map(DiskHeadroom::describe).orElse("The disk was full. Retry the request.");
+    private OperationError diskFullError(HostedPartition partition) {
+        String why =
+                lowSpaceState.of(partition).map(DiskHeadroom::describe).orElse("The disk was full. Retry the request.");
         return new OperationError(
                 OperationError.Reason.DISK_FULL, partition.topicPartition() + " is rejecting writes: " + why);
     }
 
     @Override
-    public long pauseMs(List<AppendCommand> commands) {
+    public long throttleTimeMs(List<AppendCommand> commands) {
         long longest = 0;
-        if (reserve.isScarce()) {
+        if (lowSpaceState.isAnyLow()) {
             for (AppendCommand command : commands) {
                 Optional<DiskHeadroom> room = lookup.hosted(command.topicId(), command.topic(), command.partition())
-                        .flatMap(reserve::of);
-                longest = Math.max(longest, room.map(DiskHeadroom::pauseMs).orElse(0L));
+                        .flatMap(lowSpaceState::of);
+                longest =
+                        Math.max(longest, room.map(DiskHeadroom::throttleTimeMs).orElse(0L));
             }
         }
         return longest;
     }
 
-    private static OperationError notForClients(TopicPartition partition) {
+    private static OperationError internalTopicError(TopicPartition partition) {
         return new OperationError(
                 OperationError.Reason.INVALID_TOPIC,
                 partition + " belongs to an internal topic, which only brokers can write to");
@@ -173,12 +176,12 @@ public final class HostedProduceService implements ProduceService {
             return Outcome.done(
                     new AppendReply(duplicate.baseOffset(), duplicate.logAppendTimeMs(), duplicate.logStartOffset()));
         }
-        if (outcome instanceof AppendOutcome.Forgotten) {
+        if (outcome instanceof AppendOutcome.OldDuplicate) {
             // Producers treat this as a success without an offset.
             return Outcome.refused(
                     OperationError.Reason.DUPLICATE_SEQUENCE,
                     "the batch is a duplicate, and its original offset is no longer known");
         }
-        return new Outcome.Refused<>(((AppendOutcome.Refused) outcome).refusal());
+        return new Outcome.Refused<>(((AppendOutcome.Rejected) outcome).error());
     }
 }

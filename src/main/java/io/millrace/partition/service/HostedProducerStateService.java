@@ -1,8 +1,8 @@
 package io.millrace.partition.service;
 
-import io.millrace.metadata.ClusterView;
 import io.millrace.common.ActiveProducer;
 import io.millrace.common.Outcome;
+import io.millrace.metadata.ClusterView;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
 import io.vertx.core.Future;
@@ -26,6 +26,6 @@ public final class HostedProducerStateService implements ProducerStateService {
         return hosted.isPresent()
                 ? hosted.get().activeProducers(vertx.getOrCreateContext())
                 : Future.succeededFuture(new Outcome.Refused<>(
-                        lookup.absence(partition.topicId(), partition.topic(), partition.partition())));
+                        lookup.notHostedError(partition.topicId(), partition.topic(), partition.partition())));
     }
 }

@@ -1,18 +1,18 @@
 package io.millrace.partition.service;
 
-import io.millrace.metadata.ClusterView;
 import io.millrace.common.Clock;
 import io.millrace.common.OperationError;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
-import io.millrace.partition.HostedPartition;
-import io.millrace.partition.HostedPartitions;
-import io.millrace.log.record.ControlRecord;
-import io.millrace.log.record.RecordBatch;
-import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.coordinator.transaction.service.TransactionMarker;
 import io.millrace.coordinator.transaction.service.TransactionMarkers;
 import io.millrace.log.AppendOutcome;
+import io.millrace.log.record.ControlRecord;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.record.RecordBatchBuilder;
+import io.millrace.metadata.ClusterView;
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.HostedPartitions;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -57,17 +57,17 @@ public final class HostedTransactionMarkers implements TransactionMarkers {
         Optional<HostedPartition> hosted = lookup.hosted(TopicId.ZERO, partition.topic(), partition.partition());
         if (hosted.isEmpty()) {
             return Future.succeededFuture(
-                    Optional.of(lookup.absence(TopicId.ZERO, partition.topic(), partition.partition())));
+                    Optional.of(lookup.notHostedError(TopicId.ZERO, partition.topic(), partition.partition())));
         }
         boolean bumped = marker.transactionVersion() >= EPOCH_PER_TRANSACTION;
         return hosted.get()
                 .appendMarker(caller, batch(marker), bumped, deadlineNanos)
-                .map(HostedTransactionMarkers::refusal);
+                .map(HostedTransactionMarkers::errorOf);
     }
 
     private ByteBuffer batch(TransactionMarker marker) {
         ControlRecord.Type type = marker.commit() ? ControlRecord.Type.COMMIT : ControlRecord.Type.ABORT;
-        return RecordBatchBuilder.plain()
+        return RecordBatchBuilder.uncompressed()
                 .baseOffset(0)
                 .producer(marker.producerId(), marker.producerEpoch(), RecordBatch.NO_SEQUENCE)
                 .transactional()
@@ -76,7 +76,7 @@ public final class HostedTransactionMarkers implements TransactionMarkers {
                 .build();
     }
 
-    private static Optional<OperationError> refusal(AppendOutcome outcome) {
-        return outcome instanceof AppendOutcome.Refused refused ? Optional.of(refused.refusal()) : Optional.empty();
+    private static Optional<OperationError> errorOf(AppendOutcome outcome) {
+        return outcome instanceof AppendOutcome.Rejected refused ? Optional.of(refused.error()) : Optional.empty();
     }
 }

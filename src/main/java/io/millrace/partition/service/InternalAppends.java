@@ -1,9 +1,9 @@
 package io.millrace.partition.service;
 
-import io.millrace.metadata.ClusterView;
 import io.millrace.common.Clock;
 import io.millrace.common.Invariants;
 import io.millrace.common.Outcome;
+import io.millrace.metadata.ClusterView;
 import io.millrace.partition.AppendBatch;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
@@ -49,7 +49,7 @@ public final class InternalAppends implements ProduceService {
             Invariants.check(command.topic().equals(topic), "%s is not %s", command.topic(), topic);
             Optional<HostedPartition> hosted = lookup.hosted(command.topicId(), topic, command.partition());
             if (hosted.isEmpty()) {
-                batch.refuse(slot, lookup.absence(command.topicId(), topic, command.partition()));
+                batch.reject(slot, lookup.notHostedError(command.topicId(), topic, command.partition()));
             } else {
                 hosted.get().append(batch, slot, command.records());
             }

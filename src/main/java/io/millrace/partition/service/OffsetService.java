@@ -38,7 +38,7 @@ public interface OffsetService {
     Future<Outcome<TimestampOffset>> find(PartitionRef partition, OffsetQuery query);
 
     /** Where {@code leaderEpoch} ends in this log (OffsetForLeaderEpoch); epoch -1 and offset -1 when unknown. */
-    Future<Outcome<EpochEnd>> endOfEpoch(PartitionRef partition, int leaderEpoch);
+    Future<Outcome<EpochEnd>> endOffsetForEpoch(PartitionRef partition, int leaderEpoch);
 
     /**
      * Advances the log start offset, so that the records stay deleted after the loss of the leader or a crash of all

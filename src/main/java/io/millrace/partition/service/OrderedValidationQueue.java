@@ -21,11 +21,11 @@ import org.slf4j.LoggerFactory;
 final class OrderedValidationQueue {
     private static final Logger log = LoggerFactory.getLogger(OrderedValidationQueue.class);
 
-    private final ProduceValidator guard;
+    private final ProduceValidator validator;
     private final ConcurrentHashMap<HostedPartition, Future<Void>> waiting = new ConcurrentHashMap<>();
 
-    OrderedValidationQueue(ProduceValidator guard) {
-        this.guard = guard;
+    OrderedValidationQueue(ProduceValidator validator) {
+        this.validator = validator;
     }
 
     /**
@@ -33,14 +33,14 @@ final class OrderedValidationQueue {
      *
      * @param verdict receives the reason for rejection, or empty if the records may be appended
      */
-    void look(
+    void validate(
             Context caller,
             HostedPartition partition,
             ByteBuffer records,
             SchemaChecks checks,
             Consumer<Optional<OperationError>> verdict) {
-        Future<Optional<OperationError>> looked = guard.complaint(
-                        partition.topicPartition().topic(), records, checks)
+        Future<Optional<OperationError>> looked = validator
+                .validate(partition.topicPartition().topic(), records, checks)
                 .otherwise(failure -> {
                     log.error("{}: failed to validate records", partition.topicPartition(), failure);
                     return Optional.of(

@@ -1,9 +1,9 @@
 package io.millrace.partition.service;
 
+import io.millrace.log.LogPosition;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.waiting.FetchWaiter;
 import io.millrace.partition.waiting.PartitionSnapshot;
-import io.millrace.log.LogPosition;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -22,12 +22,12 @@ final class ParkedFetch implements FetchWaiter {
     private final AtomicLong missingBytes;
     private final Vertx vertx;
     private final Context context;
-    private final WaitOver waitOver;
+    private final WakeupCallback onWakeup;
     private final AtomicBoolean claimed = new AtomicBoolean();
     private long timerId;
 
     /** Called once, on the fetch's context, when the wait is over. */
-    interface WaitOver {
+    interface WakeupCallback {
         /** Reads again. {@code timeIsUp} is true if no time is left for another wait. */
         void read(boolean timeIsUp);
     }
@@ -38,13 +38,13 @@ final class ParkedFetch implements FetchWaiter {
             long missingBytes,
             Vertx vertx,
             Context context,
-            WaitOver waitOver) {
+            WakeupCallback onWakeup) {
         this.pass = pass;
         this.isolation = isolation;
         this.missingBytes = new AtomicLong(missingBytes);
         this.vertx = vertx;
         this.context = context;
-        this.waitOver = waitOver;
+        this.onWakeup = onWakeup;
     }
 
     /** Registers with every partition, then rechecks for changes since the pass, so that no wake-up is lost. */
@@ -55,17 +55,17 @@ final class ParkedFetch implements FetchWaiter {
             }
         });
         for (int i = 0; i < pass.count(); i++) {
-            pass.partition(i).ifPresent(partition -> partition.fetches().park(this));
+            pass.partition(i).ifPresent(partition -> partition.pendingFetches().park(this));
         }
         for (int i = 0; i < pass.count(); i++) {
-            if (pass.arrivedSince(i) ? disturbed() : movedSincePass(i)) {
+            if (pass.hasRemoteDataSince(i) ? onStateChanged() : changedSincePass(i)) {
                 deliver();
                 return;
             }
         }
     }
 
-    private boolean movedSincePass(int index) {
+    private boolean changedSincePass(int index) {
         if (pass.partition(index).isEmpty() || pass.seen(index).isEmpty()) {
             return false;
         }
@@ -75,22 +75,23 @@ final class ParkedFetch implements FetchWaiter {
             return false;
         }
         boolean servedOtherwise =
-                now.closed().isPresent() != before.closed().isPresent() || now.leaderEpoch() != before.leaderEpoch();
-        if (servedOtherwise ? disturbed() : advanced(before, now)) {
+                now.clientError().isPresent() != before.clientError().isPresent()
+                        || now.leaderEpoch() != before.leaderEpoch();
+        if (servedOtherwise ? onStateChanged() : onAdvanced(before, now)) {
             return true;
         }
-        pass.partition(index).get().flushSoon(); // Appended after the pass, while no waiter was registered.
+        pass.partition(index).get().requestFlush(); // Appended after the pass, while no waiter was registered.
         return false;
     }
 
     @Override
-    public boolean advanced(PartitionSnapshot before, PartitionSnapshot after) {
+    public boolean onAdvanced(PartitionSnapshot before, PartitionSnapshot after) {
         long gainedBytes = bytesBetween(FetchPass.bound(isolation, before), FetchPass.bound(isolation, after));
         return gainedBytes > 0 && missingBytes.addAndGet(-gainedBytes) <= 0 && claimed.compareAndSet(false, true);
     }
 
     @Override
-    public boolean disturbed() {
+    public boolean onStateChanged() {
         return claimed.compareAndSet(false, true);
     }
 
@@ -107,9 +108,9 @@ final class ParkedFetch implements FetchWaiter {
     private void end(boolean timeIsUp) {
         vertx.cancelTimer(timerId);
         for (int i = 0; i < pass.count(); i++) {
-            pass.partition(i).map(HostedPartition::fetches).ifPresent(fetches -> fetches.unpark(this));
+            pass.partition(i).map(HostedPartition::pendingFetches).ifPresent(fetches -> fetches.unpark(this));
         }
-        waitOver.read(timeIsUp);
+        onWakeup.read(timeIsUp);
     }
 
     /**

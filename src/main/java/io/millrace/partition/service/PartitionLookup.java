@@ -1,10 +1,10 @@
 package io.millrace.partition.service;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.PartitionSnapshot;
@@ -17,11 +17,11 @@ import java.util.Optional;
 final class PartitionLookup {
     private static final int ANY_EPOCH = -1;
 
-    private final HostedPartitions directory;
+    private final HostedPartitions hostedPartitions;
     private final ClusterView cluster;
 
-    PartitionLookup(HostedPartitions directory, ClusterView cluster) {
-        this.directory = directory;
+    PartitionLookup(HostedPartitions hostedPartitions, ClusterView cluster) {
+        this.hostedPartitions = hostedPartitions;
         this.cluster = cluster;
     }
 
@@ -31,13 +31,15 @@ final class PartitionLookup {
      */
     Optional<HostedPartition> hosted(TopicId topicId, String topic, int partition) {
         if (!topicId.equals(TopicId.ZERO)) {
-            return directory.find(topicId, partition);
+            return hostedPartitions.find(topicId, partition);
         }
-        return cluster.image().topic(topic).flatMap(registration -> directory.find(registration.id(), partition));
+        return cluster.image()
+                .topic(topic)
+                .flatMap(registration -> hostedPartitions.find(registration.id(), partition));
     }
 
     /** Returns the error for a partition that {@link #hosted} did not find. */
-    OperationError absence(TopicId topicId, String topic, int partition) {
+    OperationError notHostedError(TopicId topicId, String topic, int partition) {
         boolean byId = !topicId.equals(TopicId.ZERO);
         Optional<TopicRegistration> registration =
                 byId ? cluster.image().topic(topicId) : cluster.image().topic(topic);
@@ -60,7 +62,7 @@ final class PartitionLookup {
                 .get()
                 .partitions()
                 .get(partition)
-                .withoutLeader(name)
+                .noLeaderError(name)
                 .orElseGet(() -> new OperationError(
                         OperationError.Reason.NOT_LEADER,
                         "this broker is not the leader of " + name + "-" + partition
@@ -68,12 +70,13 @@ final class PartitionLookup {
     }
 
     /** Returns the partition if it can serve a client with this leader epoch, otherwise the error. */
-    Outcome<HostedPartition> served(PartitionRef ref) {
+    Outcome<HostedPartition> resolveServing(PartitionRef ref) {
         Optional<HostedPartition> hosted = hosted(ref.topicId(), ref.topic(), ref.partition());
         if (hosted.isEmpty()) {
-            return new Outcome.Refused<>(absence(ref.topicId(), ref.topic(), ref.partition()));
+            return new Outcome.Refused<>(notHostedError(ref.topicId(), ref.topic(), ref.partition()));
         }
-        Optional<OperationError> refusal = refusal(hosted.get(), hosted.get().snapshot(), ref.currentLeaderEpoch());
+        Optional<OperationError> refusal =
+                leaderError(hosted.get(), hosted.get().snapshot(), ref.currentLeaderEpoch());
         return refusal.<Outcome<HostedPartition>>map(Outcome.Refused::new).orElseGet(() -> Outcome.done(hosted.get()));
     }
 
@@ -81,7 +84,7 @@ final class PartitionLookup {
      * Returns the error for a read of corrupt records: retriable if another replica can take over, otherwise the
      * location of the corruption.
      */
-    OperationError damaged(HostedPartition hosted, OperationError damage) {
+    OperationError corruptionError(HostedPartition hosted, OperationError damage) {
         boolean othersInSync = cluster.image()
                 .topic(hosted.topicId())
                 .map(topic -> topic.partitions()
@@ -97,18 +100,18 @@ final class PartitionLookup {
     }
 
     /** Returns the error for a request that needs the leader, if any. Followers also report an epoch mismatch first. */
-    static Optional<OperationError> refusal(
+    static Optional<OperationError> leaderError(
             HostedPartition hosted, PartitionSnapshot snapshot, int currentLeaderEpoch) {
-        Optional<OperationError> closed = snapshot.closed();
+        Optional<OperationError> closed = snapshot.clientError();
         if (closed.isPresent() && closed.get().reason() != OperationError.Reason.NOT_LEADER) {
             return closed;
         }
-        Optional<OperationError> otherEpoch = epochRefusal(hosted, snapshot, currentLeaderEpoch);
+        Optional<OperationError> otherEpoch = leaderEpochError(hosted, snapshot, currentLeaderEpoch);
         return otherEpoch.isPresent() ? otherEpoch : closed;
     }
 
     /** Validates the client's leader epoch against the current one (KIP-320). */
-    static Optional<OperationError> epochRefusal(
+    static Optional<OperationError> leaderEpochError(
             HostedPartition hosted, PartitionSnapshot snapshot, int currentLeaderEpoch) {
         if (currentLeaderEpoch == ANY_EPOCH || currentLeaderEpoch == snapshot.leaderEpoch()) {
             return Optional.empty();

@@ -20,7 +20,7 @@ public interface ProduceService {
             List<AppendCommand> commands, Optional<TransactionScope> transaction, short acks, int timeoutMs);
 
     /** Returns the throttle time in milliseconds for these appends due to low disk space; normally 0. */
-    default long pauseMs(List<AppendCommand> commands) {
+    default long throttleTimeMs(List<AppendCommand> commands) {
         return 0;
     }
 }

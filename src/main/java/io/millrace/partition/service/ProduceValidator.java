@@ -18,5 +18,5 @@ public interface ProduceValidator {
      *
      * @param records whole batches, not yet validated; read but not retained
      */
-    Future<Optional<OperationError>> complaint(String topic, ByteBuffer records, SchemaChecks checks);
+    Future<Optional<OperationError>> validate(String topic, ByteBuffer records, SchemaChecks checks);
 }

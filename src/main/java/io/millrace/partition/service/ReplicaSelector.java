@@ -1,10 +1,10 @@
 package io.millrace.partition.service;
 
+import io.millrace.common.TopicId;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.PartitionRegistration;
-import io.millrace.common.TopicId;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -27,7 +27,7 @@ public final class ReplicaSelector {
      * Returns a follower in the consumer's rack if the leader is in another rack. The follower is in sync, so it has
      * everything below the high watermark; the caller has checked that the fetch offset is not beyond that.
      */
-    OptionalInt of(TopicId topicId, int partition, String rack) {
+    OptionalInt select(TopicId topicId, int partition, String rack) {
         if (!byRack || rack.isEmpty()) {
             return OptionalInt.empty();
         }

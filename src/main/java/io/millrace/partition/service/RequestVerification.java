@@ -2,11 +2,11 @@ package io.millrace.partition.service;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.transaction.service.TransactionCheck;
+import io.millrace.coordinator.transaction.service.TransactionVerification;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.TransactionVerifier;
 import io.millrace.partition.VerificationRequest;
-import io.millrace.coordinator.transaction.service.TransactionCheck;
-import io.millrace.coordinator.transaction.service.TransactionVerification;
 import io.vertx.core.Context;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,10 +25,10 @@ final class RequestVerification implements TransactionVerifier {
     private final Context context;
     private final TransactionScope transaction;
     private final TransactionVerification coordinator;
-    private final ConcurrentLinkedQueue<Question> questions = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<PendingVerification> pending = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
 
-    private record Question(HostedPartition partition, VerificationRequest verification) {}
+    private record PendingVerification(HostedPartition partition, VerificationRequest verification) {}
 
     private record Producer(long id, short epoch) {}
 
@@ -40,16 +40,16 @@ final class RequestVerification implements TransactionVerifier {
 
     @Override
     public void verify(HostedPartition partition, VerificationRequest verification) {
-        questions.add(new Question(partition, verification));
+        pending.add(new PendingVerification(partition, verification));
         if (scheduled.compareAndSet(false, true)) {
-            context.runOnContext(ignored -> ask());
+            context.runOnContext(ignored -> sendRequests());
         }
     }
 
-    private void ask() {
+    private void sendRequests() {
         scheduled.set(false); // Done before draining the queue, so that later queries trigger their own request.
-        Map<Producer, List<Question>> byProducer = new LinkedHashMap<>();
-        for (Question question = questions.poll(); question != null; question = questions.poll()) {
+        Map<Producer, List<PendingVerification>> byProducer = new LinkedHashMap<>();
+        for (PendingVerification question = pending.poll(); question != null; question = pending.poll()) {
             VerificationRequest verification = question.verification();
             byProducer
                     .computeIfAbsent(
@@ -57,26 +57,30 @@ final class RequestVerification implements TransactionVerifier {
                             unused -> new ArrayList<>())
                     .add(question);
         }
-        byProducer.forEach(this::ask);
+        byProducer.forEach(this::sendRequests);
     }
 
-    private void ask(Producer producer, List<Question> asked) {
+    private void sendRequests(Producer producer, List<PendingVerification> asked) {
         List<TopicPartition> partitions = asked.stream()
                 .map(question -> question.partition().topicPartition())
                 .toList();
         TransactionCheck check = new TransactionCheck(
-                transaction.transactionalId(), producer.id(), producer.epoch(), partitions, transaction.adds());
+                transaction.transactionalId(),
+                producer.id(),
+                producer.epoch(),
+                partitions,
+                transaction.addsPartitions());
         coordinator.check(check).onSuccess(refusals -> {
             for (int i = 0; i < asked.size(); i++) {
-                Question question = asked.get(i);
+                PendingVerification question = asked.get(i);
                 question.partition()
-                        .verified(question.verification(), refusals.get(i).map(this::asRefusalOfProduce));
+                        .onVerified(question.verification(), refusals.get(i).map(this::toProduceError));
             }
         });
     }
 
     /** Maps transient errors to one that every client retries without looking for a new leader. */
-    private OperationError asRefusalOfProduce(OperationError operationError) {
+    private OperationError toProduceError(OperationError operationError) {
         return switch (operationError.reason()) {
             case NOT_COORDINATOR,
                     COORDINATOR_NOT_AVAILABLE,

@@ -24,20 +24,20 @@ public final class ThrottledProduceService implements ProduceService {
     public Future<List<Outcome<AppendReply>>> append(
             List<AppendCommand> commands, Optional<TransactionScope> transaction, short acks, int timeoutMs) {
         return appends.append(commands, transaction, acks, timeoutMs).compose(replies -> {
-            long pauseMs = pauseMs(commands);
+            long pauseMs = throttleTimeMs(commands);
             boolean refused = replies.stream().noneMatch(Outcome.Done.class::isInstance);
-            return pauseMs == 0 || refused ? Future.succeededFuture(replies) : later(pauseMs, replies);
+            return pauseMs == 0 || refused ? Future.succeededFuture(replies) : delayResponse(pauseMs, replies);
         });
     }
 
-    private Future<List<Outcome<AppendReply>>> later(long pauseMs, List<Outcome<AppendReply>> replies) {
+    private Future<List<Outcome<AppendReply>>> delayResponse(long throttleTimeMs, List<Outcome<AppendReply>> replies) {
         Promise<List<Outcome<AppendReply>>> answer = Promise.promise();
-        vertx.setTimer(pauseMs, over -> answer.complete(replies));
+        vertx.setTimer(throttleTimeMs, over -> answer.complete(replies));
         return answer.future();
     }
 
     @Override
-    public long pauseMs(List<AppendCommand> commands) {
-        return appends.pauseMs(commands);
+    public long throttleTimeMs(List<AppendCommand> commands) {
+        return appends.throttleTimeMs(commands);
     }
 }

@@ -2,8 +2,8 @@ package io.millrace.partition.service;
 
 import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
-import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.feature.tiering.runtime.TieredReads;
+import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -20,11 +20,11 @@ import java.util.concurrent.Callable;
  */
 final class WaitingFetch {
     /** Kafka consumers retry such errors immediately. This delay prevents a busy loop. */
-    private static final long HOPELESS_NANOS = 500_000_000;
+    private static final long ERROR_BACKOFF_NANOS = 500_000_000;
 
     private final FetchCommand command;
     private final PartitionLookup lookup;
-    private final ReplicaSelector nearer;
+    private final ReplicaSelector replicaSelector;
     private final Optional<TieredReads> tiered;
     private final Vertx vertx;
     private final Context context;
@@ -36,7 +36,7 @@ final class WaitingFetch {
     WaitingFetch(
             FetchCommand command,
             PartitionLookup lookup,
-            ReplicaSelector nearer,
+            ReplicaSelector replicaSelector,
             Optional<TieredReads> tiered,
             Vertx vertx,
             Context context,
@@ -44,7 +44,7 @@ final class WaitingFetch {
             Clock clock) {
         this.command = command;
         this.lookup = lookup;
-        this.nearer = nearer;
+        this.replicaSelector = replicaSelector;
         this.tiered = tiered;
         this.vertx = vertx;
         this.context = context;
@@ -59,9 +59,9 @@ final class WaitingFetch {
 
     /** Reads, then responds or parks. Runs on {@link #context}. */
     void read(boolean timeIsUp) {
-        FetchPass pass = new FetchPass(command, lookup, nearer, tiered);
+        FetchPass pass = new FetchPass(command, lookup, replicaSelector, tiered);
         if (pass.readHot()) {
-            decide(pass, timeIsUp);
+            respondOrPark(pass, timeIsUp);
             return;
         }
         Callable<Void> rest = () -> {
@@ -70,23 +70,27 @@ final class WaitingFetch {
         };
         coldReads.run(rest).onComplete(done -> {
             if (done.succeeded()) {
-                decide(pass, timeIsUp);
+                respondOrPark(pass, timeIsUp);
             } else {
-                pass.abandon();
+                pass.release();
                 promise.fail(done.cause());
             }
         });
     }
 
-    private void decide(FetchPass pass, boolean timeIsUp) {
+    private void respondOrPark(FetchPass pass, boolean timeIsUp) {
         long waitNanos = deadlineNanos - clock.nowNanos();
-        if (timeIsUp || waitNanos <= 0 || pass.urgent() || pass.bytes() >= command.minBytes() || pass.count() == 0) {
+        if (timeIsUp
+                || waitNanos <= 0
+                || pass.mustRespondNow()
+                || pass.bytes() >= command.minBytes()
+                || pass.count() == 0) {
             promise.complete(pass.outcomes());
             return;
         }
-        long longestNanos = pass.hopeless() ? Math.min(waitNanos, HOPELESS_NANOS) : waitNanos;
+        long longestNanos = pass.needsErrorBackoff() ? Math.min(waitNanos, ERROR_BACKOFF_NANOS) : waitNanos;
         long missingBytes = command.minBytes() - pass.bytes();
-        pass.abandon();
+        pass.release();
         new ParkedFetch(pass, command.isolation(), missingBytes, vertx, context, this::read)
                 .begin(longestNanos / 1_000_000 + 1);
     }

@@ -21,7 +21,7 @@ public final class BlockingPool {
     private final Promise<Void> drained = Promise.promise();
 
     /** The number of accepted, unfinished tasks, plus one until the pool is drained. */
-    private final AtomicInteger users = new AtomicInteger(1);
+    private final AtomicInteger refCount = new AtomicInteger(1);
 
     private volatile boolean draining;
 
@@ -36,17 +36,17 @@ public final class BlockingPool {
      */
     public <T> Future<T> run(Callable<T> work) {
         if (!enter()) {
-            return refused();
+            return rejected();
         }
         try {
             return workers.executeBlocking(() -> runAndLeave(work), false);
         } catch (RejectedExecutionException closed) {
             leave();
-            return refused();
+            return rejected();
         }
     }
 
-    private <T> Future<T> refused() {
+    private <T> Future<T> rejected() {
         return Future.failedFuture(
                 new RejectedExecutionException(name + " is not accepting tasks, because the broker is shutting down"));
     }
@@ -60,11 +60,11 @@ public final class BlockingPool {
     }
 
     private boolean enter() {
-        return !draining && users.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
+        return !draining && refCount.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
     }
 
     private void leave() {
-        if (users.decrementAndGet() == 0) {
+        if (refCount.decrementAndGet() == 0) {
             drained.complete();
         }
     }

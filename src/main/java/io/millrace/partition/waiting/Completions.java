@@ -29,7 +29,7 @@ public final class Completions {
     }
 
     /** Dispatches all completions and clears this object. */
-    public void send() {
+    public void dispatch() {
         for (Group group : groups) {
             group.context().runOnContext(ignored -> group.completions().forEach(Completion::deliver));
         }

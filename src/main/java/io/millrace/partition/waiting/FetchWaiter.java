@@ -10,12 +10,12 @@ public interface FetchWaiter extends Completion {
      *
      * @return whether the wait is over and the waiter must be delivered
      */
-    boolean advanced(PartitionSnapshot before, PartitionSnapshot after);
+    boolean onAdvanced(PartitionSnapshot before, PartitionSnapshot after);
 
     /**
      * Signals that the partition's leadership changed or it is no longer served, so the fetch must read again.
      *
      * @return whether the waiter must be delivered
      */
-    boolean disturbed();
+    boolean onStateChanged();
 }

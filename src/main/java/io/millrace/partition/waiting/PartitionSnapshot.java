@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * @param leaderEpoch the leader epoch in which it was published
  * @param epochStartOffset the start offset of that epoch
- * @param closed the error for reads and appends, or empty while they are served
+ * @param clientError the error for reads and appends, or empty while they are served
  */
 public record PartitionSnapshot(
         int leaderEpoch,
@@ -21,9 +21,9 @@ public record PartitionSnapshot(
         LogPosition highWatermark,
         LogPosition lastStable,
         LogPosition logEnd,
-        Optional<OperationError> closed) {
+        Optional<OperationError> clientError) {
     /** Returns a copy of this snapshot that is closed with the given error. */
-    public PartitionSnapshot closedBecause(OperationError reason) {
+    public PartitionSnapshot withError(OperationError reason) {
         return new PartitionSnapshot(
                 leaderEpoch, epochStartOffset, logStartOffset, highWatermark, lastStable, logEnd, Optional.of(reason));
     }

@@ -21,7 +21,7 @@ public final class PendingFetches {
         waiters.remove(waiter);
     }
 
-    public boolean any() {
+    public boolean hasWaiters() {
         return !waiters.isEmpty();
     }
 
@@ -31,16 +31,16 @@ public final class PendingFetches {
             return;
         }
         for (FetchWaiter waiter : waiters) {
-            if (waiter.advanced(before, after)) {
+            if (waiter.onAdvanced(before, after)) {
                 completions.add(waiter);
             }
         }
     }
 
     /** Wakes all waiters, so that they read again. */
-    public void disturb(Completions completions) {
+    public void wakeAll(Completions completions) {
         for (FetchWaiter waiter : waiters) {
-            if (waiter.disturbed()) {
+            if (waiter.onStateChanged()) {
                 completions.add(waiter);
             }
         }

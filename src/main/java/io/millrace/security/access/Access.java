@@ -3,26 +3,26 @@ package io.millrace.security.access;
 /** The permissions of one caller. Thread-safe. */
 public interface Access {
     /** Allows everything. Used when authorization is disabled. */
-    Access EVERYTHING = new Access() {
+    Access ALLOW_ALL = new Access() {
         @Override
-        public int operationsOn(ResourceKind kind, String name) {
-            return Operation.EVERY;
+        public int authorizedOperations(ResourceKind kind, String name) {
+            return Operation.ALL_MASK;
         }
 
         @Override
-        public boolean allowsSomewhere(Operation operation, ResourceKind kind) {
+        public boolean allowsByResourceType(Operation operation, ResourceKind kind) {
             return true;
         }
     };
 
     /** Returns the operations allowed on a resource, as a bit mask. */
-    int operationsOn(ResourceKind kind, String name);
+    int authorizedOperations(ResourceKind kind, String name);
 
     /** Returns whether the operation is allowed on at least one resource of this type. The resource need not exist. */
-    boolean allowsSomewhere(Operation operation, ResourceKind kind);
+    boolean allowsByResourceType(Operation operation, ResourceKind kind);
 
     default boolean allows(Operation operation, ResourceKind kind, String name) {
-        return (operationsOn(kind, name) & operation.bit()) != 0;
+        return (authorizedOperations(kind, name) & operation.bit()) != 0;
     }
 
     /** Returns whether the operation is allowed on the cluster resource. */

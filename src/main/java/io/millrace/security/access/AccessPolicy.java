@@ -7,10 +7,10 @@ import java.util.stream.Collectors;
  * The authorization configs that apply in addition to the ACLs. Immutable.
  *
  * @param superUsers users, groups and roles that are allowed everything, regardless of the ACLs
- * @param openWithoutRules whether everyone has full access to a resource that no ACL matches
+ * @param allowIfNoAclFound whether everyone has full access to a resource that no ACL matches
  */
-public record AccessPolicy(Set<String> superUsers, boolean openWithoutRules) {
+public record AccessPolicy(Set<String> superUsers, boolean allowIfNoAclFound) {
     public AccessPolicy {
-        superUsers = superUsers.stream().map(PrincipalParser::read).collect(Collectors.toUnmodifiableSet());
+        superUsers = superUsers.stream().map(PrincipalParser::parse).collect(Collectors.toUnmodifiableSet());
     }
 }

@@ -16,29 +16,29 @@ public final class AclAccess implements Access {
      * The maximum number of cached decisions per resource type. Beyond it the cache is cleared, so arbitrary names
      * cannot exhaust memory.
      */
-    private static final int MAX_ANSWERS = 10_000;
+    private static final int MAX_CACHED_DECISIONS = 10_000;
 
     private final AccessPolicy policy;
-    private final AclSet rules;
+    private final AclSet acls;
     private final Caller caller;
     private final CallerPrincipals callerPrincipals;
     private final boolean isSuperUser;
-    private final Map<ResourceKind, Map<String, Integer>> answers = new EnumMap<>(ResourceKind.class);
+    private final Map<ResourceKind, Map<String, Integer>> decisionCache = new EnumMap<>(ResourceKind.class);
 
-    public AclAccess(AccessPolicy policy, AclSet rules, Caller caller) {
+    public AclAccess(AccessPolicy policy, AclSet acls, Caller caller) {
         this.policy = policy;
-        this.rules = rules;
+        this.acls = acls;
         this.caller = caller;
-        this.callerPrincipals = CallerPrincipals.of(caller, rules.roles());
-        this.isSuperUser = callerPrincipals.areIn(policy.superUsers());
+        this.callerPrincipals = CallerPrincipals.of(caller, acls.roles());
+        this.isSuperUser = callerPrincipals.intersects(policy.superUsers());
         for (ResourceKind kind : ResourceKind.values()) {
-            answers.put(kind, new ConcurrentHashMap<>(2));
+            decisionCache.put(kind, new ConcurrentHashMap<>(2));
         }
     }
 
     /** Returns the ACLs on which the decisions are based. */
-    public AclSet rules() {
-        return rules;
+    public AclSet acls() {
+        return acls;
     }
 
     public Caller caller() {
@@ -46,17 +46,17 @@ public final class AclAccess implements Access {
     }
 
     @Override
-    public int operationsOn(ResourceKind kind, String name) {
+    public int authorizedOperations(ResourceKind kind, String name) {
         if (isSuperUser) {
-            return Operation.EVERY;
+            return Operation.ALL_MASK;
         }
-        Map<String, Integer> known = answers.getOrDefault(kind, Map.of());
+        Map<String, Integer> known = decisionCache.getOrDefault(kind, Map.of());
         Integer answer = known.get(name);
         if (answer != null) {
             return answer;
         }
         int found = decide(kind, name);
-        if (known.size() >= MAX_ANSWERS) {
+        if (known.size() >= MAX_CACHED_DECISIONS) {
             known.clear();
         }
         known.put(name, found);
@@ -67,21 +67,21 @@ public final class AclAccess implements Access {
         Tally tally = new Tally();
         Optional<String> whole = ResourcePattern.maskedTopic(kind, name);
         if (whole.isPresent()) {
-            about(kind, name).forEach(tally::count);
-            return ((tally.allowed & ~tally.refused) | operationsOn(kind, whole.get())) & Operation.READ.bit();
+            matchingAcls(kind, name).forEach(tally::count);
+            return ((tally.allowed & ~tally.denied) | authorizedOperations(kind, whole.get())) & Operation.READ.bit();
         }
-        rules.about(kind, name, tally::count);
-        return tally.anyRule || !policy.openWithoutRules() ? tally.allowed & ~tally.refused : Operation.EVERY;
+        acls.forEachMatching(kind, name, tally::count);
+        return tally.hasAcl || !policy.allowIfNoAclFound() ? tally.allowed & ~tally.denied : Operation.ALL_MASK;
     }
 
     /**
      * Returns the ACLs that match a resource. A masked view matches only ACLs that name it explicitly: a principal that
      * can read every topic does not need it.
      */
-    private List<AclEntry> about(ResourceKind kind, String name) {
+    private List<AclEntry> matchingAcls(ResourceKind kind, String name) {
         boolean isMasked = ResourcePattern.maskedTopic(kind, name).isPresent();
         List<AclEntry> about = new ArrayList<>();
-        rules.about(kind, name, rule -> {
+        acls.forEachMatching(kind, name, rule -> {
             if (!isMasked || rule.pattern().isMasked()) {
                 about.add(rule);
             }
@@ -91,17 +91,17 @@ public final class AclAccess implements Access {
 
     /** The combined effect of the ACLs on one resource. */
     private final class Tally {
-        private boolean anyRule;
+        private boolean hasAcl;
         private int allowed;
-        private int refused;
+        private int denied;
 
         void count(AclEntry rule) {
-            anyRule = true;
-            if (rule.isFor(callerPrincipals)) {
+            hasAcl = true;
+            if (rule.appliesTo(callerPrincipals)) {
                 if (rule.allows()) {
-                    allowed |= rule.decides();
+                    allowed |= rule.operationMask();
                 } else {
-                    refused |= rule.decides();
+                    denied |= rule.operationMask();
                 }
             }
         }
@@ -117,13 +117,13 @@ public final class AclAccess implements Access {
         if (whole.isPresent() && (whole.get().allowed() || operation != Operation.READ)) {
             return whole.get();
         }
-        List<AclEntry> about = about(kind, name);
+        List<AclEntry> about = matchingAcls(kind, name);
         if (about.isEmpty()) {
             return new AuthorizationDecision(
-                    whole.isEmpty() && policy.openWithoutRules(), AuthorizationDecision.Reason.NO_RULES, List.of());
+                    whole.isEmpty() && policy.allowIfNoAclFound(), AuthorizationDecision.Reason.NO_RULES, List.of());
         }
         List<AclEntry> deciding = about.stream()
-                .filter(rule -> rule.isFor(callerPrincipals) && (rule.decides() & operation.bit()) != 0)
+                .filter(rule -> rule.appliesTo(callerPrincipals) && (rule.operationMask() & operation.bit()) != 0)
                 .toList();
         List<AclEntry> refusing =
                 deciding.stream().filter(rule -> !rule.allows()).toList();
@@ -136,9 +136,9 @@ public final class AclAccess implements Access {
     }
 
     @Override
-    public boolean allowsSomewhere(Operation operation, ResourceKind kind) {
+    public boolean allowsByResourceType(Operation operation, ResourceKind kind) {
         // Probing a name without ACLs covers super users and clusters that allow access if no ACL is found.
         return allows(operation, kind, "hardcode")
-                || new AllowedResourceSearch(rules, callerPrincipals, operation, kind).finds();
+                || new AllowedResourceSearch(acls, callerPrincipals, operation, kind).anyAllowed();
     }
 }

@@ -9,54 +9,54 @@ import org.jspecify.annotations.Nullable;
 /** Authorizes callers against the current ACLs. Thread-safe. Equal callers share their cached decisions. */
 public final class AclAuthorizer {
     /** Authorization is disabled: every operation is allowed. */
-    public static final AclAuthorizer OFF = new AclAuthorizer(Optional.empty(), () -> AclSet.NONE);
+    public static final AclAuthorizer DISABLED = new AclAuthorizer(Optional.empty(), () -> AclSet.NONE);
 
     private static final int MAX_CALLERS = 10_000;
 
     private final Optional<AccessPolicy> policy;
-    private final Supplier<AclSet> rules;
-    private final Map<Caller, AclAccess> known = new ConcurrentHashMap<>();
+    private final Supplier<AclSet> acls;
+    private final Map<Caller, AclAccess> accessCache = new ConcurrentHashMap<>();
 
     /**
      * Creates an authorizer.
      *
      * @param policy empty if authorization is disabled
-     * @param rules supplies the current ACLs; called on every use
+     * @param acls supplies the current ACLs; called on every use
      */
-    public AclAuthorizer(Optional<AccessPolicy> policy, Supplier<AclSet> rules) {
+    public AclAuthorizer(Optional<AccessPolicy> policy, Supplier<AclSet> acls) {
         this.policy = policy;
-        this.rules = rules;
+        this.acls = acls;
     }
 
     /** Returns an authorizer with the same policy and different ACLs, to preview their effect. */
-    public AclAuthorizer supposing(AclSet others) {
+    public AclAuthorizer withAcls(AclSet others) {
         return new AclAuthorizer(policy, () -> others);
     }
 
-    public boolean isOn() {
+    public boolean isEnabled() {
         return policy.isPresent();
     }
 
     /** Returns the permissions of a caller. */
     public Access of(Caller caller) {
-        return policy.isEmpty() ? Access.EVERYTHING : ruled(policy.get(), caller);
+        return policy.isEmpty() ? Access.ALLOW_ALL : aclAccess(policy.get(), caller);
     }
 
     /**
      * Returns permissions for use beyond a single request: each decision uses the ACLs that are current at that time.
      */
-    public Access ofMoment(Caller caller) {
+    public Access liveAccess(Caller caller) {
         return policy.isEmpty()
-                ? Access.EVERYTHING
+                ? Access.ALLOW_ALL
                 : new Access() {
                     @Override
-                    public int operationsOn(ResourceKind kind, String name) {
-                        return of(caller).operationsOn(kind, name);
+                    public int authorizedOperations(ResourceKind kind, String name) {
+                        return of(caller).authorizedOperations(kind, name);
                     }
 
                     @Override
-                    public boolean allowsSomewhere(Operation operation, ResourceKind kind) {
-                        return of(caller).allowsSomewhere(operation, kind);
+                    public boolean allowsByResourceType(Operation operation, ResourceKind kind) {
+                        return of(caller).allowsByResourceType(operation, kind);
                     }
                 };
     }
@@ -68,25 +68,25 @@ public final class AclAuthorizer {
      */
     @SuppressWarnings("ReferenceEquality")
     public Access of(Caller caller, @Nullable Access last) {
-        return last instanceof AclAccess ruled && ruled.rules() == rules.get() ? last : of(caller);
+        return last instanceof AclAccess ruled && ruled.acls() == acls.get() ? last : of(caller);
     }
 
     /** Returns an authorization decision with its reason, or empty if authorization is disabled. */
     public Optional<AuthorizationDecision> explain(Caller caller, Operation operation, ResourceKind kind, String name) {
-        return policy.map(on -> ruled(on, caller).explain(operation, kind, name));
+        return policy.map(on -> aclAccess(on, caller).explain(operation, kind, name));
     }
 
     @SuppressWarnings(
             "ReferenceEquality") // Every change creates a new ACL set, and comparing the contents would be slow.
-    private AclAccess ruled(AccessPolicy policy, Caller caller) {
-        AclSet now = rules.get();
-        AclAccess access = known.get(caller);
-        if (access == null || access.rules() != now) {
-            if (known.size() >= MAX_CALLERS) {
-                known.clear();
+    private AclAccess aclAccess(AccessPolicy policy, Caller caller) {
+        AclSet now = acls.get();
+        AclAccess access = accessCache.get(caller);
+        if (access == null || access.acls() != now) {
+            if (accessCache.size() >= MAX_CALLERS) {
+                accessCache.clear();
             }
             access = new AclAccess(policy, now, caller);
-            known.put(caller, access);
+            accessCache.put(caller, access);
         }
         return access;
     }

@@ -3,22 +3,22 @@ package io.millrace.security.access;
 /**
  * An ACL binding that allows or denies one operation to one principal. Immutable.
  *
- * @param principal {@code type:name}, or {@link #EVERYBODY}
+ * @param principal {@code type:name}, or {@link #WILDCARD_PRINCIPAL}
  * @param host an IP address, a CIDR range such as {@code 10.0.0.0/8}, or {@link #ANY_HOST}
  */
 public record AclEntry(ResourcePattern pattern, String principal, String host, Operation operation, boolean allows) {
-    public static final String EVERYBODY = "User:*";
+    public static final String WILDCARD_PRINCIPAL = "User:*";
     public static final String ANY_HOST = "*";
 
     /** Returns whether this ACL applies to a caller with these identities. */
-    boolean isFor(CallerPrincipals caller) {
-        return (caller.principals().contains(principal) || principal.equals(EVERYBODY))
+    boolean appliesTo(CallerPrincipals caller) {
+        return (caller.principals().contains(principal) || principal.equals(WILDCARD_PRINCIPAL))
                 && (host.equals(ANY_HOST) || host.equals(caller.host()) || AddressRange.contains(host, caller.host()));
     }
 
     /** Returns the operations that this ACL allows or denies, as a bit mask. */
-    int decides() {
-        return allows ? operation.allowed() : operation.refused();
+    int operationMask() {
+        return allows ? operation.allowedMask() : operation.deniedMask();
     }
 
     @Override

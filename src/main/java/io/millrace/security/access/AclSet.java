@@ -15,9 +15,9 @@ import java.util.stream.Collectors;
  * <p>A lookup examines only the ACLs for the literal name, its prefixes and the wildcard, regardless of the total
  * number of ACLs.
  *
- * @param beginnings the cached lengths of the prefixed patterns
+ * @param prefixLengths the cached lengths of the prefixed patterns
  */
-public record AclSet(Map<ResourcePattern, List<AclEntry>> byPattern, Roles roles, AclPrefixLengths beginnings) {
+public record AclSet(Map<ResourcePattern, List<AclEntry>> byPattern, Roles roles, AclPrefixLengths prefixLengths) {
     public static final AclSet NONE = new AclSet(Map.of(), Roles.NONE);
 
     /** Creates an ACL set with role memberships. */
@@ -31,15 +31,15 @@ public record AclSet(Map<ResourcePattern, List<AclEntry>> byPattern, Roles roles
     }
 
     /** Passes each ACL that matches a resource to the consumer, regardless of its principal. */
-    void about(ResourceKind kind, String name, Consumer<AclEntry> found) {
+    void forEachMatching(ResourceKind kind, String name, Consumer<AclEntry> found) {
         if (byPattern.isEmpty()) {
             return;
         }
         of(new ResourcePattern(kind, name, false)).forEach(found);
-        if (!name.equals(ResourcePattern.ANY)) {
-            of(new ResourcePattern(kind, ResourcePattern.ANY, false)).forEach(found);
+        if (!name.equals(ResourcePattern.WILDCARD)) {
+            of(new ResourcePattern(kind, ResourcePattern.WILDCARD, false)).forEach(found);
         }
-        for (int length : beginnings.lengths(kind, byPattern.keySet())) {
+        for (int length : prefixLengths.lengths(kind, byPattern.keySet())) {
             if (length > name.length()) {
                 return;
             }
@@ -69,7 +69,7 @@ public record AclSet(Map<ResourcePattern, List<AclEntry>> byPattern, Roles roles
         all().stream()
                 .map(AclEntry::principal)
                 .filter(Roles::isRole)
-                .forEach(principal -> names.add(principal.substring(Roles.TYPE.length())));
+                .forEach(principal -> names.add(principal.substring(Roles.PRINCIPAL_PREFIX.length())));
         return names;
     }
 

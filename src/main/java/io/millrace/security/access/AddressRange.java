@@ -29,7 +29,7 @@ public final class AddressRange {
         int slash = range.indexOf('/');
         byte[] start = bytes(range.substring(0, slash)).orElseThrow();
         return bytes(address)
-                .filter(it -> it.length == start.length && beginAlike(start, it, length(range, slash)))
+                .filter(it -> it.length == start.length && prefixMatches(start, it, length(range, slash)))
                 .isPresent();
     }
 
@@ -37,7 +37,7 @@ public final class AddressRange {
         return Integer.parseInt(range.substring(slash + 1));
     }
 
-    private static boolean beginAlike(byte[] one, byte[] other, int bits) {
+    private static boolean prefixMatches(byte[] one, byte[] other, int bits) {
         for (int bit = 0; bit < bits; bit++) {
             int shift = Byte.SIZE - 1 - bit % Byte.SIZE;
             if (((one[bit / Byte.SIZE] ^ other[bit / Byte.SIZE]) >> shift & 1) != 0) {

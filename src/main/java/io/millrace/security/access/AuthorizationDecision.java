@@ -5,11 +5,11 @@ import java.util.List;
 /**
  * An authorization decision and its reason. Immutable.
  *
- * @param rules the deciding ACLs or, if none decided, those that match the resource
+ * @param acls the deciding ACLs or, if none decided, those that match the resource
  */
-public record AuthorizationDecision(boolean allowed, Reason reason, List<AclEntry> rules) {
+public record AuthorizationDecision(boolean allowed, Reason reason, List<AclEntry> acls) {
     public AuthorizationDecision {
-        rules = List.copyOf(rules);
+        acls = List.copyOf(acls);
     }
 
     /** The reason for a decision. */

@@ -16,14 +16,14 @@ record CallerPrincipals(Set<String> principals, String host) {
     }
 
     static CallerPrincipals of(Caller caller, Roles roles) {
-        Set<String> own = ofLogin(caller);
+        Set<String> own = withoutRoles(caller);
         Set<String> all = new HashSet<>(own);
         all.addAll(roles.of(own));
         return new CallerPrincipals(all, caller.host());
     }
 
     /** Returns the caller's principals, excluding roles. */
-    static Set<String> ofLogin(Caller caller) {
+    static Set<String> withoutRoles(Caller caller) {
         Set<String> principals = new HashSet<>();
         principals.add(caller.principal());
         caller.groups().forEach(group -> principals.add(GROUP + group));
@@ -31,7 +31,7 @@ record CallerPrincipals(Set<String> principals, String host) {
     }
 
     /** Returns whether any of these principals is in the given set. */
-    boolean areIn(Set<String> others) {
+    boolean intersects(Set<String> others) {
         return principals.stream().anyMatch(others::contains);
     }
 }

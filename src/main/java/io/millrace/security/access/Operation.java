@@ -21,7 +21,7 @@ public enum Operation {
     TWO_PHASE_COMMIT(15);
 
     /** The bit mask of all operations. */
-    static final int EVERY = -1;
+    static final int ALL_MASK = -1;
 
     private final int code;
 
@@ -45,17 +45,17 @@ public enum Operation {
     }
 
     /** Returns the operations denied by an ACL that denies this one. */
-    int refused() {
-        return this == ALL ? EVERY : bit();
+    int deniedMask() {
+        return this == ALL ? ALL_MASK : bit();
     }
 
     /**
      * Returns the operations allowed by an ACL that allows this one. Permission to modify a resource implies permission
      * to describe it.
      */
-    int allowed() {
+    int allowedMask() {
         return switch (this) {
-            case ALL -> EVERY;
+            case ALL -> ALL_MASK;
             case READ, WRITE, DELETE, ALTER -> bit() | DESCRIBE.bit();
             case ALTER_CONFIGS -> bit() | DESCRIBE_CONFIGS.bit();
             default -> bit();

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /** Parses principals from user input. Stateless. */
 public final class PrincipalParser {
-    private static final List<String> TYPES = List.of("User:", CallerPrincipals.GROUP, Roles.TYPE);
+    private static final List<String> TYPES = List.of("User:", CallerPrincipals.GROUP, Roles.PRINCIPAL_PREFIX);
 
     private PrincipalParser() {}
 
@@ -14,7 +14,7 @@ public final class PrincipalParser {
      * Parses a bare user name or a {@code type:name} principal. The prefixes {@code user:}, {@code group:} and {@code
      * role:} may be lowercase.
      */
-    public static String read(String who) {
+    public static String parse(String who) {
         if (who.indexOf(':') < 0) {
             return TYPES.get(0) + who;
         }
@@ -29,8 +29,8 @@ public final class PrincipalParser {
      * Validates a principal for a new entry and returns the error message, if any. Leading or trailing whitespace in
      * the name is rejected because it is invisible in listings.
      */
-    public static Optional<String> complaint(String principal) {
-        return Whitespace.complaint(principal.substring(principal.indexOf(':') + 1))
-                .or(() -> Whitespace.complaint(principal));
+    public static Optional<String> validate(String principal) {
+        return Whitespace.validationError(principal.substring(principal.indexOf(':') + 1))
+                .or(() -> Whitespace.validationError(principal));
     }
 }

@@ -6,12 +6,12 @@ import java.util.Optional;
 /**
  * The resources to which an ACL applies. Immutable.
  *
- * @param name a literal name, a prefix, or {@link #ANY}
+ * @param name a literal name, a prefix, or {@link #WILDCARD}
  * @param prefixed whether the name is a prefix
  */
 public record ResourcePattern(ResourceKind kind, String name, boolean prefixed) {
     /** The wildcard. As a literal name, it matches every resource of the type. */
-    public static final String ANY = "*";
+    public static final String WILDCARD = "*";
 
     /** The name of the only resource of type {@link ResourceKind#CLUSTER}. */
     public static final String CLUSTER_NAME = "kafka-cluster";
@@ -39,13 +39,13 @@ public record ResourcePattern(ResourceKind kind, String name, boolean prefixed) 
         return maskedTopic(kind, name).isPresent();
     }
 
-    boolean isEverything() {
-        return !prefixed && name.equals(ANY);
+    boolean isWildcard() {
+        return !prefixed && name.equals(WILDCARD);
     }
 
     @Override
     public String toString() {
         String what = kind.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-        return isEverything() ? "any " + what : what + (prefixed ? "s with prefix " : " ") + name;
+        return isWildcard() ? "any " + what : what + (prefixed ? "s with prefix " : " ") + name;
     }
 }

@@ -17,18 +17,19 @@ public record RoleMember(String role, String member) {
     private static final int MAX_LENGTH = 1_000;
 
     /**
-     * Returns the membership that an ACL expresses, or empty if the ACL is not about a role or {@link #complaint}
+     * Returns the membership that an ACL expresses, or empty if the ACL is not about a role or {@link #validate}
      * rejects it.
      */
     public static Optional<RoleMember> of(AclEntry rule) {
-        return isAboutRole(rule) && complaint(rule).isEmpty()
-                ? Optional.of(new RoleMember(rule.pattern().name().substring(Roles.TYPE.length()), rule.principal()))
+        return isRoleAcl(rule) && validate(rule).isEmpty()
+                ? Optional.of(new RoleMember(
+                        rule.pattern().name().substring(Roles.PRINCIPAL_PREFIX.length()), rule.principal()))
                 : Optional.empty();
     }
 
     /** Validates a new ACL as a role membership and returns the error message, if any. */
-    public static Optional<String> complaint(AclEntry rule) {
-        if (!isAboutRole(rule)) {
+    public static Optional<String> validate(AclEntry rule) {
+        if (!isRoleAcl(rule)) {
             return Optional.empty();
         }
         if (rule.pattern().prefixed()
@@ -38,25 +39,26 @@ public record RoleMember(String role, String member) {
             return Optional.of("Invalid role assignment: the ACL on "
                     + rule.pattern().name() + " must use a LITERAL pattern and allow ALL operations from all hosts.");
         }
-        return new RoleMember(rule.pattern().name().substring(Roles.TYPE.length()), rule.principal()).complaint();
+        return new RoleMember(rule.pattern().name().substring(Roles.PRINCIPAL_PREFIX.length()), rule.principal())
+                .validate();
     }
 
-    private static boolean isAboutRole(AclEntry rule) {
+    private static boolean isRoleAcl(AclEntry rule) {
         return rule.pattern().kind() == ResourceKind.USER
-                && rule.pattern().name().startsWith(Roles.TYPE);
+                && rule.pattern().name().startsWith(Roles.PRINCIPAL_PREFIX);
     }
 
     /** Returns an error message if this membership is invalid, otherwise empty. */
-    public Optional<String> complaint() {
+    public Optional<String> validate() {
         if (role.isBlank()
                 || role.length() > MAX_LENGTH
                 || role.chars().anyMatch(character -> character == '*' || Character.isISOControl(character))) {
             return Optional.of("A role name must be 1 to " + MAX_LENGTH
                     + " characters long and must not contain '*' or control characters.");
         }
-        if (member.equals(AclEntry.EVERYBODY)) {
-            return Optional.of(
-                    "A role cannot be assigned to all users. Create the ACLs for " + AclEntry.EVERYBODY + " instead.");
+        if (member.equals(AclEntry.WILDCARD_PRINCIPAL)) {
+            return Optional.of("A role cannot be assigned to all users. Create the ACLs for "
+                    + AclEntry.WILDCARD_PRINCIPAL + " instead.");
         }
         boolean isUser = member.startsWith("User:") && member.length() > "User:".length();
         boolean isGroup =
@@ -72,8 +74,8 @@ public record RoleMember(String role, String member) {
      * Returns an error message if the role must not be granted under these names. An existing membership can still be
      * revoked.
      */
-    public Optional<String> complaintOfGrant() {
-        return complaint().or(() -> Whitespace.complaint(role)).or(() -> PrincipalParser.complaint(member));
+    public Optional<String> validateGrant() {
+        return validate().or(() -> Whitespace.validationError(role)).or(() -> PrincipalParser.validate(member));
     }
 
     @Override
@@ -82,9 +84,9 @@ public record RoleMember(String role, String member) {
     }
 
     /** Returns the ACL that represents this membership in the Kafka protocol. */
-    public AclEntry asRule() {
+    public AclEntry toAcl() {
         return new AclEntry(
-                new ResourcePattern(ResourceKind.USER, Roles.TYPE + role, false),
+                new ResourcePattern(ResourceKind.USER, Roles.PRINCIPAL_PREFIX + role, false),
                 member,
                 AclEntry.ANY_HOST,
                 Operation.ALL,

@@ -25,7 +25,7 @@ public record Roles(Map<String, Set<String>> members) {
     public static final int MAX_MEMBERS = 10_000;
 
     /** The prefix of a role principal. */
-    static final String TYPE = "Role:";
+    static final String PRINCIPAL_PREFIX = "Role:";
 
     /** Returns the role memberships that the ACLs express. */
     public static Roles of(List<AclEntry> rules) {
@@ -36,12 +36,12 @@ public record Roles(Map<String, Set<String>> members) {
 
     /** Returns the principal that identifies a role in ACLs. */
     public static String principal(String role) {
-        return TYPE + role;
+        return PRINCIPAL_PREFIX + role;
     }
 
     /** Returns whether a principal is a role rather than an identity that can authenticate. */
     public static boolean isRole(String principal) {
-        return principal.startsWith(TYPE);
+        return principal.startsWith(PRINCIPAL_PREFIX);
     }
 
     /** Returns a copy in which the members of one role are replaced. The set may be empty. */
@@ -85,18 +85,18 @@ public record Roles(Map<String, Set<String>> members) {
     }
 
     /** Returns the user or group through which the caller has the role that the principal names. */
-    public Optional<String> through(String principal, Caller caller) {
+    public Optional<String> grantedVia(String principal, Caller caller) {
         return isRole(principal)
-                ? CallerPrincipals.ofLogin(caller).stream()
-                        .filter(of(principal.substring(TYPE.length()))::contains)
+                ? CallerPrincipals.withoutRoles(caller).stream()
+                        .filter(of(principal.substring(PRINCIPAL_PREFIX.length()))::contains)
                         .min(String::compareTo)
                 : Optional.empty();
     }
 
     /** Returns the memberships as ACLs, which is how the Kafka protocol represents them. */
-    public List<AclEntry> asRules() {
+    public List<AclEntry> toAcls() {
         return members.entrySet().stream()
-                .flatMap(role -> role.getValue().stream().map(member -> new RoleMember(role.getKey(), member).asRule()))
+                .flatMap(role -> role.getValue().stream().map(member -> new RoleMember(role.getKey(), member).toAcl()))
                 .toList();
     }
 }

@@ -7,29 +7,29 @@ package io.millrace.security.audit;
  * @param detail a description of the change; never contains secrets or record data
  * @param before a description of the previous state; empty if unknown
  */
-public record AuditAction(AuditedApi api, String name, String detail, String before, AuditOutcome ending) {
+public record AuditAction(AuditedApi api, String name, String detail, String before, AuditOutcome outcome) {
     private static final int MAX_NAME = 256;
     private static final int MAX_DETAIL = 2_000;
 
     public AuditAction {
-        name = cut(name, MAX_NAME);
-        detail = cut(detail, MAX_DETAIL);
-        before = cut(before, MAX_DETAIL);
+        name = truncate(name, MAX_NAME);
+        detail = truncate(detail, MAX_DETAIL);
+        before = truncate(before, MAX_DETAIL);
     }
 
-    public AuditAction(AuditedApi api, String name, String detail, AuditOutcome ending) {
-        this(api, name, detail, "", ending);
+    public AuditAction(AuditedApi api, String name, String detail, AuditOutcome outcome) {
+        this(api, name, detail, "", outcome);
     }
 
-    public AuditAction(AuditedApi api, String name, AuditOutcome ending) {
-        this(api, name, "", ending);
+    public AuditAction(AuditedApi api, String name, AuditOutcome outcome) {
+        this(api, name, "", outcome);
     }
 
-    static String cut(String text, int most) {
+    static String truncate(String text, int most) {
         return text.length() <= most ? text : text.substring(0, most) + "…";
     }
 
-    static String cut(String text) {
-        return cut(text, MAX_NAME);
+    static String truncate(String text) {
+        return truncate(text, MAX_NAME);
     }
 }

@@ -1,6 +1,6 @@
 package io.millrace.security.audit;
 
-import io.millrace.security.audit.AuditEvent.Span;
+import io.millrace.security.audit.AuditEvent.Occurrences;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class AuditAggregator {
     static final long WINDOW_MS = 60_000;
-    static final int MAX_DEEDS = 20_000;
+    static final int MAX_ACTIONS = 20_000;
 
-    private final ConcurrentMap<Repeated, Window> windows = new ConcurrentHashMap<>();
+    private final ConcurrentMap<Key, Window> windows = new ConcurrentHashMap<>();
 
     /** The aggregation key: a caller and an action. */
-    record Repeated(AuditedCaller who, AuditAction deed) {}
+    record Key(AuditedCaller caller, AuditAction action) {}
 
     /**
      * The repeats since the last event.
@@ -29,19 +29,19 @@ final class AuditAggregator {
      * @param endsMs the end of the window, in monotonic time
      * @param repeats null if there are none yet
      */
-    private record Window(long endsMs, @Nullable Span repeats) {
-        Window and(long timeMs) {
-            return new Window(endsMs, repeats == null ? Span.once(timeMs) : repeats.and(timeMs));
+    private record Window(long endsMs, @Nullable Occurrences repeats) {
+        Window plus(long timeMs) {
+            return new Window(endsMs, repeats == null ? Occurrences.once(timeMs) : repeats.plus(timeMs));
         }
     }
 
     /** Aggregated repeats that are due to be logged. */
-    record Sum(Repeated of, Span span) {}
+    record Aggregate(Key key, Occurrences span) {}
 
     /** Counts an action if an event for it was logged within the last minute. */
-    boolean counts(Repeated deed, long timeMs) {
+    boolean tryAggregate(Key deed, long timeMs) {
         return windows.containsKey(deed)
-                && windows.computeIfPresent(deed, (same, window) -> window.and(timeMs)) != null;
+                && windows.computeIfPresent(deed, (same, window) -> window.plus(timeMs)) != null;
     }
 
     /**
@@ -49,32 +49,32 @@ final class AuditAggregator {
      *
      * @return false if another thread opened it first; the action is then counted and needs no event
      */
-    boolean begins(Repeated deed, long nowMs, long timeMs) {
+    boolean tryOpenWindow(Key deed, long nowMs, long timeMs) {
         if (isFull()) {
-            return !counts(deed, timeMs);
+            return !tryAggregate(deed, timeMs);
         }
-        return windows.putIfAbsent(deed, new Window(nowMs + WINDOW_MS, null)) == null || !counts(deed, timeMs);
+        return windows.putIfAbsent(deed, new Window(nowMs + WINDOW_MS, null)) == null || !tryAggregate(deed, timeMs);
     }
 
     boolean isFull() {
-        return windows.size() >= MAX_DEEDS;
+        return windows.size() >= MAX_ACTIONS;
     }
 
     /**
      * Returns the repeats of the windows that have ended by {@code nowMs}. Pass {@link Long#MAX_VALUE} for all windows.
      */
-    List<Sum> due(long nowMs) {
-        List<Sum> sums = new ArrayList<>();
-        for (Repeated deed : windows.keySet()) {
+    List<Aggregate> drainDue(long nowMs) {
+        List<Aggregate> sums = new ArrayList<>();
+        for (Key deed : windows.keySet()) {
             windows.computeIfPresent(deed, (same, window) -> {
                 if (window.endsMs() > nowMs) {
                     return window;
                 }
-                Span repeats = window.repeats();
+                Occurrences repeats = window.repeats();
                 if (repeats == null) {
                     return null;
                 }
-                sums.add(new Sum(deed, repeats));
+                sums.add(new Aggregate(deed, repeats));
                 return new Window(window.endsMs() + WINDOW_MS, null);
             });
         }

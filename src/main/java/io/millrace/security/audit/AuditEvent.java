@@ -5,11 +5,17 @@ package io.millrace.security.audit;
  *
  * @param uid stays the same if the event is written twice
  * @param requestId the ID of the first request that the event covers; empty if there is none
- * @param basis a description of the deciding ACL; empty if authorization is disabled
+ * @param authorizationReason a description of the deciding ACL; empty if authorization is disabled
  */
-record AuditEvent(String uid, AuditedCaller who, AuditAction deed, String requestId, String basis, Span span) {
+record AuditEvent(
+        String uid,
+        AuditedCaller caller,
+        AuditAction action,
+        String requestId,
+        String authorizationReason,
+        Occurrences span) {
     AuditEvent {
-        requestId = AuditAction.cut(requestId);
+        requestId = AuditAction.truncate(requestId);
     }
 
     /**
@@ -17,13 +23,13 @@ record AuditEvent(String uid, AuditedCaller who, AuditAction deed, String reques
      *
      * @param endMs the wall-clock time of the last occurrence
      */
-    record Span(long count, long startMs, long endMs) {
-        static Span once(long timeMs) {
-            return new Span(1, timeMs, timeMs);
+    record Occurrences(long count, long startMs, long endMs) {
+        static Occurrences once(long timeMs) {
+            return new Occurrences(1, timeMs, timeMs);
         }
 
-        Span and(long timeMs) {
-            return new Span(count + 1, startMs, timeMs);
+        Occurrences plus(long timeMs) {
+            return new Occurrences(count + 1, startMs, timeMs);
         }
     }
 }

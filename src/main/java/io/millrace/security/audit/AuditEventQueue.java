@@ -23,7 +23,7 @@ public final class AuditEventQueue {
 
     private static final Logger log = LoggerFactory.getLogger(AuditEventQueue.class);
 
-    private final String place;
+    private final String sinkName;
     private final Function<AuditEvent, byte[]> format;
     private final ConcurrentLinkedQueue<AuditEvent> events = new ConcurrentLinkedQueue<>();
     private final AtomicInteger size = new AtomicInteger();
@@ -31,10 +31,10 @@ public final class AuditEventQueue {
     private final LongAdder lost = new LongAdder();
 
     /** The current write error; empty if there is none. */
-    private volatile String trouble = "";
+    private volatile String writeError = "";
 
-    AuditEventQueue(String place, Function<AuditEvent, byte[]> format) {
-        this.place = place;
+    AuditEventQueue(String sinkName, Function<AuditEvent, byte[]> format) {
+        this.sinkName = sinkName;
         this.format = format;
     }
 
@@ -47,7 +47,7 @@ public final class AuditEventQueue {
 
     /** Denials may use only half of the capacity, so that a flood of them cannot displace other events. */
     void put(AuditEvent event) {
-        int most = event.deed().ending().isRefusal() ? MAX_EVENTS / 2 : MAX_EVENTS;
+        int most = event.action().outcome().isDenied() ? MAX_EVENTS / 2 : MAX_EVENTS;
         if (size.incrementAndGet() > most) {
             size.decrementAndGet();
             lost.increment();
@@ -57,7 +57,7 @@ public final class AuditEventQueue {
     }
 
     /** Returns the oldest events, which stay queued until {@link #written} is called. */
-    public Batch next() {
+    public Batch peekBatch() {
         List<byte[]> lines = new ArrayList<>();
         boolean important = false;
         int bytes = 0;
@@ -66,8 +66,8 @@ public final class AuditEventQueue {
             byte[] line = format.apply(event);
             lines.add(line);
             bytes += line.length;
-            important |= event.deed().api().kind().isChange()
-                    || event.deed().ending().isRefusal();
+            important |= event.action().api().kind().isChange()
+                    || event.action().outcome().isDenied();
         }
         return new Batch(lines, important);
     }
@@ -79,9 +79,9 @@ public final class AuditEventQueue {
         }
         size.addAndGet(-count);
         written.add(count);
-        if (!trouble.isEmpty()) {
-            log.info("The audit log has resumed: {} is writable again", place);
-            trouble = "";
+        if (!writeError.isEmpty()) {
+            log.info("The audit log has resumed: {} is writable again", sinkName);
+            writeError = "";
         }
     }
 
@@ -91,26 +91,26 @@ public final class AuditEventQueue {
      * @param reason a clause without a trailing period
      */
     public void failed(String reason) {
-        if (trouble.isEmpty()) {
+        if (writeError.isEmpty()) {
             log.error(
                     "The audit log cannot be written to {}: {}. Up to {} events are buffered, and further events"
                             + " are dropped",
-                    place,
+                    sinkName,
                     reason,
                     MAX_EVENTS);
         }
-        trouble = reason;
+        writeError = reason;
     }
 
     /** Returns an error message if events cannot currently be stored, otherwise empty. */
-    Optional<String> complaint() {
-        return trouble.isEmpty()
+    Optional<String> error() {
+        return writeError.isEmpty()
                 ? Optional.empty()
-                : Optional.of("The audit log cannot be written to " + place + ": " + trouble + ".");
+                : Optional.of("The audit log cannot be written to " + sinkName + ": " + writeError + ".");
     }
 
     /** Returns the number of unwritten events. */
-    public int waiting() {
+    public int pendingCount() {
         return size.get();
     }
 

@@ -21,12 +21,12 @@ public enum AuditKind {
     }
 
     /** Returns whether this category is high-volume, so that its events may be dropped when capacity runs out. */
-    boolean isPlentiful() {
+    boolean isHighVolume() {
         return this == PRODUCE || this == CONSUME || this == DESCRIBE;
     }
 
     /** Returns the name used in the config. */
-    String word() {
+    String configName() {
         return name().toLowerCase(Locale.ROOT);
     }
 }

@@ -1,7 +1,5 @@
 package io.millrace.security.audit;
 
-import io.millrace.security.audit.AuditAggregator.Repeated;
-import io.millrace.security.audit.AuditEvent.Span;
 import io.millrace.common.Clock;
 import io.millrace.common.SystemClock;
 import io.millrace.common.config.AuditConfig;
@@ -13,6 +11,8 @@ import io.millrace.security.access.AuthorizationDecision;
 import io.millrace.security.access.Caller;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
+import io.millrace.security.audit.AuditAggregator.Key;
+import io.millrace.security.audit.AuditEvent.Occurrences;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,32 +29,32 @@ import org.slf4j.LoggerFactory;
  */
 public final class AuditLog implements MetricsSource {
     /** The instance for a broker with auditing disabled. */
-    public static final AuditLog OFF = new AuditLog(BrokerConfig.defaults().audit(), 0, "", SystemClock.INSTANCE);
+    public static final AuditLog DISABLED = new AuditLog(BrokerConfig.defaults().audit(), 0, "", SystemClock.INSTANCE);
 
     private static final Logger log = LoggerFactory.getLogger(AuditLog.class);
-    private static final long TELL_OF_LOSS_EVERY_MS = 60_000;
+    private static final long LOSS_LOG_INTERVAL_MS = 60_000;
 
-    private static final AuditedApi LEFT_OUT = new AuditedApi(
+    private static final AuditedApi SUPPRESSED = new AuditedApi(
             AuditKind.ADMIN, Activity.OTHER, "more refusals", Operation.ALL, ResourceKind.CLUSTER, "address");
 
     private final AuditConfig config;
-    private final Set<AuditKind> chosen;
+    private final Set<AuditKind> enabledKinds;
     private final Clock clock;
-    private final Optional<AuditEventQueue> toTopic;
-    private final Optional<AuditEventQueue> toFile;
-    private final List<AuditEventQueue> outboxes;
+    private final Optional<AuditEventQueue> topicQueue;
+    private final Optional<AuditEventQueue> fileQueue;
+    private final List<AuditEventQueue> queues;
     private final AuditAggregator auditAggregator = new AuditAggregator();
-    private final DenialRateLimiter refusals = new DenialRateLimiter();
-    private final LongAdder unfolded = new LongAdder();
+    private final DenialRateLimiter denialLimiter = new DenialRateLimiter();
+    private final LongAdder unaggregated = new LongAdder();
     private final AtomicLong sequence = new AtomicLong();
     private final String origin;
 
-    private volatile AclAuthorizer access = AclAuthorizer.OFF;
+    private volatile AclAuthorizer access = AclAuthorizer.DISABLED;
     private long lostBefore;
     /** Monotonic times, which can have any value. */
-    private long tellOfLossAtMs = Long.MIN_VALUE;
+    private long nextLossLogMs = Long.MIN_VALUE;
 
-    private long tellOfRefusalsAtMs = Long.MIN_VALUE;
+    private long nextDenialReportMs = Long.MIN_VALUE;
 
     /**
      * Creates an audit log.
@@ -64,78 +64,79 @@ public final class AuditLog implements MetricsSource {
     public AuditLog(AuditConfig config, int nodeId, String version, Clock clock) {
         this.config = config;
         this.clock = clock;
-        this.chosen = Stream.of(AuditKind.values())
-                .filter(kind -> config.events().contains(kind.word()))
+        this.enabledKinds = Stream.of(AuditKind.values())
+                .filter(kind -> config.events().contains(kind.configName()))
                 .collect(Collectors.toUnmodifiableSet());
         this.origin = nodeId + "-" + Long.toHexString(clock.nowMs()) + "-";
-        this.toTopic = config.toTopic() ? Optional.of(outbox("the audit topic", nodeId, version)) : Optional.empty();
-        this.toFile = config.file().map(file -> outbox(file.toString(), nodeId, version));
-        this.outboxes = Stream.concat(toTopic.stream(), toFile.stream()).toList();
+        this.topicQueue =
+                config.toTopic() ? Optional.of(newQueue("the audit topic", nodeId, version)) : Optional.empty();
+        this.fileQueue = config.file().map(file -> newQueue(file.toString(), nodeId, version));
+        this.queues = Stream.concat(topicQueue.stream(), fileQueue.stream()).toList();
     }
 
-    private static AuditEventQueue outbox(String place, int nodeId, String version) {
+    private static AuditEventQueue newQueue(String place, int nodeId, String version) {
         return new AuditEventQueue(place, new OcsfJson(nodeId, version)::write);
     }
 
     /** Returns whether auditing is enabled. */
-    public boolean isOn() {
-        return !outboxes.isEmpty();
+    public boolean isEnabled() {
+        return !queues.isEmpty();
     }
 
     /** Returns the event queue for the internal topic, or empty if that sink is disabled. */
-    public Optional<AuditEventQueue> toTopic() {
-        return toTopic;
+    public Optional<AuditEventQueue> topicQueue() {
+        return topicQueue;
     }
 
     /** Returns the event queue for the file, or empty if that sink is disabled. */
-    public Optional<AuditEventQueue> toFile() {
-        return toFile;
+    public Optional<AuditEventQueue> fileQueue() {
+        return fileQueue;
     }
 
     /** Sets the authorizer whose ACLs are cited in events. */
-    public void ruledBy(AclAuthorizer control) {
+    public void setAuthorizer(AclAuthorizer control) {
         access = control;
     }
 
     /** Returns whether allowed actions of this category are logged. */
-    public boolean keeps(AuditKind kind) {
-        return isOn() && chosen.contains(kind);
+    public boolean isAudited(AuditKind kind) {
+        return isEnabled() && enabledKinds.contains(kind);
     }
 
     /** Returns an error message if changes must wait until their events can be stored, otherwise empty. */
-    public Optional<String> obstacle() {
+    public Optional<String> blockingError() {
         if (!config.required()) {
             return Optional.empty();
         }
-        return outboxes.stream()
-                .flatMap(auditEventQueue -> auditEventQueue.complaint().stream())
+        return queues.stream()
+                .flatMap(auditEventQueue -> auditEventQueue.error().stream())
                 .findFirst()
                 .map(complaint ->
                         complaint + " Changes are rejected until it is writable again (audit.required=true).");
     }
 
     /** Records an action. {@code requestId} may be empty. */
-    public void note(AuditedCaller who, AuditAction auditAction, String requestId) {
-        boolean refused = auditAction.ending().isRefusal();
-        if (!isOn()
+    public void record(AuditedCaller who, AuditAction auditAction, String requestId) {
+        boolean refused = auditAction.outcome().isDenied();
+        if (!isEnabled()
                 || (!refused
-                        && (!chosen.contains(auditAction.api().kind())
+                        && (!enabledKinds.contains(auditAction.api().kind())
                                 || config.excluded().contains(who.caller().principal())))) {
             return;
         }
         long nowMs = clock.monotonicMs();
         long timeMs = clock.nowMs();
-        Repeated repeated = new Repeated(who, auditAction);
-        if (auditAggregator.counts(repeated, timeMs)) {
+        Key repeated = new Key(who, auditAction);
+        if (auditAggregator.tryAggregate(repeated, timeMs)) {
             return;
         }
-        if (refused && !refusals.admits(who.caller().host(), nowMs, timeMs)) {
+        if (refused && !denialLimiter.tryAcquire(who.caller().host(), nowMs, timeMs)) {
             return;
         }
-        if (!refused && auditAction.api().kind().isPlentiful() && auditAggregator.isFull()) {
-            unfolded.increment();
-        } else if (auditAggregator.begins(repeated, nowMs, timeMs)) {
-            keep(who, auditAction, requestId, Span.once(timeMs));
+        if (!refused && auditAction.api().kind().isHighVolume() && auditAggregator.isFull()) {
+            unaggregated.increment();
+        } else if (auditAggregator.tryOpenWindow(repeated, nowMs, timeMs)) {
+            emit(who, auditAction, requestId, Occurrences.once(timeMs));
         }
     }
 
@@ -146,45 +147,45 @@ public final class AuditLog implements MetricsSource {
      * @param mechanism the authentication mechanism
      * @param complaint the failure reason, without any client input; empty on success
      */
-    public void noteLogin(AuditedCaller who, String mechanism, String complaint) {
+    public void recordAuthentication(AuditedCaller who, String mechanism, String complaint) {
         AuditOutcome auditOutcome =
-                complaint.isEmpty() ? AuditOutcome.DONE : AuditOutcome.refused("AUTHENTICATION_FAILED");
-        note(who, new AuditAction(ofLogin(Activity.LOGGED_ON, mechanism), "", complaint, auditOutcome), "");
+                complaint.isEmpty() ? AuditOutcome.SUCCESS : AuditOutcome.denied("AUTHENTICATION_FAILED");
+        record(who, new AuditAction(authenticationApi(Activity.LOGGED_ON, mechanism), "", complaint, auditOutcome), "");
     }
 
     /** Records a logout. */
-    public void noteLogout(AuditedCaller who) {
-        note(who, new AuditAction(ofLogin(Activity.LOGGED_OFF, "SESSION"), "", AuditOutcome.DONE), "");
+    public void recordLogout(AuditedCaller who) {
+        record(who, new AuditAction(authenticationApi(Activity.LOGGED_OFF, "SESSION"), "", AuditOutcome.SUCCESS), "");
     }
 
-    private static AuditedApi ofLogin(Activity activity, String mechanism) {
+    private static AuditedApi authenticationApi(Activity activity, String mechanism) {
         return new AuditedApi(AuditKind.AUTHENTICATE, activity, mechanism, Operation.ALL, ResourceKind.CLUSTER, "user");
     }
 
-    private void keep(AuditedCaller who, AuditAction auditAction, String requestId, Span span) {
+    private void emit(AuditedCaller who, AuditAction auditAction, String requestId, Occurrences span) {
         AuditEvent event = new AuditEvent(
                 origin + sequence.incrementAndGet(),
                 who,
                 auditAction,
                 requestId,
-                basis(who.caller(), auditAction),
+                authorizationReason(who.caller(), auditAction),
                 span);
-        outboxes.forEach(auditEventQueue -> auditEventQueue.put(event));
+        queues.forEach(auditEventQueue -> auditEventQueue.put(event));
     }
 
-    private String basis(Caller caller, AuditAction auditAction) {
+    private String authorizationReason(Caller caller, AuditAction auditAction) {
         AuditedApi api = auditAction.api();
-        return api.right() == Operation.ALL
+        return api.operation() == Operation.ALL
                 ? ""
-                : access.explain(caller, api.right(), api.on(), api.resource(auditAction.name()))
-                        .map(AuditLog::words)
+                : access.explain(caller, api.operation(), api.resourceKind(), api.resource(auditAction.name()))
+                        .map(AuditLog::describe)
                         .orElse("");
     }
 
-    private static String words(AuthorizationDecision authorizationDecision) {
+    private static String describe(AuthorizationDecision authorizationDecision) {
         return switch (authorizationDecision.reason()) {
             case SUPER_USER -> "super.users";
-            case RULE -> authorizationDecision.rules().get(0).toString();
+            case RULE -> authorizationDecision.acls().get(0).toString();
             case NO_RULES -> "no ACL found for the resource";
             case NO_MATCH -> "no matching ALLOW ACL";
         };
@@ -193,58 +194,58 @@ public final class AuditLog implements MetricsSource {
     /** Emits the aggregated events that are due. Must be called every second, never concurrently. */
     public void tick() {
         long nowMs = clock.monotonicMs();
-        auditAggregator.due(nowMs).forEach(this::keep);
-        if (nowMs >= tellOfRefusalsAtMs) {
-            refusals.due(nowMs).forEach(this::keep);
-            tellOfRefusalsAtMs = nowMs + AuditAggregator.WINDOW_MS;
+        auditAggregator.drainDue(nowMs).forEach(this::emit);
+        if (nowMs >= nextDenialReportMs) {
+            denialLimiter.drainSuppressed(nowMs).forEach(this::emit);
+            nextDenialReportMs = nowMs + AuditAggregator.WINDOW_MS;
         }
-        tellOfLoss();
+        logLostEvents();
     }
 
     /** Emits all pending aggregates at broker shutdown. */
-    public void end() {
-        auditAggregator.due(Long.MAX_VALUE).forEach(this::keep);
-        refusals.due(Long.MAX_VALUE).forEach(this::keep);
+    public void flushAggregates() {
+        auditAggregator.drainDue(Long.MAX_VALUE).forEach(this::emit);
+        denialLimiter.drainSuppressed(Long.MAX_VALUE).forEach(this::emit);
     }
 
-    private void keep(AuditAggregator.Sum sum) {
-        keep(sum.of().who(), sum.of().deed(), "", sum.span());
+    private void emit(AuditAggregator.Aggregate sum) {
+        emit(sum.key().caller(), sum.key().action(), "", sum.span());
     }
 
-    private void keep(DenialRateLimiter.LeftOut leftOut) {
+    private void emit(DenialRateLimiter.Suppressed leftOut) {
         Caller caller = new Caller("Address:" + leftOut.address(), leftOut.address());
-        AuditAction auditAction = new AuditAction(LEFT_OUT, leftOut.address(), AuditOutcome.refused("LEFT_OUT"));
-        keep(new AuditedCaller(caller, "", false, ""), auditAction, "", leftOut.span());
+        AuditAction auditAction = new AuditAction(SUPPRESSED, leftOut.address(), AuditOutcome.denied("LEFT_OUT"));
+        emit(new AuditedCaller(caller, "", false, ""), auditAction, "", leftOut.span());
     }
 
-    private void tellOfLoss() {
+    private void logLostEvents() {
         long lost = lostCount();
-        if (lost > lostBefore && clock.monotonicMs() >= tellOfLossAtMs) {
+        if (lost > lostBefore && clock.monotonicMs() >= nextLossLogMs) {
             log.error(
                     "The audit log has dropped {} events since the last report, because its buffer was full",
                     lost - lostBefore);
             lostBefore = lost;
-            tellOfLossAtMs = clock.monotonicMs() + TELL_OF_LOSS_EVERY_MS;
+            nextLossLogMs = clock.monotonicMs() + LOSS_LOG_INTERVAL_MS;
         }
     }
 
     private long lostCount() {
-        return unfolded.sum()
-                + outboxes.stream().mapToLong(AuditEventQueue::lostCount).sum();
+        return unaggregated.sum()
+                + queues.stream().mapToLong(AuditEventQueue::lostCount).sum();
     }
 
     @Override
     public void addTo(Exposition out) {
-        if (!isOn()) {
+        if (!isEnabled()) {
             return;
         }
         out.counter("millrace_audit_events_total", "Number of audit events written");
-        toTopic.ifPresent(auditEventQueue -> out.sample(auditEventQueue.writtenCount(), "to", "topic"));
-        toFile.ifPresent(auditEventQueue -> out.sample(auditEventQueue.writtenCount(), "to", "file"));
+        topicQueue.ifPresent(auditEventQueue -> out.sample(auditEventQueue.writtenCount(), "to", "topic"));
+        fileQueue.ifPresent(auditEventQueue -> out.sample(auditEventQueue.writtenCount(), "to", "file"));
         out.counter("millrace_audit_lost_total", "Number of audit events dropped because the buffer was full")
                 .sample(lostCount());
         out.gauge("millrace_audit_waiting", "Number of audit events waiting to be written");
-        toTopic.ifPresent(auditEventQueue -> out.sample(auditEventQueue.waiting(), "to", "topic"));
-        toFile.ifPresent(auditEventQueue -> out.sample(auditEventQueue.waiting(), "to", "file"));
+        topicQueue.ifPresent(auditEventQueue -> out.sample(auditEventQueue.pendingCount(), "to", "topic"));
+        fileQueue.ifPresent(auditEventQueue -> out.sample(auditEventQueue.pendingCount(), "to", "file"));
     }
 }

@@ -7,7 +7,7 @@ package io.millrace.security.audit;
  *     stored
  */
 public record AuditOutcome(Result result, String code) {
-    public static final AuditOutcome DONE = new AuditOutcome(Result.DONE, "");
+    public static final AuditOutcome SUCCESS = new AuditOutcome(Result.DONE, "");
 
     /** The kind of outcome. */
     public enum Result {
@@ -22,11 +22,11 @@ public record AuditOutcome(Result result, String code) {
         return new AuditOutcome(Result.FAILED, code);
     }
 
-    public static AuditOutcome refused(String code) {
+    public static AuditOutcome denied(String code) {
         return new AuditOutcome(Result.REFUSED, code);
     }
 
-    public boolean isRefusal() {
+    public boolean isDenied() {
         return result == Result.REFUSED;
     }
 }

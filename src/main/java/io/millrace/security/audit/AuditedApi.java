@@ -8,18 +8,18 @@ import io.millrace.security.access.ResourcePattern;
  * An API as described in the audit log. Immutable.
  *
  * @param name a Kafka API name, or an HTTP method and route
- * @param right the ACL operation that the API requires
- * @param on the resource type on which the operation is required
+ * @param operation the ACL operation that the API requires
+ * @param resourceKind the resource type on which the operation is required
  * @param target the type of object that a request names, such as {@code topic} or {@code user}
  */
 public record AuditedApi(
-        AuditKind kind, Activity activity, String name, Operation right, ResourceKind on, String target) {
+        AuditKind kind, Activity activity, String name, Operation operation, ResourceKind resourceKind, String target) {
     /** Describes an API that requires the permission on the named object itself. */
-    public AuditedApi(AuditKind kind, Activity activity, String name, Operation right, ResourceKind on) {
-        this(kind, activity, name, right, on, word(on));
+    public AuditedApi(AuditKind kind, Activity activity, String name, Operation operation, ResourceKind resourceKind) {
+        this(kind, activity, name, operation, resourceKind, displayName(resourceKind));
     }
 
-    private static String word(ResourceKind kind) {
+    private static String displayName(ResourceKind kind) {
         return switch (kind) {
             case TOPIC -> "topic";
             case GROUP -> "group";
@@ -32,6 +32,6 @@ public record AuditedApi(
 
     /** Returns the resource name that is checked against the ACLs. */
     String resource(String named) {
-        return on == ResourceKind.CLUSTER ? ResourcePattern.CLUSTER_NAME : named;
+        return resourceKind == ResourceKind.CLUSTER ? ResourcePattern.CLUSTER_NAME : named;
     }
 }

@@ -10,8 +10,8 @@ import io.millrace.security.access.Caller;
  */
 public record AuditedCaller(Caller caller, String listener, boolean encrypted, String clientId) {
     public AuditedCaller {
-        clientId = AuditAction.cut(clientId);
-        String principal = AuditAction.cut(caller.principal());
+        clientId = AuditAction.truncate(clientId);
+        String principal = AuditAction.truncate(caller.principal());
         if (principal.length() != caller.principal().length()) { // A client can claim any name when it authenticates.
             caller = new Caller(principal, caller.host(), caller.groups());
         }

@@ -14,7 +14,7 @@ public final class ConfigChangeFormatter {
      * @param definition empty for an unknown key
      * @param value null if the config is deleted
      */
-    public static String of(Optional<ConfigKey> definition, String key, @Nullable String value) {
+    public static String format(Optional<ConfigKey> definition, String key, @Nullable String value) {
         if (value == null) {
             return key + " unset";
         }

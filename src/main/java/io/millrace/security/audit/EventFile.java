@@ -22,7 +22,7 @@ public final class EventFile {
     private static final Logger log = LoggerFactory.getLogger(EventFile.class);
 
     /** Far longer than any line. */
-    private static final int LONGEST_END = 1 << 16;
+    private static final int MAX_TAIL_BYTES = 1 << 16;
 
     private final Path path;
     private final long maxBytes;
@@ -55,7 +55,7 @@ public final class EventFile {
         RandomAccessFile open = open();
         if (sizeBytes > 0 && sizeBytes + bytes > maxBytes) {
             close();
-            makeWay();
+            rotate();
             open = open();
         }
         byte[] text = new byte[bytes];
@@ -73,13 +73,13 @@ public final class EventFile {
             }
             sizeBytes += bytes;
         } catch (IOException failure) {
-            takeBack(open, failure);
+            rollBack(open, failure);
             throw failure;
         }
     }
 
     /** Rolls back a partial write, as caused by a full disk. All the lines will be retried. */
-    private void takeBack(RandomAccessFile open, IOException failure) {
+    private void rollBack(RandomAccessFile open, IOException failure) {
         try {
             open.setLength(sizeBytes);
         } catch (IOException alsoFailed) {
@@ -90,7 +90,7 @@ public final class EventFile {
 
     private RandomAccessFile open() throws IOException {
         RandomAccessFile known = file;
-        if (known != null && Files.exists(path) && identity().equals(key)) {
+        if (known != null && Files.exists(path) && fileKey().equals(key)) {
             return known;
         }
         close();
@@ -101,7 +101,7 @@ public final class EventFile {
         PrivateFiles.create(path);
         RandomAccessFile opened = new RandomAccessFile(path.toFile(), "rw");
         file = opened;
-        key = identity();
+        key = fileKey();
         sizeBytes = endOfLastLine(opened);
         if (sizeBytes < opened.length()) {
             opened.setLength(sizeBytes);
@@ -118,14 +118,14 @@ public final class EventFile {
         Files.createDirectory(directory);
     }
 
-    private Object identity() throws IOException {
+    private Object fileKey() throws IOException {
         Object known = Files.readAttributes(path, BasicFileAttributes.class).fileKey();
         return known == null ? path : known;
     }
 
     private static long endOfLastLine(RandomAccessFile file) throws IOException {
         long length = file.length();
-        byte[] end = new byte[(int) Math.min(length, LONGEST_END)];
+        byte[] end = new byte[(int) Math.min(length, MAX_TAIL_BYTES)];
         file.seek(length - end.length);
         file.readFully(end);
         for (int i = end.length; i > 0; i--) {
@@ -136,7 +136,7 @@ public final class EventFile {
         return length - end.length;
     }
 
-    private void makeWay() throws IOException {
+    private void rotate() throws IOException {
         for (int number = maxFiles; number > 0; number--) {
             Path older = number == 1 ? path : numbered(number - 1);
             if (Files.exists(older)) {

@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import io.millrace.security.access.Caller;
 import io.millrace.security.audit.Activity.EventClass;
 import io.millrace.security.audit.AuditOutcome.Result;
-import io.millrace.security.access.Caller;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -41,7 +41,7 @@ record OcsfJson(int nodeId, String version) {
             writeKind(json, event);
             writeTimes(json, event.span());
             writeMetadata(json, event);
-            switch (event.deed().api().activity().eventClass()) {
+            switch (event.action().api().activity().eventClass()) {
                 case API_ACTIVITY -> writeApiActivity(json, event);
                 case AUTHENTICATION -> writeAuthentication(json, event);
                 case ACCOUNT_CHANGE -> writeSubject(json, event);
@@ -57,9 +57,9 @@ record OcsfJson(int nodeId, String version) {
     }
 
     private static void writeKind(JsonGenerator json, AuditEvent event) throws IOException {
-        Activity activity = event.deed().api().activity();
+        Activity activity = event.action().api().activity();
         EventClass eventClass = activity.eventClass();
-        AuditOutcome auditOutcome = event.deed().ending();
+        AuditOutcome auditOutcome = event.action().outcome();
         boolean done = auditOutcome.result() == Result.DONE;
         json.writeNumberField("category_uid", eventClass.category());
         json.writeNumberField("class_uid", eventClass.uid());
@@ -67,7 +67,7 @@ record OcsfJson(int nodeId, String version) {
         json.writeNumberField("activity_id", activity.id());
         json.writeStringField("activity_name", activity.title());
         json.writeNumberField("type_uid", eventClass.uid() * TYPE_FACTOR + activity.id());
-        json.writeNumberField("severity_id", done ? INFORMATIONAL : auditOutcome.isRefusal() ? MEDIUM : LOW);
+        json.writeNumberField("severity_id", done ? INFORMATIONAL : auditOutcome.isDenied() ? MEDIUM : LOW);
         json.writeNumberField("status_id", done ? SUCCESS : FAILURE);
         json.writeStringField("status", done ? "Success" : "Failure");
         if (!auditOutcome.code().isEmpty()) {
@@ -78,26 +78,26 @@ record OcsfJson(int nodeId, String version) {
 
     /** Returns a human-readable summary. */
     private static String message(AuditEvent event) {
-        AuditAction auditAction = event.deed();
+        AuditAction auditAction = event.action();
         Activity activity = auditAction.api().activity();
         if (activity.eventClass() == EventClass.APPLICATION_LIFECYCLE) {
             return "Broker " + auditAction.name() + (activity == Activity.NODE_STARTED ? " started" : " stopped");
         }
-        String who = event.who().caller().principal();
+        String who = event.caller().caller().principal();
         String what = activity.eventClass() == EventClass.AUTHENTICATION
                 ? activity.title() + " with " + auditAction.api().name()
                 : auditAction.api().name()
                         + (auditAction.name().isEmpty()
                                 ? ""
                                 : " " + auditAction.api().target() + " " + auditAction.name());
-        return switch (auditAction.ending().result()) {
+        return switch (auditAction.outcome().result()) {
             case DONE -> who + ": " + what;
             case FAILED -> who + ": " + what + " failed";
             case REFUSED -> who + ": " + what + " was denied";
         };
     }
 
-    private static void writeTimes(JsonGenerator json, AuditEvent.Span span) throws IOException {
+    private static void writeTimes(JsonGenerator json, AuditEvent.Occurrences span) throws IOException {
         json.writeNumberField("time", span.endMs());
         json.writeNumberField("count", span.count());
         json.writeNumberField("start_time", span.startMs());
@@ -123,9 +123,9 @@ record OcsfJson(int nodeId, String version) {
 
     private void writeApiActivity(JsonGenerator json, AuditEvent event) throws IOException {
         writeActor(json, event);
-        writeWay(json, event.who());
+        writeEndpoints(json, event.caller());
         writeApi(json, event);
-        AuditAction auditAction = event.deed();
+        AuditAction auditAction = event.action();
         if (!auditAction.name().isEmpty()) {
             json.writeArrayFieldStart("resources");
             json.writeStartObject();
@@ -137,40 +137,40 @@ record OcsfJson(int nodeId, String version) {
     }
 
     private void writeAuthentication(JsonGenerator json, AuditEvent event) throws IOException {
-        writeUser(json, event.who().caller());
-        writeWay(json, event.who());
-        if (!event.deed().detail().isEmpty()) {
-            json.writeStringField("status_detail", event.deed().detail());
+        writeUser(json, event.caller().caller());
+        writeEndpoints(json, event.caller());
+        if (!event.action().detail().isEmpty()) {
+            json.writeStringField("status_detail", event.action().detail());
         }
-        json.writeStringField("auth_protocol", event.deed().api().name());
+        json.writeStringField("auth_protocol", event.action().api().name());
         json.writeNumberField("auth_protocol_id", OTHER);
         json.writeObjectFieldStart("service");
-        json.writeStringField("name", event.who().listener());
+        json.writeStringField("name", event.caller().listener());
         json.writeEndObject();
     }
 
     private void writeSubject(JsonGenerator json, AuditEvent event) throws IOException {
         writeActor(json, event);
-        writeWay(json, event.who());
-        writeUser(json, new Caller(event.deed().name(), ""));
+        writeEndpoints(json, event.caller());
+        writeUser(json, new Caller(event.action().name(), ""));
     }
 
     private void writePrivileges(JsonGenerator json, AuditEvent event) throws IOException {
         writeSubject(json, event);
         json.writeArrayFieldStart("privileges");
-        json.writeString(event.deed().detail());
+        json.writeString(event.action().detail());
         json.writeEndArray();
     }
 
     private static void writeActor(JsonGenerator json, AuditEvent event) throws IOException {
         json.writeObjectFieldStart("actor");
-        writeUser(json, event.who().caller());
-        if (!event.basis().isEmpty()) {
+        writeUser(json, event.caller().caller());
+        if (!event.authorizationReason().isEmpty()) {
             json.writeArrayFieldStart("authorizations");
             json.writeStartObject();
-            json.writeStringField("decision", event.deed().ending().isRefusal() ? "denied" : "allowed");
+            json.writeStringField("decision", event.action().outcome().isDenied() ? "denied" : "allowed");
             json.writeObjectFieldStart("policy");
-            json.writeStringField("name", event.basis());
+            json.writeStringField("name", event.authorizationReason());
             json.writeEndObject();
             json.writeEndObject();
             json.writeEndArray();
@@ -200,7 +200,7 @@ record OcsfJson(int nodeId, String version) {
     }
 
     /** Writes both endpoints of the connection. */
-    private void writeWay(JsonGenerator json, AuditedCaller who) throws IOException {
+    private void writeEndpoints(JsonGenerator json, AuditedCaller who) throws IOException {
         json.writeObjectFieldStart("src_endpoint");
         json.writeStringField("ip", who.caller().host());
         json.writeEndObject();
@@ -212,7 +212,7 @@ record OcsfJson(int nodeId, String version) {
 
     private static void writeApi(JsonGenerator json, AuditEvent event) throws IOException {
         json.writeObjectFieldStart("api");
-        json.writeStringField("operation", event.deed().api().name());
+        json.writeStringField("operation", event.action().api().name());
         if (!event.requestId().isEmpty()) {
             json.writeObjectFieldStart("request");
             json.writeStringField("uid", event.requestId());
@@ -224,18 +224,18 @@ record OcsfJson(int nodeId, String version) {
     /** Writes the attributes for which OCSF has no field. */
     private void writeUnmapped(JsonGenerator json, AuditEvent event) throws IOException {
         json.writeObjectFieldStart("unmapped");
-        json.writeStringField("kind", event.deed().api().kind().word());
+        json.writeStringField("kind", event.action().api().kind().configName());
         json.writeNumberField("node", nodeId);
-        json.writeBooleanField("tls", event.who().encrypted());
-        if (!event.who().clientId().isEmpty()) {
-            json.writeStringField("client_id", event.who().clientId());
+        json.writeBooleanField("tls", event.caller().encrypted());
+        if (!event.caller().clientId().isEmpty()) {
+            json.writeStringField("client_id", event.caller().clientId());
         }
-        boolean told = event.deed().api().activity().eventClass() == EventClass.AUTHENTICATION;
-        if (!told && !event.deed().detail().isEmpty()) {
-            json.writeStringField("detail", event.deed().detail());
+        boolean told = event.action().api().activity().eventClass() == EventClass.AUTHENTICATION;
+        if (!told && !event.action().detail().isEmpty()) {
+            json.writeStringField("detail", event.action().detail());
         }
-        if (!event.deed().before().isEmpty()) {
-            json.writeStringField("before", event.deed().before());
+        if (!event.action().before().isEmpty()) {
+            json.writeStringField("before", event.action().before());
         }
         json.writeEndObject();
     }

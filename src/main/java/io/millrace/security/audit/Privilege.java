@@ -21,11 +21,11 @@ public record Privilege(String permission, String operation, String kind, String
         if (kind.equals("USER") && name.startsWith(ROLE)) {
             return "role " + name.substring(ROLE.length());
         }
-        return word(permission) + " " + word(operation) + " on " + word(kind) + " " + name + (prefixed ? "*" : "")
-                + (host.equals("*") ? "" : " from " + host);
+        return displayName(permission) + " " + displayName(operation) + " on " + displayName(kind) + " " + name
+                + (prefixed ? "*" : "") + (host.equals("*") ? "" : " from " + host);
     }
 
-    private static String word(String name) {
+    private static String displayName(String name) {
         return name.toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 }

@@ -32,22 +32,22 @@ public final class ClusterTokenDirectory implements TokenDirectory {
     }
 
     @Override
-    public boolean isOn() {
+    public boolean isEnabled() {
         return true;
     }
 
     @Override
-    public boolean counts(String tokenId) {
+    public boolean isValid(String tokenId) {
         return cluster.get().valid(tokenId, clock.nowMs()).isPresent();
     }
 
     @Override
-    public Optional<TokenLogin> find(String tokenId, ScramMechanism mechanism) {
+    public Optional<TokenCredential> find(String tokenId, ScramMechanism mechanism) {
         DelegationTokens tokens = cluster.get();
         long nowMs = clock.nowMs();
         return tokens.valid(tokenId, nowMs)
                 .flatMap(token -> token.user()
-                        .map(user -> new TokenLogin(
+                        .map(user -> new TokenCredential(
                                 user,
                                 secrets.credential(tokens, tokenId, mechanism),
                                 Math.max(1, token.expiryMs() - nowMs))));

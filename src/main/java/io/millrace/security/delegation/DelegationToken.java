@@ -25,12 +25,12 @@ public record DelegationToken(
     }
 
     /** Returns whether the principal may describe, renew and expire this token without further permissions. */
-    public boolean belongsTo(String principal) {
+    public boolean isOwnerOrRenewer(String principal) {
         return owner.equals(principal) || renewers.contains(principal);
     }
 
     /** Returns a copy with a new expiry time, capped at the maximum lifetime. */
-    public DelegationToken until(long newExpiryMs) {
+    public DelegationToken withExpiry(long newExpiryMs) {
         return new DelegationToken(id, owner, requester, renewers, issuedMs, maxMs, Math.min(maxMs, newExpiryMs));
     }
 

@@ -23,13 +23,13 @@ public final class TokenSecrets {
     private static final String ALGORITHM = "HmacSHA512";
     private static final int SALT_BYTES = 16;
     /** The number of cached HMACs allowed in excess of the token count before stale entries are evicted. */
-    private static final int SPARE = 1_000;
+    private static final int CACHE_SLACK = 1_000;
 
     private final Secret key;
     private final Map<String, byte[]> secrets = new ConcurrentHashMap<>();
-    private final Map<Login, ScramCredential> credentials = new ConcurrentHashMap<>();
+    private final Map<CredentialKey, ScramCredential> credentials = new ConcurrentHashMap<>();
 
-    private record Login(String tokenId, ScramMechanism mechanism) {}
+    private record CredentialKey(String tokenId, ScramMechanism mechanism) {}
 
     private TokenSecrets(Secret key) {
         this.key = key;
@@ -51,7 +51,7 @@ public final class TokenSecrets {
 
     /** Returns the token with this HMAC, even if it has expired. */
     public Optional<DelegationToken> find(DelegationTokens tokens, byte[] secret) {
-        forgetOld(tokens);
+        evictStale(tokens);
         return tokens.byId().values().stream()
                 .filter(token -> MessageDigest.isEqual(secrets.computeIfAbsent(token.id(), this::mac), secret))
                 .findFirst();
@@ -62,16 +62,16 @@ public final class TokenSecrets {
      * milliseconds.
      */
     ScramCredential credential(DelegationTokens tokens, String tokenId, ScramMechanism mechanism) {
-        forgetOld(tokens);
-        return credentials.computeIfAbsent(new Login(tokenId, mechanism), login -> {
+        evictStale(tokens);
+        return credentials.computeIfAbsent(new CredentialKey(tokenId, mechanism), login -> {
             Secret password = Secret.of(Base64.getEncoder().encodeToString(of(tokenId)));
             byte[] salt = Arrays.copyOf(mac("salt of " + tokenId + " for " + mechanism), SALT_BYTES);
-            return ScramCredential.of(mechanism, password, salt, ScramCredential.MIN_ROUNDS);
+            return ScramCredential.of(mechanism, password, salt, ScramCredential.MIN_ITERATIONS);
         });
     }
 
-    private void forgetOld(DelegationTokens tokens) {
-        if (secrets.size() > tokens.byId().size() + SPARE) {
+    private void evictStale(DelegationTokens tokens) {
+        if (secrets.size() > tokens.byId().size() + CACHE_SLACK) {
             secrets.keySet().retainAll(tokens.byId().keySet());
             credentials.keySet().removeIf(login -> !tokens.byId().containsKey(login.tokenId()));
         }

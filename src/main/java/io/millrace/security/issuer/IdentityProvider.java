@@ -32,9 +32,9 @@ public final class IdentityProvider {
     private final Optional<TrustManagerFactory> trust;
 
     private final TokenValidator check;
-    private final ValidatedTokenCache known;
+    private final ValidatedTokenCache tokenCache;
     private final Clock clock;
-    private volatile @Nullable JwksRefresher fetches;
+    private volatile @Nullable JwksRefresher refresher;
 
     /**
      * Creates a provider from its config.
@@ -45,97 +45,97 @@ public final class IdentityProvider {
         this.settings = settings;
         this.trust = settings.trust().isEmpty()
                 ? Optional.empty()
-                : Optional.of(KeyStores.trustManagers(settings.trust().authorities()));
+                : Optional.of(KeyStores.trustManagers(settings.trust().trustedCertificates()));
         this.clock = clock;
-        this.check = new TokenValidator(settings.rules(), clock);
-        this.known = new ValidatedTokenCache(clock);
+        this.check = new TokenValidator(settings.requirements(), clock);
+        this.tokenCache = new ValidatedTokenCache(clock);
     }
 
     /** Starts fetching the keys. */
     void start(Vertx vertx) {
         JwksRefresher begun = new JwksRefresher(vertx, new IdentityProviderClient(vertx, trust), settings, clock);
-        fetches = begun;
+        refresher = begun;
         begun.start();
     }
 
     /** Stops fetching the keys. */
     void stop() {
-        JwksRefresher running = fetches;
+        JwksRefresher running = refresher;
         if (running != null) {
             running.stop();
         }
     }
 
     /** Returns the server side of a new OAUTHBEARER exchange. */
-    public LoginExchange login() {
+    public LoginExchange newExchange() {
         return new BearerExchange(check, this::keys, clock);
     }
 
     /** Completes when the keys have been refreshed or when waiting is pointless. The keys may be unchanged. */
-    public Future<Void> news() {
-        JwksRefresher running = fetches;
-        return running == null ? Future.succeededFuture() : running.news();
+    public Future<Void> awaitKeyRefresh() {
+        JwksRefresher running = refresher;
+        return running == null ? Future.succeededFuture() : running.awaitRefresh();
     }
 
-    /** Validates a token off the context's event loop. If the signing key is unknown, waits for {@link #news}. */
-    public Future<TokenValidationResult> judge(Context context, Secret token) {
-        Optional<TokenOwner> owner = known.owner(token, keys());
+    /** Validates a token off the context's event loop. If the signing key is unknown, waits for {@link #awaitKeyRefresh}. */
+    public Future<TokenValidationResult> validate(Context context, Secret token) {
+        Optional<TokenOwner> owner = tokenCache.owner(token, keys());
         if (owner.isPresent()) {
             return Future.succeededFuture(new TokenValidationResult.Accepted(owner.get()));
         }
-        return settled(context, () -> check(token));
+        return validateWithRefresh(context, () -> check(token));
     }
 
-    private Future<TokenValidationResult> settled(Context context, Callable<TokenValidationResult> look) {
+    private Future<TokenValidationResult> validateWithRefresh(Context context, Callable<TokenValidationResult> look) {
         return context.executeBlocking(look, false)
                 .compose(verdict -> verdict instanceof TokenValidationResult.UnknownKey
-                        ? news().compose(told -> context.executeBlocking(look, false))
+                        ? awaitKeyRefresh().compose(told -> context.executeBlocking(look, false))
                         : Future.succeededFuture(verdict))
                 .map(verdict ->
-                        verdict instanceof TokenValidationResult.UnknownKey unknown ? unknown.otherwise() : verdict);
+                        verdict instanceof TokenValidationResult.UnknownKey unknown ? unknown.fallback() : verdict);
     }
 
     /** Returns the browser login flow for this provider. */
-    public OidcLoginFlow signIn(OidcLoginConfig how) {
+    public OidcLoginFlow loginFlow(OidcLoginConfig how) {
         return new OidcLoginFlow(this, how, clock);
     }
 
     /** Sends a request to the provider. A failure's message is a clause that can be embedded in a sentence. */
-    Future<Buffer> ask(HttpMethod method, URI address, Map<String, String> headers, Buffer body) {
-        JwksRefresher running = fetches;
+    Future<Buffer> request(HttpMethod method, URI address, Map<String, String> headers, Buffer body) {
+        JwksRefresher running = refresher;
         return running == null
                 ? Future.failedFuture("the broker is still starting")
-                : running.client().ask(method, address, headers, body);
+                : running.client().request(method, address, headers, body);
     }
 
     /** Validates the ID token of a browser login that has just returned from the provider. */
-    Future<TokenValidationResult> judge(Context context, Secret token, String clientId, String nonce) {
-        TokenValidator once = new TokenValidator(settings.rules().ofLogin(clientId, nonce), clock);
-        return settled(context, () -> once.of(token, keys()));
+    Future<TokenValidationResult> validate(Context context, Secret token, String clientId, String nonce) {
+        TokenValidator once = new TokenValidator(settings.requirements().forIdToken(clientId, nonce), clock);
+        return validateWithRefresh(context, () -> once.validate(token, keys()));
     }
 
     /** Returns whether a previously accepted token is still valid. */
-    public boolean counts(TokenOwner owner) {
-        return check.counts(owner);
+    public boolean isStillValid(TokenOwner owner) {
+        return check.isUnexpired(owner);
     }
 
     private TokenValidationResult check(Secret token) {
         KeySet now = keys();
-        TokenValidationResult verdict = check.of(token, now);
+        TokenValidationResult verdict = check.validate(token, now);
         if (verdict instanceof TokenValidationResult.Accepted accepted) {
-            known.add(token, accepted.owner(), now);
+            tokenCache.add(token, accepted.owner(), now);
         }
         return verdict;
     }
 
     /** Returns an error message if the provider's keys cannot currently be fetched, otherwise empty. */
-    public Optional<String> trouble() {
-        JwksRefresher running = fetches;
-        return running == null ? Optional.empty() : running.trouble();
+    public Optional<String> jwksError() {
+        JwksRefresher running = refresher;
+        return running == null ? Optional.empty() : running.error();
     }
 
     private KeySet keys() {
-        JwksRefresher running = fetches;
+        JwksRefresher running = refresher;
         return running == null ? KeySet.NONE : running.keys();
     }
 }

@@ -24,11 +24,11 @@ import javax.net.ssl.TrustManagerFactory;
  */
 final class IdentityProviderClient {
     /** The idle timeout. */
-    private static final int TIMEOUT_MS = 5_000;
+    private static final int IDLE_TIMEOUT_MS = 5_000;
     /** The overall timeout, which bounds responses that trickle in byte by byte. */
-    private static final int MOST_MS = 15_000;
+    private static final int TOTAL_TIMEOUT_MS = 15_000;
 
-    private static final int MAX_ANSWER_BYTES = 1 << 20;
+    private static final int MAX_RESPONSE_BYTES = 1 << 20;
 
     private final HttpClient client;
 
@@ -39,7 +39,7 @@ final class IdentityProviderClient {
      */
     IdentityProviderClient(Vertx vertx, Optional<TrustManagerFactory> trust) {
         HttpClientOptions options =
-                new HttpClientOptions().setConnectTimeout(TIMEOUT_MS).setKeepAliveTimeout(5);
+                new HttpClientOptions().setConnectTimeout(IDLE_TIMEOUT_MS).setKeepAliveTimeout(5);
         trust.ifPresent(managers -> options.setTrustOptions(TrustOptions.wrap(managers.getTrustManagers()[0])));
         client = vertx.createHttpClient(options);
     }
@@ -48,22 +48,22 @@ final class IdentityProviderClient {
      * Returns the body of a 200 response. Any other status fails, with a message that can be embedded in a sentence.
      */
     Future<Buffer> get(URI address) {
-        return ask(HttpMethod.GET, address, Map.of(), Buffer.buffer());
+        return request(HttpMethod.GET, address, Map.of(), Buffer.buffer());
     }
 
-    Future<Buffer> ask(HttpMethod method, URI address, Map<String, String> headers, Buffer body) {
+    Future<Buffer> request(HttpMethod method, URI address, Map<String, String> headers, Buffer body) {
         RequestOptions options = new RequestOptions()
                 .setMethod(method)
                 .setAbsoluteURI(address.toString())
                 .setFollowRedirects(false)
-                .setTimeout(TIMEOUT_MS)
+                .setTimeout(IDLE_TIMEOUT_MS)
                 .putHeader("Accept", "application/json");
         headers.forEach(options::putHeader);
         // Read the body in the same callback that receives the response: a caller outside an event loop could subscribe
         // too late.
         return client.request(options)
                 .compose(request -> request.send(body).compose(IdentityProviderClient::body))
-                .timeout(MOST_MS, TimeUnit.MILLISECONDS);
+                .timeout(TOTAL_TIMEOUT_MS, TimeUnit.MILLISECONDS);
     }
 
     private static Future<Buffer> body(HttpClientResponse response) {
@@ -71,7 +71,7 @@ final class IdentityProviderClient {
         Buffer read = Buffer.buffer();
         response.exceptionHandler(whole::tryFail)
                 .handler(part -> {
-                    if (read.length() + part.length() > MAX_ANSWER_BYTES) {
+                    if (read.length() + part.length() > MAX_RESPONSE_BYTES) {
                         whole.tryFail("the response is larger than 1 MB");
                         response.request().reset();
                     } else {
@@ -82,11 +82,11 @@ final class IdentityProviderClient {
         return whole.future()
                 .compose(body -> response.statusCode() == 200
                         ? Future.succeededFuture(body)
-                        : Future.failedFuture("the server returned HTTP " + response.statusCode() + beginning(body)));
+                        : Future.failedFuture("the server returned HTTP " + response.statusCode() + excerpt(body)));
     }
 
     /** Providers explain a rejection in the response body. */
-    private static String beginning(Buffer body) {
+    private static String excerpt(Buffer body) {
         String text =
                 body.getString(0, Math.min(200, body.length()), UTF_8.name()).replaceAll("\\s+", " ");
         return text.isBlank() ? "" : ": " + text;

@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 public final class IdentityProviders {
     private final Clock clock;
-    private final Map<IdentityProviderConfig, IdentityProvider> issuers = new HashMap<>();
+    private final Map<IdentityProviderConfig, IdentityProvider> providers = new HashMap<>();
 
     public IdentityProviders(Clock clock) {
         this.clock = clock;
@@ -30,26 +30,26 @@ public final class IdentityProviders {
      */
     public Optional<IdentityProvider> of(PortConfig port) throws UnusableKeysException {
         Optional<IdentityProviderConfig> settings = IdentityProviderConfig.of(port);
-        if (settings.isPresent() && !issuers.containsKey(settings.get())) {
-            issuers.put(settings.get(), new IdentityProvider(settings.get(), clock));
+        if (settings.isPresent() && !providers.containsKey(settings.get())) {
+            providers.put(settings.get(), new IdentityProvider(settings.get(), clock));
         }
-        return settings.map(issuers::get);
+        return settings.map(providers::get);
     }
 
     /** Starts fetching the keys of all providers. */
     public void start(Vertx vertx) {
-        issuers.values().forEach(identityProvider -> identityProvider.start(vertx));
+        providers.values().forEach(identityProvider -> identityProvider.start(vertx));
     }
 
     /** Stops fetching keys. */
     public void stop() {
-        issuers.values().forEach(IdentityProvider::stop);
+        providers.values().forEach(IdentityProvider::stop);
     }
 
     /** Returns the providers' current error messages. */
-    public List<String> troubles() {
-        return issuers.values().stream()
-                .flatMap(identityProvider -> identityProvider.trouble().stream())
+    public List<String> errors() {
+        return providers.values().stream()
+                .flatMap(identityProvider -> identityProvider.jwksError().stream())
                 .toList();
     }
 }

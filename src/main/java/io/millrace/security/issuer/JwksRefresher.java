@@ -29,20 +29,20 @@ final class JwksRefresher {
     private static final Logger log = LoggerFactory.getLogger(JwksRefresher.class);
 
     /** How long authentication waits for a key that may be new. */
-    private static final long PATIENCE_MS = 5_000;
+    private static final long REFRESH_WAIT_MS = 5_000;
 
     private final Vertx vertx;
     private final IdentityProviderClient client;
-    private final Context home;
+    private final Context context;
     private final IdentityProviderConfig settings;
     private final Clock clock;
-    private final JwksRefreshSchedule plan;
+    private final JwksRefreshSchedule refreshSchedule;
     /** The callers waiting for the next refresh. */
     private final Set<Promise<Void>> waiting = new HashSet<>();
 
     private volatile KeySet keys = KeySet.NONE;
-    private volatile String trouble = "the first fetch has not completed yet";
-    private boolean underWay;
+    private volatile String error = "the first fetch has not completed yet";
+    private boolean inFlight;
     private boolean stopped;
     private long timer = -1;
 
@@ -51,17 +51,17 @@ final class JwksRefresher {
         this.client = client;
         this.settings = settings;
         this.clock = clock;
-        this.plan = new JwksRefreshSchedule(
+        this.refreshSchedule = new JwksRefreshSchedule(
                 settings.refreshMs(), settings.retryMs(), settings.maxRetryMs(), clock.nowNanos());
-        this.home = vertx.getOrCreateContext();
+        this.context = vertx.getOrCreateContext();
     }
 
     void start() {
-        home.runOnContext(begin -> schedule());
+        context.runOnContext(begin -> schedule());
     }
 
     void stop() {
-        home.runOnContext(end -> {
+        context.runOnContext(end -> {
             stopped = true;
             vertx.cancelTimer(timer);
         });
@@ -75,12 +75,12 @@ final class JwksRefresher {
         return keys;
     }
 
-    /** See {@link IdentityProvider#trouble}. */
-    Optional<String> trouble() {
-        return trouble.isEmpty()
+    /** See {@link IdentityProvider#jwksError}. */
+    Optional<String> error() {
+        return error.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        "Cannot fetch the identity provider's JWKS from " + settings.keys() + ": " + trouble + ". "
+                        "Cannot fetch the identity provider's JWKS from " + settings.jwksUri() + ": " + error + ". "
                                 + (keys.isEmpty()
                                         ? "Token authentication is unavailable."
                                         : "The previously fetched keys remain valid."));
@@ -88,63 +88,63 @@ final class JwksRefresher {
 
     private void schedule() {
         vertx.cancelTimer(timer);
-        if (!underWay && !stopped) {
-            timer = vertx.setTimer(Math.max(1, plan.waitMs(clock.nowNanos())), due -> fetch());
+        if (!inFlight && !stopped) {
+            timer = vertx.setTimer(Math.max(1, refreshSchedule.waitMs(clock.nowNanos())), due -> fetch());
         }
     }
 
     private void fetch() {
-        underWay = true;
-        plan.began(clock.nowNanos());
+        inFlight = true;
+        refreshSchedule.onStart(clock.nowNanos());
         Future.succeededFuture()
                 .compose(begin -> read())
-                .compose(text -> home.executeBlocking(() -> KeySet.parse(text), false))
-                .onComplete(this::settle, this::fail);
+                .compose(text -> context.executeBlocking(() -> KeySet.parse(text), false))
+                .onComplete(this::onRefreshed, this::fail);
     }
 
     private Future<String> read() {
         return settings.isFile()
-                ? home.executeBlocking(() -> Files.readString(Path.of(settings.keys())), false)
-                : client.get(settings.keys()).map(answer -> answer.toString(UTF_8));
+                ? context.executeBlocking(() -> Files.readString(Path.of(settings.jwksUri())), false)
+                : client.get(settings.jwksUri()).map(answer -> answer.toString(UTF_8));
     }
 
-    private void settle(KeySet told) {
+    private void onRefreshed(KeySet told) {
         keys = told;
-        if (!trouble.isEmpty()) {
-            log.info("Fetched the identity provider's JWKS from {}", settings.keys());
-            trouble = "";
+        if (!error.isEmpty()) {
+            log.info("Fetched the identity provider's JWKS from {}", settings.jwksUri());
+            error = "";
         }
-        underWay = false;
-        plan.succeeded(clock.nowNanos());
+        inFlight = false;
+        refreshSchedule.onSuccess(clock.nowNanos());
         Set.copyOf(waiting).forEach(Promise::tryComplete);
         schedule();
     }
 
     private void fail(Throwable cause) {
         String reason = cause instanceof IOException failed && settings.isFile()
-                ? FileErrorMessages.of(failed)
-                : SocketErrorMessages.of(cause);
-        if (!reason.equals(trouble) && !stopped) {
-            trouble = reason;
-            log.warn("{}", trouble().orElseThrow());
+                ? FileErrorMessages.describe(failed)
+                : SocketErrorMessages.describe(cause);
+        if (!reason.equals(error) && !stopped) {
+            error = reason;
+            log.warn("{}", error().orElseThrow());
         }
-        underWay = false;
-        plan.failed(clock.nowNanos());
+        inFlight = false;
+        refreshSchedule.onFailure(clock.nowNanos());
         schedule();
     }
 
-    /** See {@link IdentityProvider#news}. */
-    Future<Void> news() {
+    /** See {@link IdentityProvider#awaitKeyRefresh}. */
+    Future<Void> awaitRefresh() {
         Promise<Void> told = Promise.promise();
-        home.runOnContext(ask -> {
-            plan.want(clock.nowNanos());
+        context.runOnContext(ask -> {
+            refreshSchedule.requestRefresh(clock.nowNanos());
             schedule();
-            if (!underWay && plan.waitMs(clock.nowNanos()) > PATIENCE_MS) {
+            if (!inFlight && refreshSchedule.waitMs(clock.nowNanos()) > REFRESH_WAIT_MS) {
                 told.complete();
                 return;
             }
             waiting.add(told);
-            long patience = vertx.setTimer(PATIENCE_MS, over -> told.tryComplete());
+            long patience = vertx.setTimer(REFRESH_WAIT_MS, over -> told.tryComplete());
             told.future().onComplete(done -> {
                 vertx.cancelTimer(patience);
                 waiting.remove(told);

@@ -29,15 +29,15 @@ import org.jspecify.annotations.Nullable;
  * keeps no per-attempt state, so any broker can complete an attempt.
  */
 public final class OidcLoginFlow {
-    private static final long ADDRESSES_COUNT_NANOS = Duration.ofHours(1).toNanos();
+    private static final long ENDPOINTS_TTL_NANOS = Duration.ofHours(1).toNanos();
 
     private final IdentityProvider identityProvider;
     private final OidcLoginConfig settings;
     private final Clock clock;
-    private volatile @Nullable Addresses addresses;
+    private volatile @Nullable Endpoints endpoints;
 
     /** The provider's endpoints. */
-    private record Addresses(URI authorization, URI token, long sinceNanos) {}
+    private record Endpoints(URI authorization, URI token, long sinceNanos) {}
 
     OidcLoginFlow(IdentityProvider identityProvider, OidcLoginConfig settings, Clock clock) {
         this.identityProvider = identityProvider;
@@ -68,7 +68,7 @@ public final class OidcLoginFlow {
      *
      * @param back the redirect URI to which the provider returns the browser
      */
-    public Future<String> page(LoginAttempt attempt, String back) {
+    public Future<String> authorizationUrl(LoginAttempt attempt, String back) {
         Map<String, String> question = new LinkedHashMap<>();
         question.put("response_type", "code");
         question.put("client_id", settings.clientId());
@@ -78,7 +78,7 @@ public final class OidcLoginFlow {
         question.put("nonce", attempt.nonce());
         question.put("code_challenge", attempt.challenge());
         question.put("code_challenge_method", "S256");
-        return addresses().map(known -> {
+        return endpoints().map(known -> {
             String page = known.authorization().toString();
             return page + (page.contains("?") ? "&" : "?") + form(question);
         });
@@ -87,9 +87,9 @@ public final class OidcLoginFlow {
     /**
      * Exchanges the authorization code for a token and validates the token.
      *
-     * @param back the same redirect URI as for {@link #page}
+     * @param back the same redirect URI as for {@link #authorizationUrl}
      */
-    public Future<TokenValidationResult> owner(Context context, LoginAttempt attempt, String back, Secret code) {
+    public Future<TokenValidationResult> exchangeCode(Context context, LoginAttempt attempt, String back, Secret code) {
         Map<String, String> question = new HashMap<>(Map.of(
                 "grant_type",
                 "authorization_code",
@@ -107,11 +107,11 @@ public final class OidcLoginFlow {
                     + encoded(settings.secret().reveal());
             headers.put("Authorization", "Basic " + Base64.getEncoder().encodeToString(client.getBytes(UTF_8)));
         }
-        return addresses()
-                .compose(known ->
-                        identityProvider.ask(HttpMethod.POST, known.token(), headers, Buffer.buffer(form(question))))
+        return endpoints()
+                .compose(known -> identityProvider.request(
+                        HttpMethod.POST, known.token(), headers, Buffer.buffer(form(question))))
                 .compose(answer ->
-                        identityProvider.judge(context, idToken(answer), settings.clientId(), attempt.nonce()));
+                        identityProvider.validate(context, idToken(answer), settings.clientId(), attempt.nonce()));
     }
 
     private static Secret idToken(Buffer answer) {
@@ -123,28 +123,28 @@ public final class OidcLoginFlow {
         return Secret.of(token);
     }
 
-    private Future<Addresses> addresses() {
-        Addresses known = addresses;
-        if (known != null && clock.nowNanos() - known.sinceNanos() < ADDRESSES_COUNT_NANOS) {
+    private Future<Endpoints> endpoints() {
+        Endpoints known = endpoints;
+        if (known != null && clock.nowNanos() - known.sinceNanos() < ENDPOINTS_TTL_NANOS) {
             return Future.succeededFuture(known);
         }
         Future<JsonObject> told = settings.discovery()
                 .map(address -> identityProvider
-                        .ask(HttpMethod.GET, address, Map.of(), Buffer.buffer())
+                        .request(HttpMethod.GET, address, Map.of(), Buffer.buffer())
                         .map(Buffer::toJsonObject))
                 .orElseGet(() -> Future.succeededFuture(new JsonObject()));
         return told.map(document -> {
-            Addresses found = new Addresses(
+            Endpoints found = new Endpoints(
                     settings.authorization().orElseGet(() -> address(document, "authorization_endpoint")),
                     settings.token().orElseGet(() -> address(document, "token_endpoint")),
                     clock.nowNanos());
-            addresses = found;
+            endpoints = found;
             return found;
         });
     }
 
     private static URI address(JsonObject document, String name) {
-        return IdentityProviderConfig.address(name + " of the identity provider", document.getString(name, ""));
+        return IdentityProviderConfig.parseUrl(name + " of the identity provider", document.getString(name, ""));
     }
 
     private static String form(Map<String, String> fields) {

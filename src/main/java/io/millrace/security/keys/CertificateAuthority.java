@@ -19,13 +19,13 @@ import java.util.List;
  */
 public record CertificateAuthority(Identity identity) {
     /** Certificates are backdated by this much to tolerate clock skew. */
-    private static final Duration EARLIER = Duration.ofHours(24);
+    private static final Duration BACKDATE = Duration.ofHours(24);
 
     /** Creates a CA with a new key. */
     public static CertificateAuthority create(String name, Instant now, Duration lifetime) {
-        KeyPair keys = newKeys();
+        KeyPair keys = generateKeyPair();
         UnsignedCertificate form =
-                UnsignedCertificate.ofAuthority(name, keys.getPublic(), now.minus(EARLIER), now.plus(lifetime));
+                UnsignedCertificate.forCa(name, keys.getPublic(), now.minus(BACKDATE), now.plus(lifetime));
         X509Certificate certificate = form.signBy(keys.getPrivate());
         return new CertificateAuthority(new Identity(keys.getPrivate(), List.of(certificate)));
     }
@@ -57,9 +57,9 @@ public record CertificateAuthority(Identity identity) {
      * @param addresses a server's host names and IP addresses; empty for a client
      */
     public Identity issue(String name, List<String> addresses, Instant now, Duration lifetime) {
-        KeyPair keys = newKeys();
-        UnsignedCertificate form =
-                UnsignedCertificate.ofMember(name, addresses, keys.getPublic(), now.minus(EARLIER), now.plus(lifetime));
+        KeyPair keys = generateKeyPair();
+        UnsignedCertificate form = UnsignedCertificate.forEndEntity(
+                name, addresses, keys.getPublic(), now.minus(BACKDATE), now.plus(lifetime));
         return new Identity(keys.getPrivate(), List.of(form.signBy(identity)));
     }
 
@@ -73,7 +73,7 @@ public record CertificateAuthority(Identity identity) {
         return Identity.pem(certificate()) + identity.keyPem();
     }
 
-    private static KeyPair newKeys() {
+    private static KeyPair generateKeyPair() {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
             generator.initialize(new ECGenParameterSpec("secp256r1"), new SecureRandom());

@@ -23,8 +23,8 @@ public record ClusterCaFile(List<CertificateAuthority> authorities) {
         authorities = List.copyOf(authorities);
     }
 
-    /** A description of the step that {@link #next} took, and the resulting file. */
-    public record Step(String done, ClusterCaFile file) {}
+    /** A description of the step that {@link #rotate} took, and the resulting file. */
+    public record RotationStep(String description, ClusterCaFile file) {}
 
     /** Creates a file with one new CA. */
     public static ClusterCaFile create(Instant now) {
@@ -36,9 +36,9 @@ public record ClusterCaFile(List<CertificateAuthority> authorities) {
     }
 
     /** Performs the next step of a CA rotation. */
-    public Step next(Instant now) {
+    public RotationStep rotate(Instant now) {
         if (authorities.size() == 1) {
-            return new Step(
+            return new RotationStep(
                     "step 1 of 3: a new CA is trusted, but does not sign certificates yet",
                     new ClusterCaFile(List.of(authorities.get(0), newAuthority(now))));
         }
@@ -47,8 +47,8 @@ public record ClusterCaFile(List<CertificateAuthority> authorities) {
                         authority.certificate().getNotBefore())
                 .reversed());
         return newestFirst.get(0).equals(authorities.get(0))
-                ? new Step("step 3 of 3: the old CA is removed", new ClusterCaFile(newestFirst.subList(0, 1)))
-                : new Step(
+                ? new RotationStep("step 3 of 3: the old CA is removed", new ClusterCaFile(newestFirst.subList(0, 1)))
+                : new RotationStep(
                         "step 2 of 3: the new CA signs certificates, and the old CA is still trusted",
                         new ClusterCaFile(newestFirst));
     }

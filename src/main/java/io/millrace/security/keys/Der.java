@@ -52,12 +52,12 @@ final class Der {
         return value(INTEGER, number.toByteArray());
     }
 
-    static byte[] octets(byte[] content) {
+    static byte[] octetString(byte[] content) {
         return value(OCTET_STRING, content);
     }
 
     /** Encodes whole bytes as a BIT STRING. */
-    static byte[] bits(byte[] content) {
+    static byte[] bitString(byte[] content) {
         return value(BIT_STRING, new byte[] {0}, content);
     }
 
@@ -66,16 +66,16 @@ final class Der {
         return value(BIT_STRING, new byte[] {(byte) unused, (byte) flags});
     }
 
-    static byte[] yes() {
+    static byte[] booleanTrue() {
         return value(BOOLEAN, new byte[] {(byte) 0xff});
     }
 
-    static byte[] nothing() {
+    static byte[] nullValue() {
         return value(NULL);
     }
 
-    static byte[] text(String text) {
-        return value(UTF8_STRING, text.getBytes(StandardCharsets.UTF_8));
+    static byte[] utf8String(String utf8String) {
+        return value(UTF8_STRING, utf8String.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Encodes a primitive value with a context-specific tag. */

@@ -75,11 +75,11 @@ final class DerReader {
     }
 
     byte[] read(int tag) {
-        return enter(tag).rest();
+        return enter(tag).remaining();
     }
 
     /** Returns the remaining bytes unparsed. */
-    byte[] rest() {
+    byte[] remaining() {
         return Arrays.copyOfRange(bytes, position, end);
     }
 

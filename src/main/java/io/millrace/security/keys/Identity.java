@@ -23,7 +23,7 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
     /** Finds the key's certificate among the given ones and builds its chain. */
     static Identity of(String origin, PrivateKey key, List<X509Certificate> certificates) throws UnusableKeysException {
         for (X509Certificate certificate : certificates) {
-            if (fits(key, certificate.getPublicKey())) {
+            if (isKeyPair(key, certificate.getPublicKey())) {
                 return new Identity(key, chain(certificate, certificates));
             }
         }
@@ -49,7 +49,7 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
     }
 
     /** Returns whether the keys are a pair, by signing with one and verifying with the other. */
-    static boolean fits(PrivateKey key, PublicKey publicKey) {
+    static boolean isKeyPair(PrivateKey key, PublicKey publicKey) {
         if (!key.getAlgorithm().equals(publicKey.getAlgorithm())) {
             return false;
         }

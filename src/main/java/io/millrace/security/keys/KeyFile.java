@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeyFile {
     private static final String PEM = "PEM";
-    private static final String SEEN_FROM_BYTES = "(?i)JKS|JCEKS|PKCS12|PEM|";
+    private static final String AUTO_DETECT = "(?i)JKS|JCEKS|PKCS12|PEM|";
 
     private final String origin;
     private final String prefix;
@@ -43,8 +43,8 @@ final class KeyFile {
         this.bytes = bytes;
     }
 
-    private String form() {
-        if (!type.matches(SEEN_FROM_BYTES)) {
+    private String format() {
+        if (!type.matches(AUTO_DETECT)) {
             return type;
         }
         return switch (bytes.length < 4 ? 0 : bytes[0] & 0xff) {
@@ -56,7 +56,7 @@ final class KeyFile {
     }
 
     List<Identity> identities(Secret keyPassword) throws UnusableKeysException {
-        String form = form();
+        String form = format();
         if (form.equals(PEM)) {
             return PemText.of(origin, bytes).identities(keyPassword);
         }
@@ -89,7 +89,7 @@ final class KeyFile {
     }
 
     List<X509Certificate> certificates() throws UnusableKeysException {
-        String form = form();
+        String form = format();
         if (form.equals(PEM)) {
             return PemText.of(origin, bytes).certificates();
         }
@@ -107,15 +107,15 @@ final class KeyFile {
         return found;
     }
 
-    private KeyStore store(String form) throws UnusableKeysException {
+    private KeyStore store(String format) throws UnusableKeysException {
         try {
             if (!password.isEmpty()) {
-                return store(form, password.reveal().toCharArray());
+                return store(format, password.reveal().toCharArray());
             }
             try {
-                return store(form, new char[0]);
+                return store(format, new char[0]);
             } catch (IOException otherPassword) {
-                return store(form, null); // Unencrypted content can be read without a password.
+                return store(format, null); // Unencrypted content can be read without a password.
             }
         } catch (IOException | GeneralSecurityException unreadable) {
             boolean wrongPassword = unreadable.getCause() instanceof GeneralSecurityException;
@@ -123,13 +123,13 @@ final class KeyFile {
                     wrongPassword
                             ? "Cannot open " + origin + ": the password in " + prefix + ".password is incorrect."
                             : "Cannot read " + origin + " as a keystore: "
-                                    + EmbeddedMessage.ended(unreadable.getMessage()),
+                                    + EmbeddedMessage.asSentence(unreadable.getMessage()),
                     unreadable);
         }
     }
 
-    private KeyStore store(String form, char @Nullable [] opening) throws IOException, GeneralSecurityException {
-        KeyStore store = KeyStore.getInstance(form);
+    private KeyStore store(String format, char @Nullable [] opening) throws IOException, GeneralSecurityException {
+        KeyStore store = KeyStore.getInstance(format);
         store.load(new ByteArrayInputStream(bytes), opening);
         return store;
     }

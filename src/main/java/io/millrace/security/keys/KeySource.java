@@ -39,14 +39,15 @@ public record KeySource(
 
     /** Returns all private keys with their certificates. Never empty. */
     public List<Identity> identities() throws UnusableKeysException {
-        List<Identity> identities = location.isEmpty() ? pasted() : keyFile().identities(keyPassword.or(password));
+        List<Identity> identities =
+                location.isEmpty() ? inlineIdentities() : keyFile().identities(keyPassword.or(password));
         if (identities.isEmpty()) {
             throw new UnusableKeysException(origin() + " contains no private key.");
         }
         return identities;
     }
 
-    private List<Identity> pasted() throws UnusableKeysException {
+    private List<Identity> inlineIdentities() throws UnusableKeysException {
         if (isEmpty()) {
             throw new UnusableKeysException("No TLS key is configured. Set " + prefix + ".location, or both " + prefix
                     + ".key and " + prefix + ".certificate.chain.");
@@ -61,7 +62,7 @@ public record KeySource(
     }
 
     /** Returns all trusted certificates. Never empty. */
-    public List<X509Certificate> authorities() throws UnusableKeysException {
+    public List<X509Certificate> trustedCertificates() throws UnusableKeysException {
         List<X509Certificate> found = location.isEmpty()
                 ? PemText.of(prefix + ".certificates", certificates).certificates()
                 : keyFile().certificates();
@@ -79,7 +80,7 @@ public record KeySource(
             return new KeyFile(origin(), prefix, type, password, Files.readAllBytes(Path.of(location)));
         } catch (IOException unreadable) {
             throw new UnusableKeysException(
-                    "Cannot read " + origin() + ": " + FileErrorMessages.of(unreadable) + ".", unreadable);
+                    "Cannot read " + origin() + ": " + FileErrorMessages.describe(unreadable) + ".", unreadable);
         }
     }
 

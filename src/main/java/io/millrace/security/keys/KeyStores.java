@@ -35,7 +35,7 @@ public final class KeyStores {
             return factory;
         } catch (GeneralSecurityException unusable) {
             throw new UnusableKeysException(
-                    "The keys cannot be used for TLS: " + EmbeddedMessage.ended(unusable.getMessage()), unusable);
+                    "The keys cannot be used for TLS: " + EmbeddedMessage.asSentence(unusable.getMessage()), unusable);
         }
     }
 
@@ -51,7 +51,8 @@ public final class KeyStores {
             return factory;
         } catch (GeneralSecurityException unusable) {
             throw new UnusableKeysException(
-                    "Cannot load the trusted certificates: " + EmbeddedMessage.ended(unusable.getMessage()), unusable);
+                    "Cannot load the trusted certificates: " + EmbeddedMessage.asSentence(unusable.getMessage()),
+                    unusable);
         }
     }
 

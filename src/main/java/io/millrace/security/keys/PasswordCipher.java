@@ -35,14 +35,14 @@ final class PasswordCipher {
             "2.16.840.1.101.3.4.1.22", new Mode("AES", 24),
             "2.16.840.1.101.3.4.1.42", new Mode("AES", 32),
             "1.2.840.113549.3.7", TRIPLE_DES);
-    private static final Map<String, Mode> OLD_MODES = Map.of(
+    private static final Map<String, Mode> LEGACY_MODES = Map.of(
             "AES-128-CBC", new Mode("AES", 16),
             "AES-192-CBC", new Mode("AES", 24),
             "AES-256-CBC", new Mode("AES", 32),
             "DES-EDE3-CBC", TRIPLE_DES);
 
     /** An unrealistically high iteration count would only block broker startup. */
-    private static final int MAX_ROUNDS = 100_000_000;
+    private static final int MAX_ITERATIONS = 100_000_000;
 
     private final String origin;
     private final Secret password;
@@ -88,7 +88,7 @@ final class PasswordCipher {
         DerReader parameters = derivation.enter(Der.SEQUENCE);
         byte[] salt = parameters.read(Der.OCTET_STRING);
         int rounds = parameters.integer();
-        if (rounds < 1 || rounds > MAX_ROUNDS) {
+        if (rounds < 1 || rounds > MAX_ITERATIONS) {
             throw unknown("iteration count " + rounds);
         }
         if (parameters.nextIs(Der.INTEGER)) {
@@ -118,9 +118,9 @@ final class PasswordCipher {
      * Decrypts OpenSSL's legacy format that predates PKCS#8. The header gives the cipher and IV, and the key is derived
      * from chained MD5 digests.
      */
-    byte[] decryptOldForm(String header, byte[] encrypted) throws GeneralSecurityException, UnusableKeysException {
+    byte[] decryptLegacy(String header, byte[] encrypted) throws GeneralSecurityException, UnusableKeysException {
         String[] parts = header.split(",", 2);
-        Mode mode = OLD_MODES.get(parts[0].trim());
+        Mode mode = LEGACY_MODES.get(parts[0].trim());
         if (mode == null || parts.length < 2) {
             throw unknown("cipher " + parts[0]);
         }

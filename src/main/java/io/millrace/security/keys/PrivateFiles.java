@@ -24,7 +24,7 @@ public final class PrivateFiles {
     public static void create(Path file) throws IOException {
         if (Files.notExists(file)) {
             Files.createFile(file, only(file, "rw-------"));
-            FileReplacement.force(FileReplacement.directoryOf(file));
+            FileReplacement.fsync(FileReplacement.directoryOf(file));
         }
     }
 

@@ -54,7 +54,7 @@ final class PrivateKeyParser {
                     encrypted
                             ? "Cannot decrypt the private key in " + origin + ": the password is incorrect."
                             : "Cannot parse the private key in " + origin + ": "
-                                    + EmbeddedMessage.ended(unreadable.getMessage()),
+                                    + EmbeddedMessage.asSentence(unreadable.getMessage()),
                     unreadable);
         }
     }
@@ -62,11 +62,11 @@ final class PrivateKeyParser {
     private byte[] pkcs8(PemBlock block) throws GeneralSecurityException, UnusableKeysException {
         PasswordCipher cipher = new PasswordCipher(origin, password);
         String encryption = block.headers().get("DEK-Info");
-        byte[] content = encryption == null ? block.content() : cipher.decryptOldForm(encryption, block.content());
+        byte[] content = encryption == null ? block.content() : cipher.decryptLegacy(encryption, block.content());
         return switch (block.label()) {
             case "PRIVATE KEY" -> content;
             case "ENCRYPTED PRIVATE KEY" -> cipher.decrypt(content);
-            case "RSA PRIVATE KEY" -> wrap(RSA, Der.nothing(), content);
+            case "RSA PRIVATE KEY" -> wrap(RSA, Der.nullValue(), content);
             case "EC PRIVATE KEY" -> wrap(ELLIPTIC, curve(content), content);
             default ->
                 throw new UnusableKeysException(origin + " contains a key in the unsupported format '" + block.label()
@@ -76,7 +76,7 @@ final class PrivateKeyParser {
 
     private static byte[] wrap(String algorithm, byte[] parameters, byte[] key) {
         return Der.sequence(
-                Der.integer(BigInteger.ZERO), Der.sequence(Der.objectId(algorithm), parameters), Der.octets(key));
+                Der.integer(BigInteger.ZERO), Der.sequence(Der.objectId(algorithm), parameters), Der.octetString(key));
     }
 
     private static byte[] curve(byte[] key) {

@@ -24,14 +24,14 @@ final class UnsignedCertificate {
     private static final String COMMON_NAME = "2.5.4.3";
     private static final String KEY_ID = "2.5.29.14";
     private static final String KEY_USAGE = "2.5.29.15";
-    private static final String OTHER_NAMES = "2.5.29.17";
-    private static final String CONSTRAINTS = "2.5.29.19";
+    private static final String SUBJECT_ALT_NAME = "2.5.29.17";
+    private static final String BASIC_CONSTRAINTS = "2.5.29.19";
     private static final String AUTHORITY_KEY_ID = "2.5.29.35";
-    private static final String PURPOSES = "2.5.29.37";
-    private static final String SERVER = "1.3.6.1.5.5.7.3.1";
-    private static final String CLIENT = "1.3.6.1.5.5.7.3.2";
-    private static final int SIGNS_CERTIFICATES = 0x06;
-    private static final int SIGNS = 0x80;
+    private static final String EXTENDED_KEY_USAGE = "2.5.29.37";
+    private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
+    private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
+    private static final int KEY_CERT_SIGN = 0x06;
+    private static final int DIGITAL_SIGNATURE = 0x80;
     private static final int DNS = 2;
     private static final int IP = 7;
 
@@ -43,8 +43,8 @@ final class UnsignedCertificate {
 
     private final byte[] subject;
     private final PublicKey key;
-    private final Instant from;
-    private final Instant until;
+    private final Instant notBefore;
+    private final Instant notAfter;
     private final List<byte[]> extensions;
 
     /**
@@ -53,39 +53,40 @@ final class UnsignedCertificate {
      * @param subject DER-encoded
      * @param extensions DER-encoded, one sequence each
      */
-    private UnsignedCertificate(byte[] subject, PublicKey key, Instant from, Instant until, List<byte[]> extensions) {
+    private UnsignedCertificate(
+            byte[] subject, PublicKey key, Instant notBefore, Instant notAfter, List<byte[]> extensions) {
         this.subject = subject;
         this.key = key;
-        this.from = from;
-        this.until = until;
+        this.notBefore = notBefore;
+        this.notAfter = notAfter;
         this.extensions = extensions;
     }
 
-    static UnsignedCertificate ofAuthority(String name, PublicKey key, Instant from, Instant until) {
+    static UnsignedCertificate forCa(String name, PublicKey key, Instant notBefore, Instant notAfter) {
         List<byte[]> extensions = List.of(
-                required(CONSTRAINTS, Der.sequence(Der.yes())),
-                required(KEY_USAGE, Der.flags(SIGNS_CERTIFICATES, 1)),
-                extension(KEY_ID, Der.octets(keyId(key))));
-        return new UnsignedCertificate(commonName(name), key, from, until, extensions);
+                criticalExtension(BASIC_CONSTRAINTS, Der.sequence(Der.booleanTrue())),
+                criticalExtension(KEY_USAGE, Der.flags(KEY_CERT_SIGN, 1)),
+                extension(KEY_ID, Der.octetString(keyId(key))));
+        return new UnsignedCertificate(commonName(name), key, notBefore, notAfter, extensions);
     }
 
-    static UnsignedCertificate ofMember(
-            String name, List<String> addresses, PublicKey key, Instant from, Instant until) {
+    static UnsignedCertificate forEndEntity(
+            String name, List<String> addresses, PublicKey key, Instant notBefore, Instant notAfter) {
         List<byte[]> extensions = new ArrayList<>(List.of(
-                required(CONSTRAINTS, Der.sequence()),
-                required(KEY_USAGE, Der.flags(SIGNS, 7)),
-                extension(PURPOSES, Der.sequence(Der.objectId(SERVER), Der.objectId(CLIENT))),
-                extension(KEY_ID, Der.octets(keyId(key)))));
+                criticalExtension(BASIC_CONSTRAINTS, Der.sequence()),
+                criticalExtension(KEY_USAGE, Der.flags(DIGITAL_SIGNATURE, 7)),
+                extension(EXTENDED_KEY_USAGE, Der.sequence(Der.objectId(SERVER_AUTH), Der.objectId(CLIENT_AUTH))),
+                extension(KEY_ID, Der.octetString(keyId(key)))));
         if (!addresses.isEmpty()) {
             byte[][] names =
                     addresses.stream().map(UnsignedCertificate::address).toArray(byte[][]::new);
-            extensions.add(extension(OTHER_NAMES, Der.sequence(names)));
+            extensions.add(extension(SUBJECT_ALT_NAME, Der.sequence(names)));
         }
-        return new UnsignedCertificate(commonName(name), key, from, until, extensions);
+        return new UnsignedCertificate(commonName(name), key, notBefore, notAfter, extensions);
     }
 
     private static byte[] commonName(String name) {
-        return Der.sequence(Der.set(Der.sequence(Der.objectId(COMMON_NAME), Der.text(name))));
+        return Der.sequence(Der.set(Der.sequence(Der.objectId(COMMON_NAME), Der.utf8String(name))));
     }
 
     private static byte[] address(String address) {
@@ -95,12 +96,12 @@ final class UnsignedCertificate {
     }
 
     private static byte[] extension(String id, byte[] value) {
-        return Der.sequence(Der.objectId(id), Der.octets(value));
+        return Der.sequence(Der.objectId(id), Der.octetString(value));
     }
 
     /** Encodes a critical extension, which a verifier must not ignore. */
-    private static byte[] required(String id, byte[] value) {
-        return Der.sequence(Der.objectId(id), Der.yes(), Der.octets(value));
+    private static byte[] criticalExtension(String id, byte[] value) {
+        return Der.sequence(Der.objectId(id), Der.booleanTrue(), Der.octetString(value));
     }
 
     /** Returns the key identifier, which distinguishes the successive keys of a CA. */
@@ -129,11 +130,11 @@ final class UnsignedCertificate {
     private X509Certificate sign(byte[] issuer, byte[] issuerKeyId, PrivateKey signer) {
         try {
             byte[] algorithm = signatureAlgorithm(signer);
-            byte[] body = body(issuer, issuerKeyId, algorithm);
+            byte[] body = tbsCertificate(issuer, issuerKeyId, algorithm);
             Signature signature = Signature.getInstance(Identity.signatureAlgorithm(signer));
             signature.initSign(signer);
             signature.update(body);
-            byte[] whole = Der.sequence(body, algorithm, Der.bits(signature.sign()));
+            byte[] whole = Der.sequence(body, algorithm, Der.bitString(signature.sign()));
             return (X509Certificate)
                     CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(whole));
         } catch (GeneralSecurityException unusable) {
@@ -141,7 +142,7 @@ final class UnsignedCertificate {
         }
     }
 
-    private byte[] body(byte[] issuer, byte[] issuerKeyId, byte[] algorithm) {
+    private byte[] tbsCertificate(byte[] issuer, byte[] issuerKeyId, byte[] algorithm) {
         List<byte[]> all = new ArrayList<>(extensions);
         all.add(extension(AUTHORITY_KEY_ID, Der.sequence(Der.tagged(0, issuerKeyId))));
         return Der.sequence(
@@ -149,7 +150,7 @@ final class UnsignedCertificate {
                 Der.integer(new BigInteger(127, new SecureRandom()).add(BigInteger.ONE)),
                 algorithm,
                 issuer,
-                Der.sequence(time(from), time(until)),
+                Der.sequence(time(notBefore), time(notAfter)),
                 subject,
                 key.getEncoded(),
                 Der.wrapped(3, Der.sequence(all.toArray(byte[][]::new))));
@@ -157,7 +158,7 @@ final class UnsignedCertificate {
 
     private static byte[] signatureAlgorithm(PrivateKey signer) {
         return switch (signer.getAlgorithm()) {
-            case "RSA" -> Der.sequence(Der.objectId("1.2.840.113549.1.1.11"), Der.nothing());
+            case "RSA" -> Der.sequence(Der.objectId("1.2.840.113549.1.1.11"), Der.nullValue());
             case "EC" -> Der.sequence(Der.objectId("1.2.840.10045.4.3.2"));
             default -> Der.sequence(Der.objectId("1.3.101.112"));
         };

@@ -19,29 +19,33 @@ import java.util.stream.Collectors;
  */
 final class DecoyCredentials {
     /** The default when there are no users to imitate. */
-    private static final Likeness USUAL =
-            new Likeness(ScramMechanism.SHA_512, 8_192, 8_192, SaltFormat.USUAL, SaltFormat.USUAL);
+    private static final Profile DEFAULT_PROFILE =
+            new Profile(ScramMechanism.SHA_512, 8_192, 8_192, SaltFormat.DEFAULT, SaltFormat.DEFAULT);
 
     /** Only this many of the most common formats are imitated, because each adds time to every authentication. */
-    private static final int MAX_LIKENESSES = 32;
+    private static final int MAX_PROFILES = 32;
 
-    private final Map<Likeness, Long> counts;
+    private final Map<Profile, Long> counts;
 
     /**
      * The properties of a user's credentials that are observable without the password.
      *
-     * @param checked the mechanism used to verify a plaintext password, which determines how long that takes
+     * @param plainMechanism the mechanism used to verify a plaintext password, which determines how long that takes
      */
-    private record Likeness(
-            ScramMechanism checked, int rounds256, int rounds512, SaltFormat salt256, SaltFormat salt512) {
+    private record Profile(
+            ScramMechanism plainMechanism,
+            int iterations256,
+            int iterations512,
+            SaltFormat salt256,
+            SaltFormat salt512) {
         /** A missing credential imitates the existing one. */
-        static Likeness of(List<ScramCredential> credentials) {
+        static Profile of(List<ScramCredential> credentials) {
             ScramCredential large = find(credentials, ScramMechanism.SHA_512);
             ScramCredential small = find(credentials, ScramMechanism.SHA_256);
-            return new Likeness(
+            return new Profile(
                     large.mechanism(),
-                    small.rounds(),
-                    large.rounds(),
+                    small.iterations(),
+                    large.iterations(),
                     SaltFormat.of(small.salt()),
                     SaltFormat.of(large.salt()));
         }
@@ -53,8 +57,8 @@ final class DecoyCredentials {
                     .orElse(credentials.get(0));
         }
 
-        int rounds(ScramMechanism mechanism) {
-            return mechanism == ScramMechanism.SHA_256 ? rounds256 : rounds512;
+        int iterations(ScramMechanism mechanism) {
+            return mechanism == ScramMechanism.SHA_256 ? iterations256 : iterations512;
         }
 
         SaltFormat salt(ScramMechanism mechanism) {
@@ -68,14 +72,14 @@ final class DecoyCredentials {
      * @param users the credentials of each user; no list is empty
      */
     DecoyCredentials(Collection<List<ScramCredential>> users) {
-        Map<Likeness, Long> all = users.stream().collect(Collectors.groupingBy(Likeness::of, Collectors.counting()));
+        Map<Profile, Long> all = users.stream().collect(Collectors.groupingBy(Profile::of, Collectors.counting()));
         this.counts = all.isEmpty()
-                ? Map.of(USUAL, 1L)
+                ? Map.of(DEFAULT_PROFILE, 1L)
                 : all.entrySet().stream()
-                        .sorted(Map.Entry.<Likeness, Long>comparingByValue()
+                        .sorted(Map.Entry.<Profile, Long>comparingByValue()
                                 .reversed()
                                 .thenComparing(entry -> entry.getKey().toString()))
-                        .limit(MAX_LIKENESSES)
+                        .limit(MAX_PROFILES)
                         .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
@@ -86,39 +90,39 @@ final class DecoyCredentials {
      *     exist
      */
     ScramCredential credential(String secret, String user, ScramMechanism mechanism, List<ScramCredential> own) {
-        Likeness drawn = chosen(secret, user); // Computed for every user, to keep the timing uniform.
+        Profile drawn = chooseProfile(secret, user); // Computed for every user, to keep the timing uniform.
         return own.isEmpty()
-                ? invented(secret, user, mechanism, drawn, "")
-                : invented(secret, user, mechanism, Likeness.of(own), code(own.get(0)));
+                ? generate(secret, user, mechanism, drawn, "")
+                : generate(secret, user, mechanism, Profile.of(own), fingerprint(own.get(0)));
     }
 
     /** Changes with the user's password, as everything observable about the user must. */
-    private static String code(ScramCredential own) {
+    private static String fingerprint(ScramCredential own) {
         return HexFormat.of().formatHex(own.storedKey());
     }
 
     /** Returns the decoy against which the plaintext password of a nonexistent user is verified. */
-    ScramCredential checked(String secret, String user) {
-        Likeness likeness = chosen(secret, user);
-        return invented(secret, user, likeness.checked(), likeness, "");
+    ScramCredential plainCredential(String secret, String user) {
+        Profile likeness = chooseProfile(secret, user);
+        return generate(secret, user, likeness.plainMechanism(), likeness, "");
     }
 
-    private static ScramCredential invented(
-            String secret, String user, ScramMechanism mechanism, Likeness likeness, String password) {
+    private static ScramCredential generate(
+            String secret, String user, ScramMechanism mechanism, Profile likeness, String password) {
         RandomGenerator random = random(secret, mechanism + " " + likeness + password + " " + user);
-        byte[] salt = likeness.salt(mechanism).make(random);
+        byte[] salt = likeness.salt(mechanism).generate(random);
         byte[] noKey = new byte[32];
         random.nextBytes(noKey);
         noKey = mechanism.hash(noKey);
-        return new ScramCredential(mechanism, likeness.rounds(mechanism), salt, noKey, noKey);
+        return new ScramCredential(mechanism, likeness.iterations(mechanism), salt, noKey, noKey);
     }
 
     /**
      * Rendezvous hashing: each format gets a score for the name and the best wins, so most names keep their format when
      * the counts change.
      */
-    private Likeness chosen(String secret, String user) {
-        Function<Map.Entry<Likeness, Long>, Double> lot = entry -> {
+    private Profile chooseProfile(String secret, String user) {
+        Function<Map.Entry<Profile, Long>, Double> lot = entry -> {
             double drawn = random(secret, "lot " + entry.getKey() + " " + user).nextDouble();
             return StrictMath.log(Math.max(drawn, Double.MIN_NORMAL)) / entry.getValue();
         };

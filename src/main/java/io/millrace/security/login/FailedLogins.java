@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Bounded: cleared when full.
  */
 public final class FailedLogins {
-    private static final long REMEMBERED_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final long RETENTION_NANOS = Duration.ofMinutes(1).toNanos();
     private static final int MAX_ADDRESSES = 10_000;
     private static final int MAX_DELAY_MS = 5_000;
     private static final int MAX_DOUBLINGS = 12;
@@ -28,21 +28,21 @@ public final class FailedLogins {
     }
 
     /** Records a failure and returns how long to delay the response. */
-    public int failed(String address) {
+    public int recordFailure(String address) {
         if (addresses.size() >= MAX_ADDRESSES) {
             addresses.clear();
         }
         long nowNanos = clock.nowNanos();
         Failures now = addresses.compute(
                 address,
-                (same, before) -> before == null || nowNanos - before.lastNanos() > REMEMBERED_NANOS
+                (same, before) -> before == null || nowNanos - before.lastNanos() > RETENTION_NANOS
                         ? new Failures(1, nowNanos)
                         : new Failures(before.count() + 1, nowNanos));
         long doubled = (long) delayMs << Math.min(now.count() - 1, MAX_DOUBLINGS);
         return (int) Math.min(doubled, Math.max(delayMs, MAX_DELAY_MS));
     }
 
-    public void succeeded(String address) {
+    public void recordSuccess(String address) {
         addresses.remove(address);
     }
 }

@@ -31,12 +31,12 @@ public record ListenerUserDirectory(Supplier<Users> cluster, Map<String, Secret>
     }
 
     @Override
-    public ScramCredential stranger(String user, ScramMechanism mechanism) {
-        return cluster.get().stranger(user, mechanism, OWN_SECRET);
+    public ScramCredential decoyCredential(String user, ScramMechanism mechanism) {
+        return cluster.get().decoyCredential(user, mechanism, OWN_SECRET);
     }
 
     @Override
-    public ScramCredential stranger(String user) {
-        return cluster.get().stranger(user, OWN_SECRET);
+    public ScramCredential decoyCredential(String user) {
+        return cluster.get().decoyCredential(user, OWN_SECRET);
     }
 }

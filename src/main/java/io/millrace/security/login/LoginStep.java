@@ -22,22 +22,22 @@ public sealed interface LoginStep {
      * @param token the ID of the delegation token that the client used instead of a password; normally empty
      * @param message the final server message
      */
-    record Done(String user, Set<String> groups, long lifetimeMs, Optional<String> token, String message)
+    record Success(String user, Set<String> groups, long lifetimeMs, Optional<String> token, String message)
             implements LoginStep {
-        public Done {
+        public Success {
             groups = Set.copyOf(groups);
         }
 
-        public Done(String user, Set<String> groups, long lifetimeMs, String message) {
+        public Success(String user, Set<String> groups, long lifetimeMs, String message) {
             this(user, groups, lifetimeMs, Optional.empty(), message);
         }
 
-        public Done(String user, Set<String> groups, String message) {
+        public Success(String user, Set<String> groups, String message) {
             this(user, groups, 0, message);
         }
 
         /** Creates the result for a user of the cluster, who has no groups. */
-        public Done(String user, String message) {
+        public Success(String user, String message) {
             this(user, Set.of(), message);
         }
 
@@ -51,19 +51,19 @@ public sealed interface LoginStep {
      * Authentication failed, and the mechanism has its own error message for that. The client responds to the message
      * and is then rejected, whatever it sends.
      */
-    record Objection(String message, Refused refusal) implements LoginStep {}
+    record ErrorChallenge(String message, Failure failure) implements LoginStep {}
 
     /**
      * The exchange cannot decide yet. Retry the same message after the next update.
      *
-     * @param otherwise the result if no update arrives
+     * @param fallback the result if no update arrives
      */
-    record Later(Objection otherwise) implements LoginStep {}
+    record Deferred(ErrorChallenge fallback) implements LoginStep {}
 
     /**
      * Authentication failed.
      *
      * @param reason for the broker log only; never sent to the client, because it may reveal which users exist
      */
-    record Refused(String user, String reason) implements LoginStep {}
+    record Failure(String user, String reason) implements LoginStep {}
 }

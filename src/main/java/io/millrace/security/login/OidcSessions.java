@@ -30,8 +30,8 @@ public final class OidcSessions {
     private final Clock clock;
 
     /** A user authenticated by the identity provider. */
-    public record Guest(String name, Set<String> groups, long endMs) {
-        public Guest {
+    public record OidcUser(String name, Set<String> groups, long expiryMs) {
+        public OidcUser {
             groups = Set.copyOf(groups);
         }
 
@@ -52,32 +52,32 @@ public final class OidcSessions {
      * @param tokenEndMs the expiry time of the provider's token
      * @param sessionMs the session lifetime; 0 to expire with the token
      */
-    public Guest guest(String name, Set<String> groups, long tokenEndMs, long sessionMs) {
-        Guest guest = new Guest(name, groups, sessionMs == 0 ? tokenEndMs : clock.nowMs() + sessionMs);
-        long endedMs = users.get().ended().lastMs(guest.owner());
-        return guest.endMs() > endedMs ? guest : new Guest(name, groups, endedMs + 1);
+    public OidcUser sessionUser(String name, Set<String> groups, long tokenEndMs, long sessionMs) {
+        OidcUser guest = new OidcUser(name, groups, sessionMs == 0 ? tokenEndMs : clock.nowMs() + sessionMs);
+        long endedMs = users.get().revokedSessions().revokedUntilMs(guest.owner());
+        return guest.expiryMs() > endedMs ? guest : new OidcUser(name, groups, endedMs + 1);
     }
 
     /** Returns how long the browser may keep the session cookie. */
-    public long leftSeconds(Guest guest) {
-        return Math.max(1, (guest.endMs() - clock.nowMs()) / 1000);
+    public long remainingSeconds(OidcUser sessionUser) {
+        return Math.max(1, (sessionUser.expiryMs() - clock.nowMs()) / 1000);
     }
 
     /** Issues a session token, or returns empty if the groups do not fit in it. */
-    public Optional<Secret> issue(Guest guest) {
-        List<String> names = new ArrayList<>(List.of(guest.name()));
-        names.addAll(new TreeSet<>(guest.groups()));
+    public Optional<Secret> issue(OidcUser sessionUser) {
+        List<String> names = new ArrayList<>(List.of(sessionUser.name()));
+        names.addAll(new TreeSet<>(sessionUser.groups()));
         StringBuilder told = new StringBuilder();
         names.forEach(name ->
                 told.append('~').append(Base64.getUrlEncoder().withoutPadding().encodeToString(name.getBytes(UTF_8))));
-        String signed = told + "." + guest.endMs();
+        String signed = told + "." + sessionUser.expiryMs();
         return signed.length() > MAX_CHARS
                 ? Optional.empty()
                 : Optional.of(Secret.of(signed + "." + signature(signed).reveal()));
     }
 
     /** Returns the user of a session token, or empty if the token is invalid. */
-    public Optional<Guest> guest(Secret token) {
+    public Optional<OidcUser> sessionUser(Secret token) {
         Matcher parts = FORM.matcher(token.reveal());
         if (!parts.matches() || users.get().secret().isEmpty()) {
             return Optional.empty();
@@ -92,14 +92,14 @@ public final class OidcSessions {
                 .splitAsStream(parts.group(1).substring(1))
                 .map(name -> new String(Base64.getUrlDecoder().decode(name), UTF_8))
                 .toList();
-        return Optional.of(new Guest(names.get(0), Set.copyOf(names.subList(1, names.size())), endMs))
-                .filter(this::stands);
+        return Optional.of(new OidcUser(names.get(0), Set.copyOf(names.subList(1, names.size())), endMs))
+                .filter(this::isValid);
     }
 
     /** Returns whether the session is still valid. */
-    public boolean stands(Guest guest) {
-        return clock.nowMs() < guest.endMs()
-                && guest.endMs() > users.get().ended().lastMs(guest.owner());
+    public boolean isValid(OidcUser sessionUser) {
+        return clock.nowMs() < sessionUser.expiryMs()
+                && sessionUser.expiryMs() > users.get().revokedSessions().revokedUntilMs(sessionUser.owner());
     }
 
     private Secret signature(String signed) {

@@ -18,16 +18,16 @@ import java.util.concurrent.ConcurrentHashMap;
  * MAC under a per-process key, never the password itself.
  */
 public final class PasswordCheck {
-    private static final long REMEMBERED_NANOS = Duration.ofMinutes(5).toNanos();
-    private static final int MAX_REMEMBERED = 10_000;
+    private static final long CACHE_TTL_NANOS = Duration.ofMinutes(5).toNanos();
+    private static final int MAX_CACHED = 10_000;
 
     private final UserDirectory users;
     private final Clock clock;
     private final byte[] key = new byte[32];
-    private final Map<String, Remembered> remembered = new ConcurrentHashMap<>();
+    private final Map<String, CacheEntry> cache = new ConcurrentHashMap<>();
 
     /** A cached successful verification. */
-    private record Remembered(Secret code, ScramCredential credential, long untilNanos) {}
+    private record CacheEntry(Secret passwordMac, ScramCredential credential, long untilNanos) {}
 
     public PasswordCheck(UserDirectory users, Clock clock) {
         this.users = users;
@@ -36,7 +36,7 @@ public final class PasswordCheck {
     }
 
     /** Returns whether the password is correct for the user. May take milliseconds. */
-    public boolean accepts(String user, Secret password) {
+    public boolean verify(String user, Secret password) {
         Optional<Secret> known = users.password(user);
         if (known.isPresent() && known.get().equals(password)) {
             return true;
@@ -45,50 +45,50 @@ public final class PasswordCheck {
                 users.credential(user, ScramMechanism.SHA_512).or(() -> users.credential(user, ScramMechanism.SHA_256));
         if (credential.isEmpty()) {
             // Do the same work as for an existing user, to prevent a timing attack.
-            users.stranger(user).accepts(password);
+            users.decoyCredential(user).matches(password);
             return false;
         }
-        return isRemembered(user, password, credential.get()) || isRight(user, password, credential.get());
+        return isCached(user, password, credential.get()) || matches(user, password, credential.get());
     }
 
-    /** Returns whether {@link #accepts} can decide without hashing. Safe on any thread, including an event loop. */
-    public boolean isKnown(String user, Secret password) {
+    /** Returns whether {@link #verify} can decide without hashing. Safe on any thread, including an event loop. */
+    public boolean canVerifyFast(String user, Secret password) {
         Optional<ScramCredential> credential =
                 users.credential(user, ScramMechanism.SHA_512).or(() -> users.credential(user, ScramMechanism.SHA_256));
-        return credential.isPresent() && isRemembered(user, password, credential.get());
+        return credential.isPresent() && isCached(user, password, credential.get());
     }
 
     /**
      * Returns the credential on which a user's authentication is based. If it changes, the authentication is no longer
      * valid.
      */
-    public Object basis(String user) {
+    public Object credentialOf(String user) {
         return List.of(
                 users.password(user),
                 users.credential(user, ScramMechanism.SHA_512),
                 users.credential(user, ScramMechanism.SHA_256));
     }
 
-    private boolean isRemembered(String user, Secret password, ScramCredential credential) {
-        Remembered before = remembered.get(user);
+    private boolean isCached(String user, Secret password, ScramCredential credential) {
+        CacheEntry before = cache.get(user);
         return before != null
                 && before.untilNanos() - clock.nowNanos() > 0
                 && before.credential().equals(credential)
-                && before.code().equals(code(password));
+                && before.passwordMac().equals(passwordMac(password));
     }
 
-    private boolean isRight(String user, Secret password, ScramCredential credential) {
-        if (!credential.accepts(password)) {
+    private boolean matches(String user, Secret password, ScramCredential credential) {
+        if (!credential.matches(password)) {
             return false;
         }
-        if (remembered.size() >= MAX_REMEMBERED) {
-            remembered.clear();
+        if (cache.size() >= MAX_CACHED) {
+            cache.clear();
         }
-        remembered.put(user, new Remembered(code(password), credential, clock.nowNanos() + REMEMBERED_NANOS));
+        cache.put(user, new CacheEntry(passwordMac(password), credential, clock.nowNanos() + CACHE_TTL_NANOS));
         return true;
     }
 
-    private Secret code(Secret password) {
+    private Secret passwordMac(Secret password) {
         byte[] code = ScramMechanism.SHA_256.mac(key, password.reveal().getBytes(UTF_8));
         return Secret.of(HexFormat.of().formatHex(code));
     }

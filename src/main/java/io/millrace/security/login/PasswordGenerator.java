@@ -7,14 +7,15 @@ import java.security.SecureRandom;
 public final class PasswordGenerator {
     private static final int LENGTH = 24;
     /** Excludes characters that look alike. */
-    private static final String LETTERS = "abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789";
+    private static final String ALPHABET = "abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789";
 
     private PasswordGenerator() {}
 
-    public static Secret make() {
+    public static Secret generate() {
         return Secret.of(new SecureRandom()
-                .ints(LENGTH, 0, LETTERS.length())
-                .collect(StringBuilder::new, (text, index) -> text.append(LETTERS.charAt(index)), StringBuilder::append)
+                .ints(LENGTH, 0, ALPHABET.length())
+                .collect(
+                        StringBuilder::new, (text, index) -> text.append(ALPHABET.charAt(index)), StringBuilder::append)
                 .toString());
     }
 }

@@ -11,21 +11,21 @@ public final class PlainExchange implements LoginExchange {
     }
 
     @Override
-    public LoginStep answer(String message) {
+    public LoginStep evaluateResponse(String message) {
         String[] parts = message.split("\0", -1);
         if (parts.length != 3) {
-            return new LoginStep.Refused("", "invalid SASL/PLAIN message");
+            return new LoginStep.Failure("", "invalid SASL/PLAIN message");
         }
         String user = parts[1];
         if (user.isEmpty() || parts[2].isEmpty()) {
-            return new LoginStep.Refused(user, "the user name or password is empty");
+            return new LoginStep.Failure(user, "the user name or password is empty");
         }
         if (!parts[0].isEmpty() && !parts[0].equals(user)) {
-            return new LoginStep.Refused(user, "the authorization ID differs from the user name");
+            return new LoginStep.Failure(user, "the authorization ID differs from the user name");
         }
-        return check.accepts(user, Secret.of(parts[2]))
-                ? new LoginStep.Done(user, "")
-                : new LoginStep.Refused(user, "invalid user name or password");
+        return check.verify(user, Secret.of(parts[2]))
+                ? new LoginStep.Success(user, "")
+                : new LoginStep.Failure(user, "invalid user name or password");
     }
 
     @Override

@@ -22,15 +22,15 @@ public record RevokedSessions(Map<String, Long> untilMs) {
 
     private static final String ALL = "";
     private static final int MAX_OWNERS = 1_000;
-    private static final int CODE_CHARS = 32;
+    private static final int HASH_CHARS = 32;
 
     public RevokedSessions {
         untilMs = Map.copyOf(untilMs);
     }
 
     /** Returns the expiry time of the owner's latest revoked session. A valid session expires later. */
-    public long lastMs(String owner) {
-        return Math.max(untilMs.getOrDefault(ALL, 0L), untilMs.getOrDefault(code(owner), 0L));
+    public long revokedUntilMs(String owner) {
+        return Math.max(untilMs.getOrDefault(ALL, 0L), untilMs.getOrDefault(ownerHash(owner), 0L));
     }
 
     /**
@@ -40,10 +40,10 @@ public record RevokedSessions(Map<String, Long> untilMs) {
      */
     public RevokedSessions with(String owner, long endMs, long nowMs) {
         Map<String, Long> after = new HashMap<>(untilMs);
-        after.merge(code(owner), endMs, Math::max);
+        after.merge(ownerHash(owner), endMs, Math::max);
         after.values().removeIf(lastMs -> lastMs < nowMs);
         if (after.size() > MAX_OWNERS) {
-            forgetHalf(after);
+            evictHalf(after);
         }
         return new RevokedSessions(after);
     }
@@ -51,7 +51,7 @@ public record RevokedSessions(Map<String, Long> untilMs) {
     /**
      * After too many logouts, other users must log in again. That is safer than letting a revoked session become valid.
      */
-    private static void forgetHalf(Map<String, Long> after) {
+    private static void evictHalf(Map<String, Long> after) {
         List<Map.Entry<String, Long>> first = after.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue(Comparator.naturalOrder()))
                 .limit(after.size() / 2)
@@ -61,9 +61,9 @@ public record RevokedSessions(Map<String, Long> untilMs) {
         after.put(ALL, first.get(first.size() - 1).getValue());
     }
 
-    private static String code(String owner) {
+    private static String ownerHash(String owner) {
         return HexFormat.of()
                 .formatHex(ScramMechanism.SHA_256.hash(owner.getBytes(UTF_8)))
-                .substring(0, CODE_CHARS);
+                .substring(0, HASH_CHARS);
     }
 }

@@ -14,11 +14,11 @@ import java.util.random.RandomGenerator;
  */
 public record SaltFormat(Alphabet alphabet, int length) {
     /** The format used by Kafka's clients and tools, and by Millrace's. */
-    public static final SaltFormat USUAL = new SaltFormat(Alphabet.KAFKA, 0);
+    public static final SaltFormat DEFAULT = new SaltFormat(Alphabet.KAFKA, 0);
 
     private static final int KAFKA_BITS = 130;
     private static final int KAFKA_RADIX = 36;
-    private static final int LEAST_KAFKA_LENGTH = 20;
+    private static final int MIN_KAFKA_LENGTH = 20;
 
     /** The alphabet of a salt. A salt belongs to the first alphabet that contains all its bytes. */
     enum Alphabet {
@@ -39,7 +39,7 @@ public record SaltFormat(Alphabet alphabet, int length) {
         private boolean hasAll(String salt) {
             return switch (this) {
                 case KAFKA ->
-                    salt.length() >= LEAST_KAFKA_LENGTH
+                    salt.length() >= MIN_KAFKA_LENGTH
                             && SMALL.hasAll(salt)
                             && salt.charAt(0) != '0'
                             && new BigInteger(salt, KAFKA_RADIX).bitLength() <= KAFKA_BITS;
@@ -59,7 +59,7 @@ public record SaltFormat(Alphabet alphabet, int length) {
     }
 
     /** Generates a salt in this format. */
-    public byte[] make(RandomGenerator random) {
+    public byte[] generate(RandomGenerator random) {
         return switch (alphabet) {
             case KAFKA -> {
                 byte[] number = new byte[KAFKA_BITS / 8 + 1];

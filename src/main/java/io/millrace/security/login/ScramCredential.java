@@ -12,48 +12,49 @@ import java.util.Arrays;
  */
 public final class ScramCredential {
     /** Java clients reject fewer iterations. */
-    public static final int MIN_ROUNDS = 4_096;
+    public static final int MIN_ITERATIONS = 4_096;
 
-    public static final int MAX_ROUNDS = 16_384;
+    public static final int MAX_ITERATIONS = 16_384;
 
     private final ScramMechanism mechanism;
-    private final int rounds;
+    private final int iterations;
     private final byte[] salt;
     private final byte[] storedKey;
     private final byte[] serverKey;
 
     /** Takes ownership of the arrays. */
-    public ScramCredential(ScramMechanism mechanism, int rounds, byte[] salt, byte[] storedKey, byte[] serverKey) {
+    public ScramCredential(ScramMechanism mechanism, int iterations, byte[] salt, byte[] storedKey, byte[] serverKey) {
         this.mechanism = mechanism;
-        this.rounds = rounds;
+        this.iterations = iterations;
         this.salt = salt;
         this.storedKey = storedKey;
         this.serverKey = serverKey;
     }
 
     /** Derives a credential from a password. Takes milliseconds. */
-    public static ScramCredential of(ScramMechanism mechanism, Secret password, byte[] salt, int rounds) {
-        return ofSalted(mechanism, mechanism.salted(password.reveal(), salt, rounds), salt, rounds);
+    public static ScramCredential of(ScramMechanism mechanism, Secret password, byte[] salt, int iterations) {
+        return ofSalted(mechanism, mechanism.saltedPassword(password.reveal(), salt, iterations), salt, iterations);
     }
 
     /** Derives a credential from a salted password computed by the client. */
-    public static ScramCredential ofSalted(ScramMechanism mechanism, byte[] saltedPassword, byte[] salt, int rounds) {
+    public static ScramCredential ofSalted(
+            ScramMechanism mechanism, byte[] saltedPassword, byte[] salt, int iterations) {
         byte[] clientKey = mechanism.mac(saltedPassword, "Client Key".getBytes(UTF_8));
         byte[] serverKey = mechanism.mac(saltedPassword, "Server Key".getBytes(UTF_8));
-        return new ScramCredential(mechanism, rounds, salt, mechanism.hash(clientKey), serverKey);
+        return new ScramCredential(mechanism, iterations, salt, mechanism.hash(clientKey), serverKey);
     }
 
     /** Returns whether the password matches. Takes milliseconds. */
-    boolean accepts(Secret password) {
-        return MessageDigest.isEqual(storedKey, of(mechanism, password, salt, rounds).storedKey);
+    boolean matches(Secret password) {
+        return MessageDigest.isEqual(storedKey, of(mechanism, password, salt, iterations).storedKey);
     }
 
     public ScramMechanism mechanism() {
         return mechanism;
     }
 
-    public int rounds() {
-        return rounds;
+    public int iterations() {
+        return iterations;
     }
 
     public byte[] salt() {
@@ -72,7 +73,7 @@ public final class ScramCredential {
     public boolean equals(Object other) {
         return other instanceof ScramCredential credential
                 && mechanism == credential.mechanism
-                && rounds == credential.rounds
+                && iterations == credential.iterations
                 && Arrays.equals(salt, credential.salt)
                 && MessageDigest.isEqual(storedKey, credential.storedKey)
                 && MessageDigest.isEqual(serverKey, credential.serverKey);
@@ -85,6 +86,6 @@ public final class ScramCredential {
 
     @Override
     public String toString() {
-        return mechanism.title() + " credential with " + rounds + " iterations";
+        return mechanism.mechanismName() + " credential with " + iterations + " iterations";
     }
 }

@@ -2,7 +2,7 @@ package io.millrace.security.login;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.millrace.security.login.TokenDirectory.TokenLogin;
+import io.millrace.security.login.TokenDirectory.TokenCredential;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Base64;
@@ -17,9 +17,9 @@ import java.util.regex.Pattern;
  * reveal whether a user exists.
  */
 public final class ScramExchange implements LoginExchange {
-    private static final Pattern FIRST =
+    private static final Pattern CLIENT_FIRST =
             Pattern.compile("([ny],(?:a=([^,]*))?,)(n=([^,]+),r=([\\x21-\\x2b\\x2d-\\x7e]+)((?:,[a-zA-Z]+=[^,]*)*))");
-    private static final Pattern FINAL = Pattern.compile(
+    private static final Pattern CLIENT_FINAL = Pattern.compile(
             "(c=([a-zA-Z0-9/+=]+),r=([\\x21-\\x2b\\x2d-\\x7e]+)(?:,[a-zA-Z]+=[^,]*)*),p=([a-zA-Z0-9/+=]+)");
     private static final int NONCE_BYTES = 24;
 
@@ -27,22 +27,22 @@ public final class ScramExchange implements LoginExchange {
     private final UserDirectory users;
     private final TokenDirectory tokens;
     private final SecureRandom random;
-    private Optional<Begun> begun = Optional.empty();
+    private Optional<FirstRound> firstRound = Optional.empty();
 
     /**
      * The state after the first round trip.
      *
      * @param user the user name or delegation token ID
      * @param token the resolved delegation token; empty for a user
-     * @param mistake the failure reason to use if the final message is wrong
+     * @param failureReason the failure reason to use if the final message is wrong
      * @param nonce the server's part of the nonce; older librdkafka versions repeat the client's part before it, which
      *     Kafka accepts
      */
-    private record Begun(
+    private record FirstRound(
             String user,
-            Optional<TokenLogin> token,
+            Optional<TokenCredential> token,
             boolean exists,
-            String mistake,
+            String failureReason,
             ScramCredential credential,
             String header,
             String nonce,
@@ -62,40 +62,41 @@ public final class ScramExchange implements LoginExchange {
 
     @Override
     public boolean isSlow() {
-        return begun.isEmpty() && tokens.isOn(); // The first message may name a token that has not been used yet.
+        return firstRound.isEmpty()
+                && tokens.isEnabled(); // The first message may name a token that has not been used yet.
     }
 
     @Override
-    public LoginStep answer(String message) {
-        return begun.isEmpty() ? first(message) : last(begun.get(), message);
+    public LoginStep evaluateResponse(String message) {
+        return firstRound.isEmpty() ? handleClientFirst(message) : handleClientFinal(firstRound.get(), message);
     }
 
-    private LoginStep first(String message) {
-        Matcher parts = FIRST.matcher(message);
+    private LoginStep handleClientFirst(String message) {
+        Matcher parts = CLIENT_FIRST.matcher(message);
         if (!parts.matches()) {
-            return new LoginStep.Refused("", "invalid " + mechanism.title() + " client first message");
+            return new LoginStep.Failure("", "invalid " + mechanism.mechanismName() + " client first message");
         }
-        String user = plain(parts.group(4));
-        if (parts.group(2) != null && !plain(parts.group(2)).equals(user)) {
-            return new LoginStep.Refused(user, "the authorization ID differs from the user name");
+        String user = unescape(parts.group(4));
+        if (parts.group(2) != null && !unescape(parts.group(2)).equals(user)) {
+            return new LoginStep.Failure(user, "the authorization ID differs from the user name");
         }
         boolean byToken = List.of(parts.group(6).split(",", -1)).contains("tokenauth=true");
-        if (byToken && !tokens.isOn()) {
-            return new LoginStep.Refused(
+        if (byToken && !tokens.isEnabled()) {
+            return new LoginStep.Failure(
                     user, "delegation token authentication is disabled: delegation.token.secret.key is not set");
         }
-        Optional<TokenLogin> token = byToken ? tokens.find(user, mechanism) : Optional.empty();
+        Optional<TokenCredential> token = byToken ? tokens.find(user, mechanism) : Optional.empty();
         Optional<ScramCredential> known =
-                byToken ? token.map(TokenLogin::credential) : users.credential(user, mechanism);
+                byToken ? token.map(TokenCredential::credential) : users.credential(user, mechanism);
         // Computed for every user: extra work for unknown users alone would leak through timing.
-        ScramCredential invented = users.stranger(user, mechanism);
+        ScramCredential invented = users.decoyCredential(user, mechanism);
         ScramCredential credential = known.orElse(invented);
         byte[] own = new byte[NONCE_BYTES];
         random.nextBytes(own);
         String nonce = base64(own);
         String challenge =
-                "r=" + parts.group(5) + nonce + ",s=" + base64(credential.salt()) + ",i=" + credential.rounds();
-        begun = Optional.of(new Begun(
+                "r=" + parts.group(5) + nonce + ",s=" + base64(credential.salt()) + ",i=" + credential.iterations();
+        firstRound = Optional.of(new FirstRound(
                 user,
                 token,
                 known.isPresent(),
@@ -109,30 +110,30 @@ public final class ScramExchange implements LoginExchange {
         return new LoginStep.Challenge(challenge);
     }
 
-    private LoginStep last(Begun before, String message) {
-        Matcher parts = FINAL.matcher(message);
+    private LoginStep handleClientFinal(FirstRound before, String message) {
+        Matcher parts = CLIENT_FINAL.matcher(message);
         if (!parts.matches()
                 || !parts.group(2).equals(base64(before.header().getBytes(UTF_8)))
                 || !parts.group(3).endsWith(before.nonce())) {
-            return new LoginStep.Refused(before.user(), "the client final message does not match the first message");
+            return new LoginStep.Failure(before.user(), "the client final message does not match the first message");
         }
         byte[] signed = (before.messages() + "," + parts.group(1)).getBytes(UTF_8);
         byte[] storedKey = before.credential().storedKey();
         byte[] clientKey = xor(decoded(parts.group(4)), mechanism.mac(storedKey, signed));
         boolean right = MessageDigest.isEqual(mechanism.hash(clientKey), storedKey);
         if (!right || !before.exists()) {
-            return new LoginStep.Refused(before.user(), before.mistake());
+            return new LoginStep.Failure(before.user(), before.failureReason());
         }
         byte[] signature = mechanism.mac(before.credential().serverKey(), signed);
         String proof = "v=" + base64(signature);
         return before.token()
-                .map(token -> new LoginStep.Done(
+                .map(token -> new LoginStep.Success(
                         token.user(), Set.of(), token.lifetimeMs(), Optional.of(before.user()), proof))
-                .orElseGet(() -> new LoginStep.Done(before.user(), proof));
+                .orElseGet(() -> new LoginStep.Success(before.user(), proof));
     }
 
     /** Unescapes a name: messages encode equals signs and commas as {@code =3D} and {@code =2C}. */
-    private static String plain(String name) {
+    private static String unescape(String name) {
         return name.replace("=2C", ",").replace("=3D", "=");
     }
 

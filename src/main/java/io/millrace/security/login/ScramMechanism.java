@@ -15,14 +15,14 @@ public enum ScramMechanism {
     SHA_512(2, "SCRAM-SHA-512", "SHA-512", "HmacSHA512", 64);
 
     private final int code;
-    private final String title;
+    private final String mechanismName;
     private final String hash;
     private final String mac;
     private final int keyBytes;
 
-    ScramMechanism(int code, String title, String hash, String mac, int keyBytes) {
+    ScramMechanism(int code, String mechanismName, String hash, String mac, int keyBytes) {
         this.code = code;
-        this.title = title;
+        this.mechanismName = mechanismName;
         this.hash = hash;
         this.mac = mac;
         this.keyBytes = keyBytes;
@@ -34,8 +34,8 @@ public enum ScramMechanism {
     }
 
     /** Returns the SASL mechanism name. */
-    public String title() {
-        return title;
+    public String mechanismName() {
+        return mechanismName;
     }
 
     public static Optional<ScramMechanism> ofCode(int code) {
@@ -44,9 +44,9 @@ public enum ScramMechanism {
                 .findFirst();
     }
 
-    public static Optional<ScramMechanism> named(String title) {
+    public static Optional<ScramMechanism> forName(String mechanismName) {
         return Arrays.stream(values())
-                .filter(mechanism -> mechanism.title.equals(title))
+                .filter(mechanism -> mechanism.mechanismName.equals(mechanismName))
                 .findFirst();
     }
 
@@ -69,7 +69,7 @@ public enum ScramMechanism {
     }
 
     /** Computes the salted password. Deliberately slow: takes milliseconds. */
-    byte[] salted(String password, byte[] salt, int rounds) {
+    byte[] saltedPassword(String password, byte[] salt, int rounds) {
         try {
             PBEKeySpec spec = new PBEKeySpec(password.toCharArray(), salt, rounds, keyBytes * 8);
             return SecretKeyFactory.getInstance("PBKDF2With" + mac)

@@ -21,20 +21,20 @@ public final class SessionTokens {
     public static final Duration LIFETIME = Duration.ofHours(12);
 
     private static final Pattern FORM = Pattern.compile("([\\w-]{1,2000})\\.([0-9]{1,18})\\.([0-9a-f]{64})");
-    private static final int MARK_CHARS = 8;
+    private static final int TAG_CHARS = 8;
 
     /**
      * A valid session. Immutable.
      *
      * @param owner the owner key under which {@link RevokedSessions} revokes this session
      */
-    public record Session(String user, String owner, long endMs) {}
+    public record Session(String user, String owner, long expiryMs) {}
 
-    private final ListenerUserDirectory known;
+    private final ListenerUserDirectory directory;
     private final Clock clock;
 
-    public SessionTokens(ListenerUserDirectory known, Clock clock) {
-        this.known = known;
+    public SessionTokens(ListenerUserDirectory directory, Clock clock) {
+        this.directory = directory;
         this.clock = clock;
     }
 
@@ -42,25 +42,26 @@ public final class SessionTokens {
      * Returns a string that is identical on all brokers and unique to the cluster. It is needed because cookies are not
      * scoped by port.
      */
-    public String mark() {
-        return signature(known.cluster().get().secret(), "mark").reveal().substring(0, MARK_CHARS);
+    public String clusterTag() {
+        return signature(directory.cluster().get().secret(), "mark").reveal().substring(0, TAG_CHARS);
     }
 
     /** Issues a session token, or returns empty if the user does not exist or the cluster has no secret yet. */
     public Optional<Secret> issue(String user) {
-        Users now = known.cluster().get();
+        Users now = directory.cluster().get();
         if (now.secret().isEmpty() || !exists(now, user)) {
             return Optional.empty();
         }
         String name = Base64.getUrlEncoder().withoutPadding().encodeToString(user.getBytes(UTF_8));
         // Expire after the revocation cutoff, even if another broker's clock was ahead.
-        long endMs = Math.max(clock.nowMs() + LIFETIME.toMillis(), now.ended().lastMs(owner(user)) + 1);
+        long endMs = Math.max(
+                clock.nowMs() + LIFETIME.toMillis(), now.revokedSessions().revokedUntilMs(owner(user)) + 1);
         return Optional.of(
                 Secret.of(name + "." + endMs + "." + signature(now, user, endMs).reveal()));
     }
 
     private boolean exists(Users now, String user) {
-        return !now.of(user).isEmpty() || known.password(user).isPresent();
+        return !now.of(user).isEmpty() || directory.password(user).isPresent();
     }
 
     /** Returns the current time of the clock used for session expiry. */
@@ -84,12 +85,12 @@ public final class SessionTokens {
         } catch (IllegalArgumentException notBase64) {
             return Optional.empty();
         }
-        Users now = known.cluster().get();
+        Users now = directory.cluster().get();
         long endMs = Long.parseLong(parts.group(2));
         boolean counts = !now.secret().isEmpty()
                 && exists(now, user)
                 && clock.nowMs() < endMs
-                && endMs > now.ended().lastMs(owner(user))
+                && endMs > now.revokedSessions().revokedUntilMs(owner(user))
                 && signature(now, user, endMs).equals(Secret.of(parts.group(3)));
         return counts ? Optional.of(new Session(user, owner(user), endMs)) : Optional.empty();
     }
@@ -99,7 +100,8 @@ public final class SessionTokens {
         List<ScramCredential> credentials = users.of(user);
         credentials.forEach(credential ->
                 signed.append(HexFormat.of().formatHex(credential.storedKey())).append('\n'));
-        known.password(user)
+        directory
+                .password(user)
                 .ifPresent(password -> signed.append(signature(users.secret(), "password " + password.reveal())
                                 .reveal())
                         .append('\n'));

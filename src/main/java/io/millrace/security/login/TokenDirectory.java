@@ -10,31 +10,31 @@ public interface TokenDirectory {
     /** The directory of a broker on which delegation tokens are disabled. */
     TokenDirectory NONE = new TokenDirectory() {
         @Override
-        public boolean isOn() {
+        public boolean isEnabled() {
             return false;
         }
 
         @Override
-        public boolean counts(String tokenId) {
+        public boolean isValid(String tokenId) {
             return false;
         }
 
         @Override
-        public Optional<TokenLogin> find(String tokenId, ScramMechanism mechanism) {
+        public Optional<TokenCredential> find(String tokenId, ScramMechanism mechanism) {
             return Optional.empty();
         }
     };
 
     /** Returns whether delegation tokens are enabled. */
-    boolean isOn();
+    boolean isEnabled();
 
     /** Returns whether the token exists and has not expired. */
-    boolean counts(String tokenId);
+    boolean isValid(String tokenId);
 
     /**
      * Returns the token's credential and user, or empty if the token is not valid. The first call takes milliseconds.
      */
-    Optional<TokenLogin> find(String tokenId, ScramMechanism mechanism);
+    Optional<TokenCredential> find(String tokenId, ScramMechanism mechanism);
 
     /**
      * The result of a token lookup. Immutable.
@@ -42,5 +42,5 @@ public interface TokenDirectory {
      * @param user the user that the token authenticates as
      * @param lifetimeMs the token's remaining lifetime
      */
-    record TokenLogin(String user, ScramCredential credential, long lifetimeMs) {}
+    record TokenCredential(String user, ScramCredential credential, long lifetimeMs) {}
 }

@@ -15,11 +15,11 @@ public interface UserDirectory {
      * Returns a decoy credential for a user who does not exist or has no credential for this mechanism. It is stable
      * per name and resembles real credentials, which prevents user enumeration.
      */
-    ScramCredential stranger(String user, ScramMechanism mechanism);
+    ScramCredential decoyCredential(String user, ScramMechanism mechanism);
 
     /**
      * Returns the decoy against which the plaintext password of a nonexistent user is verified, so that verification
      * takes as long as for a real user.
      */
-    ScramCredential stranger(String user);
+    ScramCredential decoyCredential(String user);
 }

@@ -12,7 +12,7 @@ public final class Users {
 
     private final String secret;
     private final PersistentMap<String, List<ScramCredential>> credentials;
-    private final RevokedSessions ended;
+    private final RevokedSessions revokedSessions;
 
     /** Created on first authentication: users change one at a time, and many instances are never queried. */
     private volatile @Nullable DecoyCredentials decoyCredentials;
@@ -26,10 +26,10 @@ public final class Users {
         this(secret, credentials, RevokedSessions.NONE);
     }
 
-    private Users(String secret, Map<String, List<ScramCredential>> credentials, RevokedSessions ended) {
+    private Users(String secret, Map<String, List<ScramCredential>> credentials, RevokedSessions revokedSessions) {
         this.secret = secret;
         this.credentials = PersistentMap.copyOf(credentials);
-        this.ended = ended;
+        this.revokedSessions = revokedSessions;
     }
 
     /** Returns a copy with one user's credentials replaced. An empty list removes the user. */
@@ -37,26 +37,26 @@ public final class Users {
         return new Users(
                 secret,
                 changed.isEmpty() ? credentials.without(user) : credentials.with(user, List.copyOf(changed)),
-                ended);
+                revokedSessions);
     }
 
     public Users withSecret(String changed) {
-        return like(new Users(changed, credentials, ended));
+        return reusingDecoys(new Users(changed, credentials, revokedSessions));
     }
 
-    public Users withEnded(RevokedSessions changed) {
-        return like(new Users(secret, credentials, changed));
+    public Users withRevokedSessions(RevokedSessions changed) {
+        return reusingDecoys(new Users(secret, credentials, changed));
     }
 
     /** Unchanged credentials have the same decoys. */
-    private Users like(Users changed) {
+    private Users reusingDecoys(Users changed) {
         changed.decoyCredentials = decoyCredentials;
         return changed;
     }
 
     /** Returns the revoked browser sessions. */
-    public RevokedSessions ended() {
-        return ended;
+    public RevokedSessions revokedSessions() {
+        return revokedSessions;
     }
 
     /**
@@ -84,24 +84,24 @@ public final class Users {
     }
 
     /**
-     * See {@link UserDirectory#stranger(String, ScramMechanism)}.
+     * See {@link UserDirectory#decoyCredential(String, ScramMechanism)}.
      *
      * @param ownSecret this broker's secret, used if the cluster has none
      */
-    ScramCredential stranger(String user, ScramMechanism mechanism, String ownSecret) {
-        return strangers().credential(secretOr(ownSecret), user, mechanism, of(user));
+    ScramCredential decoyCredential(String user, ScramMechanism mechanism, String ownSecret) {
+        return decoys().credential(secretOr(ownSecret), user, mechanism, of(user));
     }
 
-    /** See {@link UserDirectory#stranger(String)}. */
-    ScramCredential stranger(String user, String ownSecret) {
-        return strangers().checked(secretOr(ownSecret), user);
+    /** See {@link UserDirectory#decoyCredential(String)}. */
+    ScramCredential decoyCredential(String user, String ownSecret) {
+        return decoys().plainCredential(secretOr(ownSecret), user);
     }
 
     private String secretOr(String ownSecret) {
         return secret.isEmpty() ? ownSecret : secret;
     }
 
-    private DecoyCredentials strangers() {
+    private DecoyCredentials decoys() {
         DecoyCredentials made = decoyCredentials;
         if (made == null) {
             made = new DecoyCredentials(credentials.values());
@@ -116,7 +116,7 @@ public final class Users {
                 || (other instanceof Users users
                         && secret.equals(users.secret)
                         && credentials.equals(users.credentials)
-                        && ended.equals(users.ended));
+                        && revokedSessions.equals(users.revokedSessions));
     }
 
     @Override

@@ -29,25 +29,25 @@ public record GeneratedSecrets(Path directory) {
     /** The user that is created along with the directory. */
     public static final String USER = "admin";
 
-    private static final String AUTHORITY = "authority.pem";
+    private static final String CA_FILE = "authority.pem";
     private static final String TRUSTED = "ca.pem";
     private static final String NODE = "node.pem";
-    private static final String LOGIN = "admin.properties";
+    private static final String CLIENT_CONFIG = "admin.properties";
     /** This file exists until the user has been stored in the cluster. */
     private static final String NEW_PASSWORD = "new-password";
 
-    private static final Duration AUTHORITY_LIFETIME = Duration.ofDays(20 * 365);
+    private static final Duration CA_LIFETIME = Duration.ofDays(20 * 365);
     /** Some browsers reject certificates with a longer lifetime. */
     private static final Duration CERTIFICATE_LIFETIME = Duration.ofDays(820);
 
     /** Returns the file with the broker's key and certificate. */
-    public Path keys() {
+    public Path keyFile() {
         return directory.resolve(NODE);
     }
 
     /** Returns the config file with which any Kafka Java client can authenticate as {@link #USER}. */
-    public Path login() {
-        return directory.resolve(LOGIN);
+    public Path clientConfigFile() {
+        return directory.resolve(CLIENT_CONFIG);
     }
 
     /**
@@ -61,16 +61,16 @@ public record GeneratedSecrets(Path directory) {
             create(names, bootstrap, now);
             return;
         }
-        Path file = directory.resolve(AUTHORITY);
+        Path file = directory.resolve(CA_FILE);
         CertificateAuthority authority = CertificateAuthority.read(file.toString(), Files.readString(file))
                 .get(0);
-        PrivateFiles.write(keys(), certificate(authority, names, now));
-        if (Files.exists(login())) {
+        PrivateFiles.write(keyFile(), certificate(authority, names, now));
+        if (Files.exists(clientConfigFile())) {
             String moved = "bootstrap.servers=" + Matcher.quoteReplacement(bootstrap);
-            String before = Files.readString(login());
+            String before = Files.readString(clientConfigFile());
             String after = before.replaceFirst("(?m)^bootstrap\\.servers=.*$", moved);
             if (!after.equals(before)) {
-                PrivateFiles.write(login(), after);
+                PrivateFiles.write(clientConfigFile(), after);
             }
         }
     }
@@ -78,13 +78,13 @@ public record GeneratedSecrets(Path directory) {
     private void create(List<String> names, String bootstrap, Instant now) throws IOException {
         Path making = directory.resolveSibling(directory.getFileName() + ".new");
         PrivateFiles.emptyDirectory(making);
-        CertificateAuthority authority = CertificateAuthority.create("Millrace " + now, now, AUTHORITY_LIFETIME);
+        CertificateAuthority authority = CertificateAuthority.create("Millrace " + now, now, CA_LIFETIME);
         String trusted = Identity.pem(authority.certificate());
-        Secret password = PasswordGenerator.make();
-        PrivateFiles.write(making.resolve(AUTHORITY), authority.secretPem());
+        Secret password = PasswordGenerator.generate();
+        PrivateFiles.write(making.resolve(CA_FILE), authority.secretPem());
         PrivateFiles.write(making.resolve(TRUSTED), trusted);
         PrivateFiles.write(making.resolve(NODE), certificate(authority, names, now));
-        PrivateFiles.write(making.resolve(LOGIN), settings(bootstrap, password, trusted));
+        PrivateFiles.write(making.resolve(CLIENT_CONFIG), settings(bootstrap, password, trusted));
         PrivateFiles.write(making.resolve(NEW_PASSWORD), password.reveal());
         FileReplacement.move(making, directory);
     }
@@ -113,13 +113,13 @@ public record GeneratedSecrets(Path directory) {
     }
 
     /** Returns the password of {@link #USER} if the user has not been stored in the cluster yet. */
-    public Optional<Secret> newPassword() throws IOException {
+    public Optional<Secret> pendingPassword() throws IOException {
         Path file = directory.resolve(NEW_PASSWORD);
         return Files.exists(file) ? Optional.of(Secret.of(Files.readString(file, UTF_8))) : Optional.empty();
     }
 
     /** Discards the pending password once the user has been stored in the cluster. */
-    public void forgetNewPassword() throws IOException {
+    public void discardPendingPassword() throws IOException {
         Files.deleteIfExists(directory.resolve(NEW_PASSWORD));
     }
 }

@@ -20,10 +20,10 @@ public record ClientQuotas(Map<QuotaEntity, Map<QuotaKind, Double>> limits) {
     /**
      * The limit that applies to a client, and the group of clients that share it.
      *
-     * @param share clients with equal values consume the same quota
-     * @param setFor the entity on which the quota is configured, which may be a default entity
+     * @param key clients with equal values consume the same quota
+     * @param entity the entity on which the quota is configured, which may be a default entity
      */
-    public record Limit(Share share, double rate, QuotaEntity setFor) {}
+    public record Limit(QuotaKey key, double rate, QuotaEntity entity) {}
 
     /**
      * Identifies the clients that consume one quota together. Immutable.
@@ -31,7 +31,7 @@ public record ClientQuotas(Map<QuotaEntity, Map<QuotaKind, Double>> limits) {
      * @param user empty if all users share the quota
      * @param client empty if all client IDs share the quota
      */
-    public record Share(QuotaKind kind, String user, String client) {}
+    public record QuotaKey(QuotaKind kind, String user, String client) {}
 
     public boolean isEmpty() {
         return limits.isEmpty();
@@ -51,9 +51,9 @@ public record ClientQuotas(Map<QuotaEntity, Map<QuotaKind, Double>> limits) {
         Optional<String> theUser = Optional.of(user);
         Optional<String> theClient = Optional.of(client);
         Optional<String> everyOther = Optional.empty();
-        Share both = new Share(kind, user, client);
-        Share allClients = new Share(kind, user, "");
-        Share allUsers = new Share(kind, "", client);
+        QuotaKey both = new QuotaKey(kind, user, client);
+        QuotaKey allClients = new QuotaKey(kind, user, "");
+        QuotaKey allUsers = new QuotaKey(kind, "", client);
         return first(
                 List.of(
                         QuotaEntity.of(theUser, theClient),
@@ -69,7 +69,7 @@ public record ClientQuotas(Map<QuotaEntity, Map<QuotaKind, Double>> limits) {
 
     /** Returns the connection creation rate limit of an address. */
     public Optional<Limit> ofAddress(String address) {
-        Share own = new Share(QuotaKind.CONNECTIONS, "", address);
+        QuotaKey own = new QuotaKey(QuotaKind.CONNECTIONS, "", address);
         return first(
                 List.of(
                         QuotaEntity.of(QuotaEntityType.IP, Optional.of(address)),
@@ -77,9 +77,9 @@ public record ClientQuotas(Map<QuotaEntity, Map<QuotaKind, Double>> limits) {
                 List.of(own, own));
     }
 
-    private Optional<Limit> first(List<QuotaEntity> candidates, List<Share> shares) {
+    private Optional<Limit> first(List<QuotaEntity> candidates, List<QuotaKey> shares) {
         for (int index = 0; index < candidates.size(); index++) {
-            Share share = shares.get(index);
+            QuotaKey share = shares.get(index);
             Double rate = limits.getOrDefault(candidates.get(index), Map.of()).get(share.kind());
             if (rate != null) {
                 return Optional.of(new Limit(share, rate, candidates.get(index)));

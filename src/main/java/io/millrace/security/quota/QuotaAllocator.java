@@ -17,7 +17,7 @@ final class QuotaAllocator {
      * @param demands the demands of all brokers, as fractions of the quota
      * @param index the broker's index in {@code demands}
      */
-    static double of(double[] demands, int index) {
+    static double fraction(double[] demands, int index) {
         double base = EQUALLY / demands.length;
         double[] needs = Arrays.stream(demands)
                 .map(demand -> Math.max(0, demand - base))

@@ -28,7 +28,7 @@ public record QuotaEntity(Map<QuotaEntityType, Optional<String>> names) {
     public String describe() {
         return new TreeMap<>(names)
                 .entrySet().stream()
-                        .map(part -> part.getKey().word() + " "
+                        .map(part -> part.getKey().kafkaName() + " "
                                 + part.getValue().map(name -> "'" + name + "'").orElse("(default)"))
                         .collect(Collectors.joining(", "));
     }

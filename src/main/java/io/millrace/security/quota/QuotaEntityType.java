@@ -8,21 +8,21 @@ public enum QuotaEntityType {
     CLIENT_ID("client-id"),
     IP("ip");
 
-    private final String word;
+    private final String kafkaName;
 
-    QuotaEntityType(String word) {
-        this.word = word;
+    QuotaEntityType(String kafkaName) {
+        this.kafkaName = kafkaName;
     }
 
     /** Returns Kafka's name for this entity type. */
-    public String word() {
-        return word;
+    public String kafkaName() {
+        return kafkaName;
     }
 
     /** Returns the entity type with this Kafka name. */
-    public static Optional<QuotaEntityType> named(String word) {
+    public static Optional<QuotaEntityType> forName(String kafkaName) {
         for (QuotaEntityType subject : values()) {
-            if (subject.word.equals(word)) {
+            if (subject.kafkaName.equals(kafkaName)) {
                 return Optional.of(subject);
             }
         }

@@ -6,12 +6,12 @@ import java.util.Optional;
 /**
  * A filter for describing quotas. Immutable.
  *
- * @param parts the components that an entity must match
+ * @param components the components that an entity must match
  * @param strict whether the entity must have no other components
  */
-public record QuotaFilter(Map<QuotaEntityType, Match> parts, boolean strict) {
+public record QuotaFilter(Map<QuotaEntityType, Match> components, boolean strict) {
     public QuotaFilter {
-        parts = Map.copyOf(parts);
+        components = Map.copyOf(components);
     }
 
     /** Matches the names of one entity type. */
@@ -27,14 +27,14 @@ public record QuotaFilter(Map<QuotaEntityType, Match> parts, boolean strict) {
     }
 
     /** Returns whether the entity matches this filter. */
-    public boolean takes(QuotaEntity entity) {
-        return (!strict || entity.names().size() == parts.size())
-                && parts.entrySet().stream()
+    public boolean matches(QuotaEntity entity) {
+        return (!strict || entity.names().size() == components.size())
+                && components.entrySet().stream()
                         .allMatch(part -> entity.names().containsKey(part.getKey())
-                                && takes(part.getValue(), entity.names().get(part.getKey())));
+                                && matches(part.getValue(), entity.names().get(part.getKey())));
     }
 
-    private static boolean takes(Match wanted, Optional<String> name) {
+    private static boolean matches(Match wanted, Optional<String> name) {
         if (wanted instanceof Match.Named named) {
             return name.equals(Optional.of(named.name()));
         }

@@ -15,26 +15,26 @@ public enum QuotaKind {
     /** New connections per second from one address. */
     CONNECTIONS("connection_creation_rate", true);
 
-    private final String word;
-    private final boolean whole;
+    private final String kafkaName;
+    private final boolean integral;
 
-    QuotaKind(String word, boolean whole) {
-        this.word = word;
-        this.whole = whole;
+    QuotaKind(String kafkaName, boolean integral) {
+        this.kafkaName = kafkaName;
+        this.integral = integral;
     }
 
     /** Returns Kafka's name for this quota. */
-    public String word() {
-        return word;
+    public String kafkaName() {
+        return kafkaName;
     }
 
     /** Returns whether the limit must be an integer. */
-    public boolean isWhole() {
-        return whole;
+    public boolean isIntegral() {
+        return integral;
     }
 
     /** Returns whether this quota applies to IP addresses rather than to users and client IDs. */
-    public boolean isOfAddresses() {
+    public boolean isIpQuota() {
         return this == CONNECTIONS;
     }
 
@@ -47,9 +47,9 @@ public enum QuotaKind {
     }
 
     /** Returns the quota type with this Kafka name. */
-    public static Optional<QuotaKind> named(String word) {
+    public static Optional<QuotaKind> forName(String kafkaName) {
         for (QuotaKind kind : values()) {
-            if (kind.word.equals(word)) {
+            if (kind.kafkaName.equals(kafkaName)) {
                 return Optional.of(kind);
             }
         }

@@ -14,9 +14,9 @@ import java.util.concurrent.atomic.DoubleAdder;
  * <p>Thread-safe because the timestamp is atomic; a client's connections are spread over many event loops.
  */
 final class QuotaMeter {
-    private static final double NANOS_A_SECOND = 1e9;
+    private static final double NANOS_PER_SECOND = 1e9;
     /** A century, small enough that sums do not overflow. */
-    private static final double LONGEST_NANOS = 3e18;
+    private static final double MAX_NANOS = 3e18;
 
     private final long windowNanos;
     private final AtomicLong allowedAtNanos;
@@ -24,13 +24,13 @@ final class QuotaMeter {
     private final DoubleAdder used = new DoubleAdder();
 
     private volatile double taken;
-    private volatile boolean strained;
+    private volatile boolean wasThrottled;
     /** This broker's fraction of the quota, in (0, 1]. */
-    private volatile double part;
+    private volatile double fraction;
 
-    QuotaMeter(long windowNanos, double part, long nowNanos) {
+    QuotaMeter(long windowNanos, double fraction, long nowNanos) {
         this.windowNanos = windowNanos;
-        this.part = part;
+        this.fraction = fraction;
         this.allowedAtNanos = new AtomicLong(nowNanos - windowNanos);
     }
 
@@ -40,28 +40,28 @@ final class QuotaMeter {
      * @param rate the whole quota, per second
      * @return the time until the client is within its quota again, or 0 if it is within it
      */
-    long use(double amount, double rate, long nowNanos) {
+    long record(double amount, double rate, long nowNanos) {
         used.add(amount);
-        long takes = (long) Math.min(LONGEST_NANOS, amount / (rate * part) * NANOS_A_SECOND);
+        long takes = (long) Math.min(MAX_NANOS, amount / (rate * fraction) * NANOS_PER_SECOND);
         long allowedAt =
                 allowedAtNanos.updateAndGet(before -> Math.max(before - nowNanos, -windowNanos) + nowNanos + takes);
         long wait = waitOf(allowedAt - nowNanos);
         if (wait > 0) {
-            strained = true;
+            wasThrottled = true;
         }
         return wait;
     }
 
     /** Returns the throttle time, or 0 if the client is within its quota. */
-    long exceededNanos(long nowNanos) {
+    long throttleNanos(long nowNanos) {
         return waitOf(allowedAtNanos.get() - nowNanos);
     }
 
     private long waitOf(long aheadNanos) {
-        return aheadNanos <= 0 ? 0 : Math.max(1, (long) (aheadNanos * part));
+        return aheadNanos <= 0 ? 0 : Math.max(1, (long) (aheadNanos * fraction));
     }
 
-    boolean isAsNew(long nowNanos) {
+    boolean isIdle(long nowNanos) {
         return allowedAtNanos.get() - nowNanos <= -windowNanos;
     }
 
@@ -70,26 +70,26 @@ final class QuotaMeter {
         return used.sum();
     }
 
-    double part() {
-        return part;
+    double fraction() {
+        return fraction;
     }
 
     /** Sets this broker's fraction of the quota. */
-    void resize(double newPart, long nowNanos) {
-        double factor = part / newPart;
+    void setFraction(double newPart, long nowNanos) {
+        double factor = fraction / newPart;
         if (factor != 1) {
-            part = newPart;
+            fraction = newPart;
             allowedAtNanos.updateAndGet(before -> {
                 double ahead = Math.max(before - nowNanos, -windowNanos) * factor;
-                return nowNanos + (long) Math.min(LONGEST_NANOS, Math.max((double) -windowNanos, ahead));
+                return nowNanos + (long) Math.min(MAX_NANOS, Math.max((double) -windowNanos, ahead));
             });
         }
     }
 
     /** Returns the usage since the last call, or a value above any quota if the client was throttled. */
-    double takeUsed(long nowNanos) {
-        boolean wantsMore = strained || exceededNanos(nowNanos) > 0;
-        strained = false;
+    double drainUsage(long nowNanos) {
+        boolean wantsMore = wasThrottled || throttleNanos(nowNanos) > 0;
+        wasThrottled = false;
         double before = taken;
         taken = used.sum();
         double amount = taken - before;

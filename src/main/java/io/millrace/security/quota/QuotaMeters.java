@@ -2,7 +2,7 @@ package io.millrace.security.quota;
 
 import io.millrace.common.Clock;
 import io.millrace.security.quota.ClientQuotas.Limit;
-import io.millrace.security.quota.ClientQuotas.Share;
+import io.millrace.security.quota.ClientQuotas.QuotaKey;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -25,9 +25,9 @@ import java.util.function.ToDoubleFunction;
  */
 public final class QuotaMeters {
     /** The number of meters above which idle ones are swept. */
-    private static final int MANY = 1_000;
+    private static final int SWEEP_THRESHOLD = 1_000;
 
-    private static final double MS_A_SECOND = 1_000;
+    private static final double MS_PER_SECOND = 1_000;
 
     private static final int HEAP_DIVISOR = 32;
 
@@ -42,9 +42,9 @@ public final class QuotaMeters {
     private final Supplier<ClientQuotas> quotas;
     private final long windowNanos;
     private final Clock clock;
-    private final Map<Share, QuotaMeter> meters = new ConcurrentHashMap<>();
-    private volatile int sweepAbove = MANY;
-    private volatile ToDoubleFunction<Share> parts = share -> 1;
+    private final Map<QuotaKey, QuotaMeter> meters = new ConcurrentHashMap<>();
+    private volatile int sweepAbove = SWEEP_THRESHOLD;
+    private volatile ToDoubleFunction<QuotaKey> fractions = share -> 1;
 
     /**
      * Starts with no recorded usage.
@@ -66,16 +66,16 @@ public final class QuotaMeters {
     /**
      * A client that exceeds a quota. Immutable.
      *
-     * @param waitMs the time until the client is within its quota again
+     * @param throttleTimeMs the time until the client is within its quota again
      */
-    public record Throttled(Share share, double rate, long waitMs) {}
+    public record Throttled(QuotaKey key, double rate, long throttleTimeMs) {}
 
     /**
      * A client's usage of a quota on this broker since its last long idle period.
      *
      * @param total in the quota's unit: bytes, partitions or percent of a second
      */
-    public record Use(Limit limit, double total, long waitMs) {}
+    public record Usage(Limit limit, double total, long throttleTimeMs) {}
 
     /** Returns the current quotas. The instance stays the same until they change. */
     public ClientQuotas quotas() {
@@ -83,9 +83,9 @@ public final class QuotaMeters {
     }
 
     /** Returns the maximum burst size. */
-    public long most(Limit limit) {
-        QuotaMeter meter = meters.get(limit.share());
-        double part = meter == null ? partOf(limit.share()) : meter.part();
+    public long maxBurst(Limit limit) {
+        QuotaMeter meter = meters.get(limit.key());
+        double part = meter == null ? fractionOf(limit.key()) : meter.fraction();
         return (long) Math.min(Long.MAX_VALUE, limit.rate() * part * windowNanos / TimeUnit.SECONDS.toNanos(1));
     }
 
@@ -94,30 +94,30 @@ public final class QuotaMeters {
      *
      * @return the throttle time in milliseconds, or 0 if the client is within its quota
      */
-    public long use(Limit limit, double amount) {
+    public long record(Limit limit, double amount) {
         long now = clock.nowNanos();
-        long waits = meter(limit.share(), now).use(amount, limit.rate(), now);
+        long waits = meter(limit.key(), now).record(amount, limit.rate(), now);
         return toMs(waits);
     }
 
     /** Returns the throttle time in milliseconds, or 0 if the client is within its quota. */
-    public long waitMs(Limit limit) {
+    public long throttleTimeMs(Limit limit) {
         long now = clock.nowNanos();
-        return toMs(meter(limit.share(), now).exceededNanos(now));
+        return toMs(meter(limit.key(), now).throttleNanos(now));
     }
 
     /**
      * Records the requested usage, unless the client already exceeds its quota. In that case, returns the throttle
      * time.
      */
-    public Optional<Long> refusedMs(Limit limit, double amount) {
+    public Optional<Long> recordOrThrottleMs(Limit limit, double amount) {
         long now = clock.nowNanos();
-        QuotaMeter meter = meter(limit.share(), now);
-        long exceeded = meter.exceededNanos(now);
+        QuotaMeter meter = meter(limit.key(), now);
+        long exceeded = meter.throttleNanos(now);
         if (exceeded > 0) {
             return Optional.of(toMs(exceeded));
         }
-        meter.use(amount, limit.rate(), now);
+        meter.record(amount, limit.rate(), now);
         return Optional.empty();
     }
 
@@ -125,7 +125,7 @@ public final class QuotaMeters {
         return (nanos + 999_999) / 1_000_000;
     }
 
-    private QuotaMeter meter(Share share, long now) {
+    private QuotaMeter meter(QuotaKey share, long now) {
         QuotaMeter known = meters.get(share);
         if (known != null) {
             return known;
@@ -134,22 +134,22 @@ public final class QuotaMeters {
             sweep(now);
         }
         usedBytes.addAndGet(heapBytes(share));
-        return meters.computeIfAbsent(share, fresh -> new QuotaMeter(windowNanos, partOf(share), now));
+        return meters.computeIfAbsent(share, fresh -> new QuotaMeter(windowNanos, fractionOf(share), now));
     }
 
-    private static long heapBytes(Share share) {
+    private static long heapBytes(QuotaKey share) {
         return METER_BYTES + 2L * (share.user().length() + share.client().length());
     }
 
-    private double partOf(Share share) {
-        return share.kind().isSharable() ? parts.applyAsDouble(share) : 1;
+    private double fractionOf(QuotaKey share) {
+        return share.kind().isSharable() ? fractions.applyAsDouble(share) : 1;
     }
 
     /** Sets this broker's fraction of each quota. The other brokers have the rest. */
-    void divide(ToDoubleFunction<Share> newParts) {
-        parts = newParts;
+    void setFractions(ToDoubleFunction<QuotaKey> newParts) {
+        fractions = newParts;
         long now = clock.nowNanos();
-        meters.forEach((share, meter) -> meter.resize(partOf(share), now));
+        meters.forEach((share, meter) -> meter.setFraction(fractionOf(share), now));
     }
 
     /**
@@ -158,15 +158,15 @@ public final class QuotaMeters {
      *
      * @param tookMs the time since the last call
      */
-    Map<Share, Double> takeUsed(long tookMs) {
+    Map<QuotaKey, Double> drainUsage(long tookMs) {
         long now = clock.nowNanos();
         ClientQuotas set = quotas.get();
-        Map<Share, Double> used = new HashMap<>();
+        Map<QuotaKey, Double> used = new HashMap<>();
         meters.forEach((share, meter) -> {
             if (share.kind().isSharable()) {
                 limit(set, share)
-                        .ifPresent(
-                                limit -> used.put(share, meter.takeUsed(now) * MS_A_SECOND / (limit.rate() * tookMs)));
+                        .ifPresent(limit ->
+                                used.put(share, meter.drainUsage(now) * MS_PER_SECOND / (limit.rate() * tookMs)));
             }
         });
         return used;
@@ -175,22 +175,22 @@ public final class QuotaMeters {
     /** Concurrent sweeps are harmless: an idle meter can be recreated. */
     private void sweep(long now) {
         boolean full = usedBytes.get() > maxBytes;
-        forget((share, meter) -> meter.isAsNew(now));
+        evict((share, meter) -> meter.isIdle(now));
         if (full) {
-            forgetIfHalfFull((share, meter) -> meter.exceededNanos(now) == 0);
-            forgetIfHalfFull((share, meter) -> heapBytes(share) > 2 * METER_BYTES);
-            forgetIfHalfFull((share, meter) -> true);
+            evictIfHalfFull((share, meter) -> meter.throttleNanos(now) == 0);
+            evictIfHalfFull((share, meter) -> heapBytes(share) > 2 * METER_BYTES);
+            evictIfHalfFull((share, meter) -> true);
         }
-        sweepAbove = Math.max(MANY, 2 * meters.size());
+        sweepAbove = Math.max(SWEEP_THRESHOLD, 2 * meters.size());
     }
 
-    private void forgetIfHalfFull(BiPredicate<Share, QuotaMeter> dispensable) {
+    private void evictIfHalfFull(BiPredicate<QuotaKey, QuotaMeter> dispensable) {
         if (usedBytes.get() > maxBytes / 2) {
-            forget(dispensable);
+            evict(dispensable);
         }
     }
 
-    private void forget(BiPredicate<Share, QuotaMeter> dispensable) {
+    private void evict(BiPredicate<QuotaKey, QuotaMeter> dispensable) {
         meters.entrySet().removeIf(entry -> dispensable.test(entry.getKey(), entry.getValue()));
         usedBytes.set(meters.keySet().stream().mapToLong(QuotaMeters::heapBytes).sum());
     }
@@ -205,26 +205,26 @@ public final class QuotaMeters {
         ClientQuotas set = quotas.get();
         List<Throttled> throttled = new ArrayList<>();
         meters.forEach((share, meter) -> {
-            long exceeded = meter.exceededNanos(now);
+            long exceeded = meter.throttleNanos(now);
             if (exceeded > 0) {
                 limit(set, share).ifPresent(limit -> throttled.add(new Throttled(share, limit.rate(), toMs(exceeded))));
             }
         });
-        throttled.sort(Comparator.comparingLong(Throttled::waitMs).reversed());
+        throttled.sort(Comparator.comparingLong(Throttled::throttleTimeMs).reversed());
         return throttled;
     }
 
     /** Returns the usage of all recently active clients. */
-    public List<Use> uses() {
+    public List<Usage> usages() {
         long now = clock.nowNanos();
         ClientQuotas set = quotas.get();
-        List<Use> uses = new ArrayList<>();
+        List<Usage> uses = new ArrayList<>();
         meters.forEach((share, meter) -> limit(set, share)
-                .ifPresent(limit -> uses.add(new Use(limit, meter.used(), toMs(meter.exceededNanos(now))))));
+                .ifPresent(limit -> uses.add(new Usage(limit, meter.used(), toMs(meter.throttleNanos(now))))));
         return uses;
     }
 
-    private static Optional<Limit> limit(ClientQuotas set, Share share) {
+    private static Optional<Limit> limit(ClientQuotas set, QuotaKey share) {
         return share.kind() == QuotaKind.CONNECTIONS
                 ? set.ofAddress(share.client())
                 : set.of(share.kind(), share.user(), share.client());

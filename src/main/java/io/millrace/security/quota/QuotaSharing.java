@@ -1,7 +1,7 @@
 package io.millrace.security.quota;
 
 import io.millrace.common.Clock;
-import io.millrace.security.quota.ClientQuotas.Share;
+import io.millrace.security.quota.ClientQuotas.QuotaKey;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -15,37 +15,37 @@ import java.util.Set;
  * <p>Confined to one context. Invariant: a broker that has not reported for a while has no demand and is not counted.
  */
 public final class QuotaSharing {
-    private static final long SILENT_MS = 4_000;
+    private static final long REPORT_TTL_MS = 4_000;
 
     /** The factor by which a client's usage may grow before the next round. */
     private static final double HEADROOM = 1.25;
 
     /** The fraction of demand retained after an idle round, because many clients are bursty. */
-    private static final double REMEMBERED = 0.7;
+    private static final double DEMAND_RETENTION = 0.7;
 
-    private static final double NOTHING = 0.001;
+    private static final double MIN_DEMAND = 0.001;
 
     /** The maximum number of quotas in a report. Any others are split equally among the brokers. */
-    private static final int MOST = 10_000;
+    private static final int MAX_REPORTED = 10_000;
 
     private final QuotaMeters meters;
     private final Clock clock;
-    private final Map<Integer, Heard> others = new HashMap<>();
-    private Map<Share, Double> own = Map.of();
-    private Map<Share, Double> parts = Map.of();
-    private long turnedMs;
+    private final Map<Integer, PeerReport> peerReports = new HashMap<>();
+    private Map<QuotaKey, Double> localDemands = Map.of();
+    private Map<QuotaKey, Double> fractions = Map.of();
+    private long lastRoundMs;
 
-    private record Heard(Map<Share, Double> demands, long atMs) {}
+    private record PeerReport(Map<QuotaKey, Double> demands, long atMs) {}
 
     public QuotaSharing(QuotaMeters meters, Clock clock) {
         this.meters = meters;
         this.clock = clock;
-        this.turnedMs = clock.monotonicMs();
+        this.lastRoundMs = clock.monotonicMs();
     }
 
     /** Records another broker's demand, as a fraction of each quota. */
-    public void heard(int nodeId, Map<Share, Double> demands) {
-        others.put(nodeId, new Heard(Map.copyOf(demands), clock.monotonicMs()));
+    public void onPeerReport(int nodeId, Map<QuotaKey, Double> demands) {
+        peerReports.put(nodeId, new PeerReport(Map.copyOf(demands), clock.monotonicMs()));
     }
 
     /**
@@ -54,46 +54,47 @@ public final class QuotaSharing {
      * @param otherNodes the other brokers that are not known to be down
      * @return this broker's demand, to be sent to the others
      */
-    public Map<Share, Double> turn(Set<Integer> otherNodes) {
+    public Map<QuotaKey, Double> runRound(Set<Integer> otherNodes) {
         long nowMs = clock.monotonicMs();
-        others.keySet().retainAll(otherNodes);
-        otherNodes.forEach(node -> others.putIfAbsent(node, new Heard(Map.of(), nowMs)));
-        own = demands(Math.max(1, nowMs - turnedMs));
-        turnedMs = nowMs;
-        Heard[] present = others.values().stream()
-                .filter(heard -> nowMs - heard.atMs() <= SILENT_MS)
-                .toArray(Heard[]::new);
+        peerReports.keySet().retainAll(otherNodes);
+        otherNodes.forEach(node -> peerReports.putIfAbsent(node, new PeerReport(Map.of(), nowMs)));
+        localDemands = demands(Math.max(1, nowMs - lastRoundMs));
+        lastRoundMs = nowMs;
+        PeerReport[] present = peerReports.values().stream()
+                .filter(heard -> nowMs - heard.atMs() <= REPORT_TTL_MS)
+                .toArray(PeerReport[]::new);
         double equal = 1.0 / (present.length + 1);
-        Set<Share> shares = new HashSet<>(own.keySet());
-        for (Heard heard : present) {
+        Set<QuotaKey> shares = new HashSet<>(localDemands.keySet());
+        for (PeerReport heard : present) {
             shares.addAll(heard.demands().keySet());
         }
-        Map<Share, Double> next = new HashMap<>();
-        Map<Share, Double> taken = new HashMap<>();
-        for (Share share : shares) {
-            double part = part(share, present);
+        Map<QuotaKey, Double> next = new HashMap<>();
+        Map<QuotaKey, Double> taken = new HashMap<>();
+        for (QuotaKey share : shares) {
+            double part = fraction(share, present);
             next.put(share, part);
-            taken.put(share, Math.min(part, parts.getOrDefault(share, equal)));
+            taken.put(share, Math.min(part, fractions.getOrDefault(share, equal)));
         }
-        parts = next;
-        meters.divide(share -> taken.getOrDefault(share, equal));
-        return own;
+        fractions = next;
+        meters.setFractions(share -> taken.getOrDefault(share, equal));
+        return localDemands;
     }
 
-    private double part(Share share, Heard[] present) {
+    private double fraction(QuotaKey share, PeerReport[] present) {
         double[] demands = new double[present.length + 1];
-        demands[0] = own.getOrDefault(share, 0.0);
+        demands[0] = localDemands.getOrDefault(share, 0.0);
         for (int index = 0; index < present.length; index++) {
             demands[index + 1] = present[index].demands().getOrDefault(share, 0.0);
         }
-        return QuotaAllocator.of(demands, 0);
+        return QuotaAllocator.fraction(demands, 0);
     }
 
-    private Map<Share, Double> demands(long tookMs) {
-        Map<Share, Double> needed = new HashMap<>();
-        meters.takeUsed(tookMs).forEach((share, used) -> {
-            double need = Math.min(1, Math.max(used * HEADROOM, own.getOrDefault(share, 0.0) * REMEMBERED));
-            if (need > NOTHING && needed.size() < MOST) {
+    private Map<QuotaKey, Double> demands(long tookMs) {
+        Map<QuotaKey, Double> needed = new HashMap<>();
+        meters.drainUsage(tookMs).forEach((share, used) -> {
+            double need =
+                    Math.min(1, Math.max(used * HEADROOM, localDemands.getOrDefault(share, 0.0) * DEMAND_RETENTION));
+            if (need > MIN_DEMAND && needed.size() < MAX_REPORTED) {
                 needed.put(share, need);
             }
         });
@@ -101,10 +102,10 @@ public final class QuotaSharing {
     }
 
     /** Stops sharing, so that each broker enforces the whole quota again. */
-    public void end() {
-        others.clear();
-        own = Map.of();
-        parts = Map.of();
-        meters.divide(share -> 1);
+    public void stop() {
+        peerReports.clear();
+        localDemands = Map.of();
+        fractions = Map.of();
+        meters.setFractions(share -> 1);
     }
 }

@@ -18,12 +18,12 @@ final class CertificateChange {
 
     static void check(X509Certificate before, X509Certificate after, TlsSettings settings)
             throws UnusableKeysException {
-        if (!settings.maySubjectChange() && !before.getSubjectX500Principal().equals(after.getSubjectX500Principal())) {
+        if (!settings.allowDnChanges() && !before.getSubjectX500Principal().equals(after.getSubjectX500Principal())) {
             throw new UnusableKeysException(
                     "the certificate subject " + Identity.subject(after) + " differs from the previous subject "
                             + Identity.subject(before) + "; set ssl.allow.dn.changes=true to allow this");
         }
-        if (!settings.mayNamesChange() && !names(after).containsAll(names(before))) {
+        if (!settings.allowSanChanges() && !names(after).containsAll(names(before))) {
             throw new UnusableKeysException(
                     "the certificate lacks some subject alternative names of the previous certificate (" + names(before)
                             + "); set ssl.allow.san.changes=true to allow this");

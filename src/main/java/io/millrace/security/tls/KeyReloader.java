@@ -17,18 +17,18 @@ import org.slf4j.LoggerFactory;
  */
 public final class KeyReloader {
     private static final Logger log = LoggerFactory.getLogger(KeyReloader.class);
-    private static final Duration SOON = Duration.ofDays(30);
+    private static final Duration EXPIRY_WARNING = Duration.ofDays(30);
 
     private final String port;
     private final Clock clock;
-    private Stamp seen;
-    private Stamp refused;
+    private SourceVersion seen;
+    private SourceVersion rejected;
     private LoadedKeys current;
 
     /** The key sources and the state of their files at load time. */
-    private record Stamp(KeySource keys, KeySource trust, FileStamp keyFile, FileStamp trustFile) {
-        static Stamp of(TlsSettings settings) {
-            return new Stamp(
+    private record SourceVersion(KeySource keys, KeySource trust, FileStamp keyFile, FileStamp trustFile) {
+        static SourceVersion of(TlsSettings settings) {
+            return new SourceVersion(
                     settings.keys(),
                     settings.trust(),
                     FileStamp.of(settings.keys().location()),
@@ -44,10 +44,10 @@ public final class KeyReloader {
     public KeyReloader(String port, TlsSettings settings, Clock clock) throws UnusableKeysException {
         this.port = port;
         this.clock = clock;
-        this.seen = Stamp.of(settings);
-        this.refused = seen;
+        this.seen = SourceVersion.of(settings);
+        this.rejected = seen;
         this.current = LoadedKeys.read(settings);
-        warnOfEnd();
+        warnIfExpiring();
     }
 
     public LoadedKeys current() {
@@ -55,8 +55,8 @@ public final class KeyReloader {
     }
 
     /** Checks for new keys. Returns empty if there are no usable new keys. */
-    public Optional<LoadedKeys> look(TlsSettings now) {
-        Stamp stamp = Stamp.of(now);
+    public Optional<LoadedKeys> maybeReload(TlsSettings now) {
+        SourceVersion stamp = SourceVersion.of(now);
         if (stamp.equals(seen)) {
             return Optional.empty();
         }
@@ -72,21 +72,21 @@ public final class KeyReloader {
             }
             current = read;
             log.info("{}: reloaded the certificate or the trusted CAs for new connections", port);
-            warnOfEnd();
+            warnIfExpiring();
             return Optional.of(read);
         } catch (UnusableKeysException unusable) {
-            if (!stamp.equals(refused)) {
+            if (!stamp.equals(rejected)) {
                 log.error(
                         "{}: failed to reload the changed TLS keys, keeping the previous ones: {}",
                         port,
                         unusable.getMessage());
             }
-            refused = stamp;
+            rejected = stamp;
             return Optional.empty();
         }
     }
 
-    private void warnOfEnd() {
+    private void warnIfExpiring() {
         for (Identity identity : current.identities()) {
             Instant end = identity.certificate().getNotAfter().toInstant();
             Duration left = Duration.between(Instant.ofEpochMilli(clock.nowMs()), end);
@@ -96,7 +96,7 @@ public final class KeyReloader {
                         port,
                         Identity.subject(identity.certificate()),
                         end);
-            } else if (left.compareTo(SOON) < 0) {
+            } else if (left.compareTo(EXPIRY_WARNING) < 0) {
                 log.warn(
                         "{}: the certificate of {} expires on {}, in {} days",
                         port,

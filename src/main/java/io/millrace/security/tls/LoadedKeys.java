@@ -13,18 +13,18 @@ import javax.net.ssl.TrustManager;
 /**
  * The loaded key material of a listener. Immutable.
  *
- * @param authorities the CAs trusted for client certificates; empty for the JDK default
+ * @param trustedCertificates the CAs trusted for client certificates; empty for the JDK default
  */
-public record LoadedKeys(List<Identity> identities, List<X509Certificate> authorities) {
+public record LoadedKeys(List<Identity> identities, List<X509Certificate> trustedCertificates) {
     public LoadedKeys {
         identities = List.copyOf(identities);
-        authorities = List.copyOf(authorities);
+        trustedCertificates = List.copyOf(trustedCertificates);
     }
 
     static LoadedKeys read(TlsSettings settings) throws UnusableKeysException {
         return new LoadedKeys(
                 settings.keys().identities(),
-                settings.trust().isEmpty() ? List.of() : settings.trust().authorities());
+                settings.trust().isEmpty() ? List.of() : settings.trust().trustedCertificates());
     }
 
     public KeyManagerFactory keyManagers() throws UnusableKeysException {
@@ -37,6 +37,6 @@ public record LoadedKeys(List<Identity> identities, List<X509Certificate> author
      * @param forEngine converts a rejection to the exception from which the TLS engine reports the reason to the client
      */
     public TrustManager trustManager(UnaryOperator<CertificateException> forEngine) throws UnusableKeysException {
-        return LoggingTrustCheck.of(KeyStores.trustManagers(authorities), forEngine);
+        return LoggingTrustCheck.of(KeyStores.trustManagers(trustedCertificates), forEngine);
     }
 }

@@ -23,12 +23,12 @@ import org.slf4j.LoggerFactory;
 final class LoggingTrustCheck extends X509ExtendedTrustManager {
     private static final Logger log = LoggerFactory.getLogger(LoggingTrustCheck.class);
 
-    private final X509ExtendedTrustManager jdk;
+    private final X509ExtendedTrustManager delegate;
 
     private final UnaryOperator<CertificateException> forEngine;
 
-    private LoggingTrustCheck(X509ExtendedTrustManager jdk, UnaryOperator<CertificateException> forEngine) {
-        this.jdk = jdk;
+    private LoggingTrustCheck(X509ExtendedTrustManager delegate, UnaryOperator<CertificateException> forEngine) {
+        this.delegate = delegate;
         this.forEngine = forEngine;
     }
 
@@ -43,9 +43,9 @@ final class LoggingTrustCheck extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
         try {
-            jdk.checkClientTrusted(chain, type, engine);
+            delegate.checkClientTrusted(chain, type, engine);
         } catch (CertificateException refused) {
-            CertificateException plain = plain(refused, chain[0]);
+            CertificateException plain = simplify(refused, chain[0]);
             log.warn(
                     "{}:{}: rejected the client certificate of {}: {}",
                     engine.getPeerHost(),
@@ -56,7 +56,7 @@ final class LoggingTrustCheck extends X509ExtendedTrustManager {
         }
     }
 
-    private static CertificateException plain(CertificateException refused, X509Certificate certificate) {
+    private static CertificateException simplify(CertificateException refused, X509Certificate certificate) {
         if (cause(refused, CertificateExpiredException.class).isPresent()) {
             return new CertificateExpiredException(
                     "it expired on " + certificate.getNotAfter().toInstant());
@@ -84,31 +84,31 @@ final class LoggingTrustCheck extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        jdk.checkClientTrusted(chain, type, socket);
+        delegate.checkClientTrusted(chain, type, socket);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        jdk.checkClientTrusted(chain, type);
+        delegate.checkClientTrusted(chain, type);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        jdk.checkServerTrusted(chain, type, engine);
+        delegate.checkServerTrusted(chain, type, engine);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        jdk.checkServerTrusted(chain, type, socket);
+        delegate.checkServerTrusted(chain, type, socket);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        jdk.checkServerTrusted(chain, type);
+        delegate.checkServerTrusted(chain, type);
     }
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return jdk.getAcceptedIssuers();
+        return delegate.getAcceptedIssuers();
     }
 }

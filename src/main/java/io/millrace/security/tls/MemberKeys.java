@@ -24,19 +24,19 @@ import javax.net.ssl.X509TrustManager;
  * The key material for mutual TLS between brokers. Any holder of a certificate from one of the CAs is a cluster member.
  * Immutable.
  *
- * @param own this process's key and certificate
- * @param authorities the trusted CAs; there can be several, to allow a rolling CA rotation
+ * @param identity this process's key and certificate
+ * @param trustedCertificates the trusted CAs; there can be several, to allow a rolling CA rotation
  */
-public record MemberKeys(Identity own, List<X509Certificate> authorities) {
+public record MemberKeys(Identity identity, List<X509Certificate> trustedCertificates) {
     private static final String KEY = "cluster.ca";
     /** The auth type with which TLS 1.3 validates certificates. */
     private static final String ANY_CIPHER = "UNKNOWN";
 
     /** How long before a CA expires a warning is due. */
-    private static final Duration SOON = Duration.ofDays(60);
+    private static final Duration EXPIRY_WARNING = Duration.ofDays(60);
 
     public MemberKeys {
-        authorities = List.copyOf(authorities);
+        trustedCertificates = List.copyOf(trustedCertificates);
     }
 
     /** Reads the CA file and issues this broker's certificate, which is valid for as long as the CA. */
@@ -54,7 +54,7 @@ public record MemberKeys(Identity own, List<X509Certificate> authorities) {
                     + first.certificate().getNotAfter().toInstant() + ". Create a new one with 'millrace cluster ca'.");
         }
         Identity own = new CertificateAuthority(first).issue("node-" + nodeId, List.of(), now, left);
-        return new MemberKeys(own, source.authorities());
+        return new MemberKeys(own, source.trustedCertificates());
     }
 
     /** Loads externally issued broker certificates from the {@code cluster.tls.*} configs. */
@@ -79,14 +79,14 @@ public record MemberKeys(Identity own, List<X509Certificate> authorities) {
             throw new UnusableKeysException("Brokers cannot authenticate each other with only " + keys
                     + ". Set cluster.tls.truststore.location to the CAs that sign the broker certificates.");
         }
-        MemberKeys read = new MemberKeys(keys.identities().get(0), trust.authorities());
-        read.checkOwn(keys, trust);
+        MemberKeys read = new MemberKeys(keys.identities().get(0), trust.trustedCertificates());
+        read.validateIdentity(keys, trust);
         return read;
     }
 
     /** Fails early, with the reason, on a certificate that other brokers would reject. */
-    private void checkOwn(KeySource keys, KeySource trust) throws UnusableKeysException {
-        X509Certificate[] chain = own.chain().toArray(X509Certificate[]::new);
+    private void validateIdentity(KeySource keys, KeySource trust) throws UnusableKeysException {
+        X509Certificate[] chain = identity.chain().toArray(X509Certificate[]::new);
         try {
             for (TrustManager manager : trustManagers().getTrustManagers()) {
                 ((X509TrustManager) manager).checkServerTrusted(chain, ANY_CIPHER);
@@ -102,18 +102,18 @@ public record MemberKeys(Identity own, List<X509Certificate> authorities) {
     }
 
     /** Returns whether the CA may expire before the next restart. */
-    public boolean endsSoon(Instant now) {
-        return Duration.between(now, own.certificate().getNotAfter().toInstant())
-                        .compareTo(SOON)
+    public boolean expiresSoon(Instant now) {
+        return Duration.between(now, identity.certificate().getNotAfter().toInstant())
+                        .compareTo(EXPIRY_WARNING)
                 < 0;
     }
 
     public KeyManagerFactory keyManagers() throws UnusableKeysException {
-        return KeyStores.keyManagers(List.of(own));
+        return KeyStores.keyManagers(List.of(identity));
     }
 
     public TrustManagerFactory trustManagers() throws UnusableKeysException {
-        return KeyStores.trustManagers(authorities);
+        return KeyStores.trustManagers(trustedCertificates);
     }
 
     /** Returns a context for the JDK's TLS implementation. */

@@ -17,12 +17,12 @@ import java.util.Locale;
 public record TlsSettings(
         KeySource keys,
         KeySource trust,
-        ClientAuthMode clients,
-        PrincipalMapping names,
+        ClientAuthMode clientAuth,
+        PrincipalMapping principalMapping,
         List<String> protocols,
         List<String> cipherSuites,
-        boolean maySubjectChange,
-        boolean mayNamesChange) {
+        boolean allowDnChanges,
+        boolean allowSanChanges) {
     public TlsSettings {
         protocols = List.copyOf(protocols);
         cipherSuites = List.copyOf(cipherSuites);
@@ -37,7 +37,7 @@ public record TlsSettings(
      */
     public static TlsSettings of(PortConfig port, boolean hasLogin) {
         String clients = hasLogin
-                ? port.ownText("ssl.client.auth").orElse("none")
+                ? port.explicitValue("ssl.client.auth").orElse("none")
                 : port.text("ssl.client.auth").orElse("none");
         return new TlsSettings(
                 keys(port),

@@ -4,10 +4,10 @@ import io.millrace.common.Clock;
 import io.millrace.common.Secret;
 import io.millrace.security.login.LoginExchange;
 import io.millrace.security.login.LoginStep;
-import io.millrace.security.login.LoginStep.Done;
-import io.millrace.security.login.LoginStep.Later;
-import io.millrace.security.login.LoginStep.Objection;
-import io.millrace.security.login.LoginStep.Refused;
+import io.millrace.security.login.LoginStep.Deferred;
+import io.millrace.security.login.LoginStep.ErrorChallenge;
+import io.millrace.security.login.LoginStep.Failure;
+import io.millrace.security.login.LoginStep.Success;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -25,7 +25,7 @@ public final class BearerExchange implements LoginExchange {
     private static final Pattern TOKEN = Pattern.compile("auth=(?i:bearer) +([-_.A-Za-z0-9]+)");
     private static final String INVALID_TOKEN = "{\"status\":\"invalid_token\"}";
 
-    private final TokenValidator check;
+    private final TokenValidator validator;
     private final Supplier<KeySet> keys;
     private final Clock clock;
 
@@ -34,8 +34,8 @@ public final class BearerExchange implements LoginExchange {
      *
      * @param keys supplies the identity provider's current keys; called on every use
      */
-    public BearerExchange(TokenValidator check, Supplier<KeySet> keys, Clock clock) {
-        this.check = check;
+    public BearerExchange(TokenValidator validator, Supplier<KeySet> keys, Clock clock) {
+        this.validator = validator;
         this.keys = keys;
         this.clock = clock;
     }
@@ -46,7 +46,7 @@ public final class BearerExchange implements LoginExchange {
     }
 
     @Override
-    public LoginStep answer(String message) {
+    public LoginStep evaluateResponse(String message) {
         List<String> parts = List.of(message.split(SEPARATOR, -1));
         String header = parts.get(0);
         Optional<Secret> token = parts.stream()
@@ -57,29 +57,29 @@ public final class BearerExchange implements LoginExchange {
         if (token.isEmpty()
                 || !(header.equals("n,,") || (header.startsWith("n,a=") && header.endsWith(",")))
                 || !message.endsWith(SEPARATOR + SEPARATOR)) {
-            return new Refused("", "invalid SASL/OAUTHBEARER message");
+            return new Failure("", "invalid SASL/OAUTHBEARER message");
         }
-        TokenValidationResult verdict = check.of(token.get(), keys.get());
+        TokenValidationResult verdict = validator.validate(token.get(), keys.get());
         if (verdict instanceof TokenValidationResult.UnknownKey unknown) {
-            return new Later(objection(unknown.otherwise()));
+            return new Deferred(errorChallenge(unknown.fallback()));
         }
-        if (verdict instanceof TokenValidationResult.Refused refused) {
-            return objection(refused);
+        if (verdict instanceof TokenValidationResult.Rejected refused) {
+            return errorChallenge(refused);
         }
         TokenOwner owner = ((TokenValidationResult.Accepted) verdict).owner();
         if (!header.equals("n,,")
-                && !plain(header.substring(4, header.length() - 1)).equals(owner.name())) {
-            return new Refused(owner.name(), "the authorization ID differs from the token's principal");
+                && !unescape(header.substring(4, header.length() - 1)).equals(owner.name())) {
+            return new Failure(owner.name(), "the authorization ID differs from the token's principal");
         }
-        return new Done(owner.name(), owner.groups(), Math.max(1, owner.endMs() - clock.nowMs()), "");
+        return new Success(owner.name(), owner.groups(), Math.max(1, owner.expiryMs() - clock.nowMs()), "");
     }
 
     /** Unescapes a name: messages encode equals signs and commas as {@code =3D} and {@code =2C}. */
-    private static String plain(String name) {
+    private static String unescape(String name) {
         return name.replace("=2C", ",").replace("=3D", "=");
     }
 
-    private static Objection objection(TokenValidationResult.Refused refused) {
-        return new Objection(INVALID_TOKEN, new Refused(refused.user(), refused.reason()));
+    private static ErrorChallenge errorChallenge(TokenValidationResult.Rejected refused) {
+        return new ErrorChallenge(INVALID_TOKEN, new Failure(refused.user(), refused.reason()));
     }
 }

@@ -16,18 +16,18 @@ final class Claims {
     private Claims() {}
 
     /** Returns a string claim, or empty if it is missing, blank or of another type. */
-    static Optional<String> text(JwtClaims claims, String name) {
+    static Optional<String> stringClaim(JwtClaims claims, String name) {
         return claims.getClaimValue(name) instanceof String text && !text.isBlank()
                 ? Optional.of(text.trim())
                 : Optional.empty();
     }
 
     /** Returns the values of a claim that is a string or a list of strings. Other types are ignored. */
-    static Set<String> texts(JwtClaims claims, String path) {
-        return texts(find(claims.getClaimsMap(), path));
+    static Set<String> stringValues(JwtClaims claims, String path) {
+        return stringValues(find(claims.getClaimsMap(), path));
     }
 
-    private static Set<String> texts(@Nullable Object value) {
+    private static Set<String> stringValues(@Nullable Object value) {
         Collection<?> values = value instanceof Collection<?> list ? list : Arrays.asList(value);
         return values.stream()
                 .filter(String.class::isInstance)
@@ -51,7 +51,7 @@ final class Claims {
     }
 
     /** Returns whether the scopes meet Kafka's requirements: no blanks and no duplicates. */
-    static boolean areScopes(@Nullable Object claim) {
+    static boolean isValidScopeClaim(@Nullable Object claim) {
         Collection<?> scopes =
                 claim instanceof Collection<?> list ? list : claim instanceof String ? List.of(claim) : List.of();
         Set<String> seen = new HashSet<>();

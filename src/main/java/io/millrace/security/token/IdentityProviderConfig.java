@@ -11,11 +11,11 @@ import java.util.Optional;
 /**
  * The config of an identity provider that one or more listeners trust. Immutable.
  *
- * @param keys the JWKS URL: https, http on the local host, or a file
+ * @param jwksUri the JWKS URL: https, http on the local host, or a file
  * @param trust the trust store for the provider's TLS certificate; empty for the JDK default
  */
 public record IdentityProviderConfig(
-        URI keys, TokenRequirements rules, KeySource trust, long refreshMs, long retryMs, long maxRetryMs) {
+        URI jwksUri, TokenRequirements requirements, KeySource trust, long refreshMs, long retryMs, long maxRetryMs) {
     private static final String KEYS = "sasl.oauthbearer.jwks.endpoint.url";
     /** A file is cheap to read, and removing a key from it should take effect promptly. */
     private static final long FILE_REFRESH_MS = 10_000;
@@ -30,7 +30,7 @@ public record IdentityProviderConfig(
     public static Optional<IdentityProviderConfig> of(PortConfig port) {
         Optional<String> address = port.text(KEYS).map(String::trim).filter(text -> !text.isEmpty());
         return address.map(text -> new IdentityProviderConfig(
-                address(port.nameOf(KEYS), text),
+                parseUrl(port.nameOf(KEYS), text),
                 TokenRequirements.of(port),
                 trust(port),
                 port.number(PREFIX + "refresh.ms"),
@@ -43,7 +43,7 @@ public record IdentityProviderConfig(
      *
      * @param key the config key, for the error message
      */
-    public static URI address(String key, String text) {
+    public static URI parseUrl(String key, String text) {
         if (text.startsWith("/")) {
             return Path.of(text).toUri();
         }
@@ -83,6 +83,6 @@ public record IdentityProviderConfig(
 
     /** Returns whether the keys are in a local file. */
     public boolean isFile() {
-        return "file".equalsIgnoreCase(keys.getScheme());
+        return "file".equalsIgnoreCase(jwksUri.getScheme());
     }
 }

@@ -21,9 +21,9 @@ public final class JwksRefreshSchedule {
     private long dueNanos;
     private int failures;
     /** Whether a refresh has been requested but has not started. */
-    private boolean wanted;
+    private boolean refreshRequested;
     /** The earliest time at which an unknown key may trigger another refresh. */
-    private long freeNanos;
+    private long nextAllowedNanos;
 
     /** Creates a schedule whose first refresh is due immediately. */
     public JwksRefreshSchedule(long refreshMs, long retryMs, long maxRetryMs, long nowNanos) {
@@ -31,7 +31,7 @@ public final class JwksRefreshSchedule {
         this.retryNanos = TimeUnit.MILLISECONDS.toNanos(retryMs);
         this.maxRetryNanos = TimeUnit.MILLISECONDS.toNanos(maxRetryMs);
         this.dueNanos = nowNanos;
-        this.freeNanos = nowNanos;
+        this.nextAllowedNanos = nowNanos;
     }
 
     /** Returns the milliseconds until the next refresh, or 0 if it is due. */
@@ -41,28 +41,28 @@ public final class JwksRefreshSchedule {
     }
 
     /** Requests a refresh because a token has an unknown key. */
-    public void want(long nowNanos) {
-        long earliest = Math.max(0, freeNanos - nowNanos);
+    public void requestRefresh(long nowNanos) {
+        long earliest = Math.max(0, nextAllowedNanos - nowNanos);
         if (earliest < dueNanos - nowNanos) {
             dueNanos = nowNanos + earliest;
-            wanted = true;
+            refreshRequested = true;
         }
     }
 
     /** Records the start of a refresh. */
-    public void began(long nowNanos) {
-        if (wanted) {
-            freeNanos = nowNanos + UNKNOWN_GAP_NANOS;
-            wanted = false;
+    public void onStart(long nowNanos) {
+        if (refreshRequested) {
+            nextAllowedNanos = nowNanos + UNKNOWN_GAP_NANOS;
+            refreshRequested = false;
         }
     }
 
-    public void succeeded(long nowNanos) {
+    public void onSuccess(long nowNanos) {
         failures = 0;
         dueNanos = nowNanos + refreshNanos;
     }
 
-    public void failed(long nowNanos) {
+    public void onFailure(long nowNanos) {
         long doubled = retryNanos << Math.min(failures, MAX_DOUBLINGS);
         boolean overflown = doubled >> Math.min(failures, MAX_DOUBLINGS) != retryNanos;
         dueNanos = nowNanos + (overflown ? maxRetryNanos : Math.min(doubled, maxRetryNanos));

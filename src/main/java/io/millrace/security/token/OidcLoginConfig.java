@@ -44,7 +44,7 @@ public record OidcLoginConfig(
         }
         Optional<URI> authorization = address(port, "authorization.url");
         Optional<URI> token = address(port, "token.url");
-        Optional<String> name = issuer.get().rules().issuer();
+        Optional<String> name = issuer.get().requirements().issuer();
         if (name.isEmpty() && (authorization.isEmpty() || token.isEmpty())) {
             throw new IllegalArgumentException(
                     "The identity provider's login endpoints are unknown. Set sasl.oauthbearer.expected.issuer,"
@@ -63,7 +63,7 @@ public record OidcLoginConfig(
     }
 
     private static URI discovery(String issuer) {
-        return IdentityProviderConfig.address(
+        return IdentityProviderConfig.parseUrl(
                 "sasl.oauthbearer.expected.issuer",
                 issuer.replaceFirst("/+$", "") + "/.well-known/openid-configuration");
     }
@@ -73,6 +73,6 @@ public record OidcLoginConfig(
     }
 
     private static Optional<URI> address(PortConfig port, String key) {
-        return text(port, key).map(text -> IdentityProviderConfig.address(PREFIX + key, text));
+        return text(port, key).map(text -> IdentityProviderConfig.parseUrl(PREFIX + key, text));
     }
 }

@@ -43,7 +43,7 @@ public record TokenRequirements(
      *
      * @param clientId the required audience
      */
-    public TokenRequirements ofLogin(String clientId, String once) {
+    public TokenRequirements forIdToken(String clientId, String once) {
         return new TokenRequirements(
                 List.of(clientId), issuer, clockSkewSeconds, nameClaim, scopeClaim, groupsClaim, Optional.of(once));
     }

@@ -11,11 +11,11 @@ public sealed interface TokenValidationResult {
      * @param user the user named in the token; empty if the name is unverified
      * @param reason for the broker log only; never sent to the client
      */
-    record Refused(String user, String reason) implements TokenValidationResult {
+    record Rejected(String user, String reason) implements TokenValidationResult {
         private static final int MAX_LENGTH = 500;
 
         /** Both fields quote untrusted input of arbitrary length. */
-        public Refused {
+        public Rejected {
             user = shortened(user);
             reason = shortened(reason);
         }
@@ -28,7 +28,7 @@ public sealed interface TokenValidationResult {
     /**
      * The signing key is not in the provider's key set. It may be a new key.
      *
-     * @param otherwise the result if the provider has no such key
+     * @param fallback the result if the provider has no such key
      */
-    record UnknownKey(Refused otherwise) implements TokenValidationResult {}
+    record UnknownKey(Rejected fallback) implements TokenValidationResult {}
 }

@@ -3,7 +3,7 @@ package io.millrace.security.token;
 import io.millrace.common.Clock;
 import io.millrace.common.Secret;
 import io.millrace.security.token.TokenValidationResult.Accepted;
-import io.millrace.security.token.TokenValidationResult.Refused;
+import io.millrace.security.token.TokenValidationResult.Rejected;
 import io.millrace.security.token.TokenValidationResult.UnknownKey;
 import java.util.List;
 import java.util.Optional;
@@ -40,59 +40,60 @@ public final class TokenValidator {
     private static final AlgorithmConstraints PUBLIC_KEYS =
             new AlgorithmConstraints(ConstraintType.PERMIT, ALGORITHMS.toArray(String[]::new));
 
-    private static final Refused FORGED = stranger("the token signature does not match the identity provider's key");
+    private static final Rejected FORGED =
+            rejectUnidentified("the token signature does not match the identity provider's key");
     /**
      * Some providers use a far-future expiry for "never". Clients hold the remaining lifetime in nanoseconds, which
      * overflow after 292 years.
      */
     private static final long CENTURY_SECONDS = 100L * 365 * 24 * 3600;
 
-    private final TokenRequirements rules;
+    private final TokenRequirements requirements;
     private final Clock clock;
 
-    public TokenValidator(TokenRequirements rules, Clock clock) {
-        this.rules = rules;
+    public TokenValidator(TokenRequirements requirements, Clock clock) {
+        this.requirements = requirements;
         this.clock = clock;
     }
 
     /** Validates a token against the provider's keys. */
-    public TokenValidationResult of(Secret token, KeySet keys) {
+    public TokenValidationResult validate(Secret token, KeySet keys) {
         if (token.reveal().length() > MAX_CHARS) {
-            return stranger("the token is larger than 16 KB");
+            return rejectUnidentified("the token is larger than 16 KB");
         }
         JsonWebSignature signed = new JsonWebSignature();
         try {
             signed.setCompactSerialization(token.reveal());
         } catch (JoseException noToken) {
-            return stranger("the token is not a signed JWT");
+            return rejectUnidentified("the token is not a signed JWT");
         }
         String algorithm = String.valueOf(signed.getAlgorithmHeaderValue());
         if (!ALGORITHMS.contains(algorithm)) {
-            return stranger("the token is signed with the unsupported algorithm " + algorithm);
+            return rejectUnidentified("the token is signed with the unsupported algorithm " + algorithm);
         }
         List<JsonWebKey> candidates = keys.of(signed);
         if (candidates.isEmpty()) {
             return new UnknownKey(
-                    stranger("the JWKS has no key " + signed.getKeyIdHeaderValue() + " for " + algorithm));
+                    rejectUnidentified("the JWKS has no key " + signed.getKeyIdHeaderValue() + " for " + algorithm));
         }
         try {
             return owner(consumer(candidates).processToClaims(token.reveal()));
         } catch (InvalidJwtException invalid) {
-            Refused refused = refused(invalid);
+            Rejected refused = toRejection(invalid);
             // Some providers reuse the previous key ID for a new key, or set no key ID.
             return refused.equals(FORGED) ? new UnknownKey(refused) : refused;
         } catch (MalformedClaimException malformed) {
-            return stranger("the token's claims are malformed");
+            return rejectUnidentified("the token's claims are malformed");
         }
     }
 
     /** Returns whether a previously accepted token is still unexpired. */
-    public boolean counts(TokenOwner owner) {
-        return clock.nowMs() < owner.endMs();
+    public boolean isUnexpired(TokenOwner owner) {
+        return clock.nowMs() < owner.expiryMs();
     }
 
-    private static Refused stranger(String reason) {
-        return new Refused("", reason);
+    private static Rejected rejectUnidentified(String reason) {
+        return new Rejected("", reason);
     }
 
     private JwtConsumer consumer(List<JsonWebKey> candidates) {
@@ -102,39 +103,43 @@ public final class TokenValidator {
                 .setVerificationKeyResolver(resolver)
                 .setJwsAlgorithmConstraints(PUBLIC_KEYS)
                 .setEvaluationTime(NumericDate.fromMilliseconds(clock.nowMs()))
-                .setAllowedClockSkewInSeconds(rules.clockSkewSeconds())
+                .setAllowedClockSkewInSeconds(requirements.clockSkewSeconds())
                 .setRequireExpirationTime()
                 .setRequireIssuedAt();
-        rules.issuer().ifPresent(consumer::setExpectedIssuer);
-        return (rules.audiences().isEmpty()
+        requirements.issuer().ifPresent(consumer::setExpectedIssuer);
+        return (requirements.audiences().isEmpty()
                         ? consumer.setSkipDefaultAudienceValidation()
-                        : consumer.setExpectedAudience(rules.audiences().toArray(String[]::new)))
+                        : consumer.setExpectedAudience(requirements.audiences().toArray(String[]::new)))
                 .build();
     }
 
     private TokenValidationResult owner(JwtClaims claims) throws MalformedClaimException {
-        Optional<String> name = Claims.text(claims, rules.nameClaim());
+        Optional<String> name = Claims.stringClaim(claims, requirements.nameClaim());
         if (name.isEmpty()) {
-            return stranger("the token has no user name in claim " + rules.nameClaim() + source(claims));
+            return rejectUnidentified(
+                    "the token has no user name in claim " + requirements.nameClaim() + source(claims));
         }
-        if (rules.nonce().isPresent() && !rules.nonce().equals(Claims.text(claims, "nonce"))) {
-            return new Refused(
+        if (requirements.nonce().isPresent() && !requirements.nonce().equals(Claims.stringClaim(claims, "nonce"))) {
+            return new Rejected(
                     name.get(), "the token's nonce claim does not match this login attempt" + source(claims));
         }
         if (claims.getIssuedAt().getValue() < 0) {
-            return new Refused(name.get(), "the token was issued before 1970" + source(claims));
+            return new Rejected(name.get(), "the token was issued before 1970" + source(claims));
         }
-        if (!Claims.areScopes(claims.getClaimValue(rules.scopeClaim()))) {
-            return new Refused(name.get(), "the token's scopes are not a list of distinct names" + source(claims));
+        if (!Claims.isValidScopeClaim(claims.getClaimValue(requirements.scopeClaim()))) {
+            return new Rejected(name.get(), "the token's scopes are not a list of distinct names" + source(claims));
         }
         long lastSecond = clock.nowMs() / 1000 + CENTURY_SECONDS;
-        long endSeconds = Math.min(claims.getExpirationTime().getValue(), lastSecond) + rules.clockSkewSeconds();
+        long endSeconds = Math.min(claims.getExpirationTime().getValue(), lastSecond) + requirements.clockSkewSeconds();
         return new Accepted(new TokenOwner(
-                name.get(), Claims.texts(claims, rules.groupsClaim()), trace(claims), endSeconds * 1000));
+                name.get(),
+                Claims.stringValues(claims, requirements.groupsClaim()),
+                tokenRef(claims),
+                endSeconds * 1000));
     }
 
     /** Returns the token's issuer and ID, if present: enough to find it in the provider's log, but not to use it. */
-    private static String trace(JwtClaims claims) {
+    private static String tokenRef(JwtClaims claims) {
         return Stream.of("iss", "jti")
                 .filter(claims::hasClaim)
                 .map(name -> name + " " + claims.getClaimValue(name))
@@ -142,11 +147,11 @@ public final class TokenValidator {
     }
 
     private static String source(JwtClaims claims) {
-        return " (" + trace(claims) + ")";
+        return " (" + tokenRef(claims) + ")";
     }
 
     /** Uses our own messages, because the library's may quote all the claims of the token. */
-    private Refused refused(InvalidJwtException invalid) {
+    private Rejected toRejection(InvalidJwtException invalid) {
         JwtClaims claims = invalid.getJwtContext().getJwtClaims();
         if (claims == null || invalid.hasErrorCode(ErrorCodes.SIGNATURE_INVALID)) {
             return FORGED;
@@ -163,11 +168,11 @@ public final class TokenValidator {
                         + clock.nowMs() / 1000;
             case ErrorCodes.AUDIENCE_MISSING, ErrorCodes.AUDIENCE_INVALID ->
                 "the token's audience is " + claims.getClaimValue("aud") + ", expected "
-                        + String.join(" or ", rules.audiences());
+                        + String.join(" or ", requirements.audiences());
             case ErrorCodes.ISSUER_MISSING, ErrorCodes.ISSUER_INVALID ->
-                "the token was not issued by " + rules.issuer().orElse("");
+                "the token was not issued by " + requirements.issuer().orElse("");
             default -> "the token's claims are malformed";
         };
-        return new Refused(Claims.text(claims, rules.nameClaim()).orElse(""), reason + source(claims));
+        return new Rejected(Claims.stringClaim(claims, requirements.nameClaim()).orElse(""), reason + source(claims));
     }
 }

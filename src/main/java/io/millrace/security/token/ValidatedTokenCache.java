@@ -19,10 +19,10 @@ public final class ValidatedTokenCache {
     private static final int MAX_TOKENS = 10_000;
 
     private final Clock clock;
-    private final Map<String, Known> tokens = new ConcurrentHashMap<>();
+    private final Map<String, CacheEntry> tokens = new ConcurrentHashMap<>();
 
     /** A token's owner and the key set that validated the token. */
-    private record Known(TokenOwner owner, KeySet keys) {}
+    private record CacheEntry(TokenOwner owner, KeySet keys) {}
 
     public ValidatedTokenCache(Clock clock) {
         this.clock = clock;
@@ -30,10 +30,10 @@ public final class ValidatedTokenCache {
 
     /** Returns the token's owner, or empty if the token is not cached as valid for this key set. */
     public Optional<TokenOwner> owner(Secret token, KeySet keys) {
-        Known known = tokens.get(hash(token));
+        CacheEntry known = tokens.get(hash(token));
         return known != null
                         && known.keys().equals(keys)
-                        && clock.nowMs() < known.owner().endMs()
+                        && clock.nowMs() < known.owner().expiryMs()
                 ? Optional.of(known.owner())
                 : Optional.empty();
     }
@@ -42,7 +42,7 @@ public final class ValidatedTokenCache {
         if (tokens.size() >= MAX_TOKENS) {
             tokens.clear();
         }
-        tokens.put(hash(token), new Known(owner, keys));
+        tokens.put(hash(token), new CacheEntry(owner, keys));
     }
 
     private static String hash(Secret token) {

@@ -31,31 +31,31 @@ public final class ClusterAddressSelector {
      * How long to wait for a host name to resolve. A container's name often resolves only a few seconds after it
      * starts.
      */
-    private static final long NAME_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long RESOLVE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final Clock clock;
-    private final Function<SeedAddress, List<InetAddress>> machines;
+    private final Function<SeedAddress, List<InetAddress>> resolver;
 
     public ClusterAddressSelector(Clock clock) {
-        this(clock, SeedAddress::machines);
+        this(clock, SeedAddress::resolve);
     }
 
-    /** @param machines resolves a host name; returns an empty list while the name is unknown */
-    public ClusterAddressSelector(Clock clock, Function<SeedAddress, List<InetAddress>> machines) {
+    /** @param resolver resolves a host name; returns an empty list while the name is unknown */
+    public ClusterAddressSelector(Clock clock, Function<SeedAddress, List<InetAddress>> resolver) {
         this.clock = clock;
-        this.machines = machines;
+        this.resolver = resolver;
     }
 
     /**
      * The result of checking one candidate address.
      *
      * @param own the candidate as this broker's address; empty if it cannot be used
-     * @param why the reason why it cannot be used
+     * @param reason the reason why it cannot be used
      * @param open whether the result may change as more names resolve
      */
-    private record Look(SeedAddress seed, Optional<ClusterAddress> own, String why, boolean open) {}
+    private record Candidate(SeedAddress seed, Optional<ClusterAddress> own, String reason, boolean open) {}
 
     /**
      * Finds the address at which other brokers reach this one.
@@ -69,30 +69,30 @@ public final class ClusterAddressSelector {
         }
         List<SeedAddress> candidates = cluster.listen().isPresent()
                 ? parsed(List.of(cluster.listen().get()))
-                : fromPlace(parsed(cluster.nodes()), config.nodeId());
+                : rotateByNodeId(parsed(cluster.nodes()), config.nodeId());
         List<SeedAddress> seeds = cluster.nodes().stream()
                 .flatMap(address -> SeedAddress.parse(address).stream())
                 .toList();
-        long deadlineNanos = clock.nowNanos() + NAME_PATIENCE_NANOS;
+        long deadlineNanos = clock.nowNanos() + RESOLVE_TIMEOUT_NANOS;
         boolean told = false;
         while (true) {
             boolean patient = clock.nowNanos() < deadlineNanos;
-            List<Look> looks = new ArrayList<>();
+            List<Candidate> looks = new ArrayList<>();
             for (SeedAddress candidate : candidates) {
-                looks.add(look(candidate, seeds, patient));
+                looks.add(check(candidate, seeds, patient));
             }
             Optional<ClusterAddress> own =
                     looks.stream().flatMap(look -> look.own().stream()).findFirst();
             if (own.isPresent()) {
                 return own.get();
             }
-            if (!patient || looks.stream().noneMatch(Look::open)) {
-                throw none(cluster, looks);
+            if (!patient || looks.stream().noneMatch(Candidate::open)) {
+                throw noAddressError(cluster, looks);
             }
             if (!told) {
                 log.warn(
                         "Waiting for more broker host names to resolve in order to determine this broker's address: {}",
-                        why(looks));
+                        describeFailures(looks));
                 told = true;
             }
             LockSupport.parkNanos(POLL_NANOS);
@@ -109,35 +109,35 @@ public final class ClusterAddressSelector {
         return parsed;
     }
 
-    private static List<SeedAddress> fromPlace(List<SeedAddress> seeds, int nodeId) {
+    private static List<SeedAddress> rotateByNodeId(List<SeedAddress> seeds, int nodeId) {
         int first = Math.floorMod(nodeId - 1, seeds.size());
         List<SeedAddress> order = new ArrayList<>(seeds.subList(first, seeds.size()));
         order.addAll(seeds.subList(0, first));
         return order;
     }
 
-    private Look look(SeedAddress seed, List<SeedAddress> seeds, boolean patient) throws IOException {
-        List<InetAddress> known = machines.apply(seed);
+    private Candidate check(SeedAddress seed, List<SeedAddress> seeds, boolean patient) throws IOException {
+        List<InetAddress> known = resolver.apply(seed);
         List<InetAddress> here = known.stream().filter(LocalAddresses::has).toList();
         if (here.isEmpty()) {
-            return new Look(
+            return new Candidate(
                     seed, Optional.empty(), known.isEmpty() ? "unknown host" : "not a local address", known.isEmpty());
         }
         List<InetAddress> reachable = LocalAddresses.isLoopback(seed.host()) ? here : reachable(here, seeds, patient);
         if (reachable.isEmpty()) {
-            return new Look(seed, Optional.empty(), "local, but not reachable by other brokers", true);
+            return new Candidate(seed, Optional.empty(), "local, but not reachable by other brokers", true);
         }
         String name = here.size() == known.size() ? seed.host() : "";
         return reachable.stream()
                 .filter(machine -> LocalAddresses.isFree(machine, seed.port()))
                 .findFirst()
-                .map(machine -> new Look(seed, Optional.of(address(name, machine, seed.port())), "", false))
-                .orElseGet(() -> new Look(seed, Optional.empty(), "port in use", false));
+                .map(machine -> new Candidate(seed, Optional.of(address(name, machine, seed.port())), "", false))
+                .orElseGet(() -> new Candidate(seed, Optional.empty(), "port in use", false));
     }
 
     /** A name that also resolves to other hosts, or to loopback, must not be advertised to clients. */
     private static ClusterAddress address(String name, InetAddress machine, int port) {
-        return name.isEmpty() || machine.isLoopbackAddress() || LocalAddresses.isAny(name)
+        return name.isEmpty() || machine.isLoopbackAddress() || LocalAddresses.isWildcard(name)
                 ? ClusterAddress.of(machine, port)
                 : ClusterAddress.of(name, machine, port);
     }
@@ -155,11 +155,11 @@ public final class ClusterAddressSelector {
         if (!outside.isEmpty()) {
             return outside;
         }
-        List<List<InetAddress>> all = seeds.stream().map(machines).toList();
+        List<List<InetAddress>> all = seeds.stream().map(resolver).toList();
         Optional<InetAddress> towardsOthers = all.stream()
                 .flatMap(List::stream)
                 .filter(machine -> !LocalAddresses.has(machine))
-                .flatMap(machine -> LocalAddresses.towards(machine).stream())
+                .flatMap(machine -> LocalAddresses.sourceAddressFor(machine).stream())
                 .findFirst();
         if (towardsOthers.isPresent()) {
             return List.of(towardsOthers.get());
@@ -173,18 +173,18 @@ public final class ClusterAddressSelector {
                 .orElse(InetAddress.getLoopbackAddress()));
     }
 
-    private static String why(List<Look> looks) {
+    private static String describeFailures(List<Candidate> looks) {
         return looks.stream()
-                .map(look -> look.seed().host() + ":" + look.seed().port() + " (" + look.why() + ")")
+                .map(look -> look.seed().host() + ":" + look.seed().port() + " (" + look.reason() + ")")
                 .collect(Collectors.joining(", "));
     }
 
-    private static IOException none(ClusterConfig cluster, List<Look> looks) {
+    private static IOException noAddressError(ClusterConfig cluster, List<Candidate> looks) {
         return new IOException(
                 cluster.listen().isPresent()
-                        ? "Cannot use the address in cluster.listen: " + why(looks)
+                        ? "Cannot use the address in cluster.listen: " + describeFailures(looks)
                                 + ". It must be a local address with a free port."
-                        : "No address in the cluster config is local and free: " + why(looks)
+                        : "No address in the cluster config is local and free: " + describeFailures(looks)
                                 + ". Add this broker's address to the list, or set cluster.listen.");
     }
 }

@@ -1,8 +1,8 @@
 package io.millrace.server.address;
 
-import io.millrace.metadata.BrokerRegistration.Endpoint;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.Listener;
+import io.millrace.metadata.BrokerRegistration.Endpoint;
 import java.util.List;
 
 /** Computes the endpoints that this broker advertises to clients. */
@@ -13,8 +13,8 @@ public final class Endpoints {
      * Returns the advertised endpoints of a standalone broker. A listener on the wildcard address or an ephemeral port
      * gets no host, so each client is given the address that it connected to.
      */
-    public static List<Endpoint> alone(BrokerConfig config) {
-        return amongOthers(config, "").stream()
+    public static List<Endpoint> standalone(BrokerConfig config) {
+        return clustered(config, "").stream()
                 .map(endpoint -> endpoint.port() == 0 ? new Endpoint(endpoint.listener(), "", 0) : endpoint)
                 .toList();
     }
@@ -25,7 +25,7 @@ public final class Endpoints {
      *
      * @param ownHost the host for listeners on the wildcard address
      */
-    public static List<Endpoint> amongOthers(BrokerConfig config, String ownHost) {
+    public static List<Endpoint> clustered(BrokerConfig config, String ownHost) {
         return config.listeners().stream()
                 .map(listener ->
                         endpoint(config, listener, isAnyInterface(listener.host()) ? ownHost : listener.host()))

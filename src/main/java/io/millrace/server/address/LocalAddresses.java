@@ -27,12 +27,12 @@ public final class LocalAddresses {
                 return named;
             }
         } catch (UnknownHostException nameless) {
-            return outside().orElse(loopback);
+            return nonLoopbackAddress().orElse(loopback);
         }
-        return outside().orElse(loopback);
+        return nonLoopbackAddress().orElse(loopback);
     }
 
-    private static Optional<InetAddress> outside() throws SocketException {
+    private static Optional<InetAddress> nonLoopbackAddress() throws SocketException {
         return NetworkInterface.networkInterfaces()
                 .flatMap(NetworkInterface::inetAddresses)
                 .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
@@ -50,7 +50,7 @@ public final class LocalAddresses {
     }
 
     /** Returns whether the host is the wildcard address. */
-    public static boolean isAny(String host) {
+    public static boolean isWildcard(String host) {
         return host.equals("0.0.0.0") || host.equals("::");
     }
 
@@ -70,7 +70,7 @@ public final class LocalAddresses {
     }
 
     /** Returns the local source address for reaching another host, or empty if there is no route. */
-    static Optional<InetAddress> towards(InetAddress other) {
+    static Optional<InetAddress> sourceAddressFor(InetAddress other) {
         try (DatagramSocket socket = new DatagramSocket()) {
             socket.connect(new InetSocketAddress(other, SOME_PORT));
             return Optional.of(socket.getLocalAddress())

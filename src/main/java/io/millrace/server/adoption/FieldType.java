@@ -38,7 +38,7 @@ interface FieldType {
 
     private static FieldType listOf(FieldType element) {
         return (in, path, fields) -> {
-            int count = number(in) - 1;
+            int count = readUnsignedVarint(in) - 1;
             for (int index = 0; index < count; index++) {
                 element.read(in, path + "." + index, fields);
             }
@@ -46,14 +46,14 @@ interface FieldType {
     }
 
     private static void text(ByteBuffer in, String path, Map<String, String> fields) throws CorruptRecordException {
-        int sizeBytes = number(in) - 1;
+        int sizeBytes = readUnsignedVarint(in) - 1;
         if (sizeBytes >= 0) {
             fields.put(path, new String(take(in, sizeBytes), StandardCharsets.UTF_8));
         }
     }
 
     private static void bytes(ByteBuffer in, String path, Map<String, String> fields) throws CorruptRecordException {
-        int sizeBytes = number(in) - 1;
+        int sizeBytes = readUnsignedVarint(in) - 1;
         if (sizeBytes >= 0) {
             fields.put(path, Base64.getEncoder().encodeToString(take(in, sizeBytes)));
         }
@@ -63,16 +63,16 @@ interface FieldType {
     private static void entity(ByteBuffer in, String path, Map<String, String> fields) throws CorruptRecordException {
         text(in, path + ".EntityType", fields);
         text(in, path + ".EntityName", fields);
-        tagged(in, Map.of(), fields);
+        readTaggedFields(in, Map.of(), fields);
     }
 
     /** Reads tagged fields, which are optional and each prefixed with a tag and a size. Unknown tags are skipped. */
-    static void tagged(ByteBuffer in, Map<Integer, RecordKind.Field> known, Map<String, String> fields)
+    static void readTaggedFields(ByteBuffer in, Map<Integer, RecordKind.Field> known, Map<String, String> fields)
             throws CorruptRecordException {
-        int count = number(in);
+        int count = readUnsignedVarint(in);
         for (int index = 0; index < count; index++) {
-            RecordKind.Field field = known.get(number(in));
-            ByteBuffer value = ByteBuffer.wrap(take(in, number(in)));
+            RecordKind.Field field = known.get(readUnsignedVarint(in));
+            ByteBuffer value = ByteBuffer.wrap(take(in, readUnsignedVarint(in)));
             if (field != null) {
                 field.type().read(value, field.name(), fields);
             }
@@ -80,7 +80,7 @@ interface FieldType {
     }
 
     /** Reads an unsigned varint: up to 5 bytes of 7 bits each, least significant first. */
-    static int number(ByteBuffer in) throws CorruptRecordException {
+    static int readUnsignedVarint(ByteBuffer in) throws CorruptRecordException {
         int number = 0;
         for (int shift = 0; shift < Integer.SIZE; shift += 7) {
             byte next = in.get();

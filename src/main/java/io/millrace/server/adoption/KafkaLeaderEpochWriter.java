@@ -1,11 +1,11 @@
 package io.millrace.server.adoption;
 
-import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.PartitionRegistration;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.TopicId;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatchBuilder;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -64,7 +64,7 @@ public record KafkaLeaderEpochWriter(Path segment, ByteBuffer records, String st
             return Optional.empty();
         }
         ByteBuffer records = batches(changes, end[0], (int) end[1], end[2]);
-        return Optional.of(new KafkaLeaderEpochWriter(segment, records, log.state(records.remaining())));
+        return Optional.of(new KafkaLeaderEpochWriter(segment, records, log.fingerprint(records.remaining())));
     }
 
     private static void addChanges(List<ByteBuffer> changes, TopicRegistration then, TopicRegistration now) {
@@ -86,8 +86,9 @@ public record KafkaLeaderEpochWriter(Path segment, ByteBuffer records, String st
     private static ByteBuffer batches(List<ByteBuffer> values, long baseOffset, int leaderEpoch, long timestampMs) {
         List<ByteBuffer> batches = new ArrayList<>();
         for (int from = 0; from < values.size(); from += RECORDS_PER_BATCH) {
-            RecordBatchBuilder batch =
-                    RecordBatchBuilder.plain().baseOffset(baseOffset + from).leaderEpoch(leaderEpoch);
+            RecordBatchBuilder batch = RecordBatchBuilder.uncompressed()
+                    .baseOffset(baseOffset + from)
+                    .leaderEpoch(leaderEpoch);
             values.subList(from, Math.min(values.size(), from + RECORDS_PER_BATCH))
                     .forEach(value -> batch.append(timestampMs, null, value));
             batches.add(batch.build());

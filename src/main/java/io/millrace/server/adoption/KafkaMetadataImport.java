@@ -1,6 +1,8 @@
 package io.millrace.server.adoption;
 
-import io.millrace.server.adoption.KafkaMetadata.Owner;
+import io.millrace.common.TopicId;
+import io.millrace.common.config.key.ConfigKey;
+import io.millrace.common.config.key.ConfigTable;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.ImportedKafkaMetadata;
@@ -10,10 +12,10 @@ import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
 import io.millrace.metadata.MetadataChange.ClientMetricsChanged;
 import io.millrace.metadata.MetadataChange.DeletedTopicForgotten;
 import io.millrace.metadata.MetadataChange.GroupConfigChanged;
-import io.millrace.metadata.MetadataChange.KafkaTakenOver;
+import io.millrace.metadata.MetadataChange.KafkaImported;
 import io.millrace.metadata.MetadataChange.PartitionChanged;
 import io.millrace.metadata.MetadataChange.PartitionsAdded;
-import io.millrace.metadata.MetadataChange.ProducerIdsClaimed;
+import io.millrace.metadata.MetadataChange.ProducerIdsAllocated;
 import io.millrace.metadata.MetadataChange.TopicConfigChanged;
 import io.millrace.metadata.MetadataChange.TopicCreated;
 import io.millrace.metadata.MetadataChange.TopicDeleted;
@@ -21,9 +23,7 @@ import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.LogAdoption;
-import io.millrace.common.TopicId;
-import io.millrace.common.config.key.ConfigKey;
-import io.millrace.common.config.key.ConfigTable;
+import io.millrace.server.adoption.KafkaMetadata.ConfigResource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,7 +43,7 @@ public final class KafkaMetadataImport {
      * The number of producer IDs reserved for Kafka. After a rollback Kafka resumes from its own next ID, and must not
      * reach the IDs allocated here. At 100 per second, the reserve lasts 300 years.
      */
-    static final long LEFT_TO_KAFKA = 1L << 40;
+    static final long RESERVED_PRODUCER_IDS = 1L << 40;
 
     private static final String TOPIC_RECORD = "TopicRecord";
 
@@ -63,7 +63,8 @@ public final class KafkaMetadataImport {
         this.state = state;
         this.kafka = kafka;
         this.nodeId = nodeId;
-        this.completing = !state.image().clusterId().isEmpty() && state.legacy().equals(ImportedKafkaMetadata.NONE);
+        this.completing =
+                !state.image().clusterId().isEmpty() && state.imported().equals(ImportedKafkaMetadata.NONE);
         this.kept = new ArrayList<>(kafka.others());
     }
 
@@ -71,11 +72,11 @@ public final class KafkaMetadataImport {
     public static Decision<ImportedKafkaMetadata> decide(ClusterState state, KafkaMetadata kafka, int nodeId) {
         KafkaMetadataImport takeover = new KafkaMetadataImport(state, kafka, nodeId);
         takeover.deleteWhatKafkaDeleted();
-        kafka.topics().forEach(takeover::topic);
-        kafka.settings().forEach(takeover::settings);
-        takeover.changes.add(new ProducerIdsClaimed(kafka.nextProducerId() + LEFT_TO_KAFKA));
+        kafka.topics().forEach(takeover::importTopic);
+        kafka.configs().forEach(takeover::importConfigs);
+        takeover.changes.add(new ProducerIdsAllocated(kafka.nextProducerId() + RESERVED_PRODUCER_IDS));
         ImportedKafkaMetadata legacy = new ImportedKafkaMetadata(kafka.source(), takeover.kept);
-        takeover.changes.add(new KafkaTakenOver(legacy));
+        takeover.changes.add(new KafkaImported(legacy));
         return new Decision<>(takeover.changes, legacy);
     }
 
@@ -91,21 +92,21 @@ public final class KafkaMetadataImport {
      * Kafka and are kept.
      */
     private void deleteWhatKafkaDeleted() {
-        Set<TopicId> gone = new HashSet<>(topics(state.legacy()));
+        Set<TopicId> gone = new HashSet<>(topics(state.imported()));
         kafka.topics().forEach(topic -> gone.remove(topic.id()));
         gone.stream()
                 .filter(state.image().topicsById()::containsKey)
                 .forEach(id -> changes.add(new TopicDeleted(id, List.of(nodeId))));
     }
 
-    private void topic(TopicRegistration theirs) {
+    private void importTopic(TopicRegistration theirs) {
         kept.add(new KafkaRecord(
                 TOPIC_RECORD,
                 Map.of("Name", theirs.name(), "TopicId", theirs.id().toString())));
-        Map<String, String> settings = usable(
-                new Owner(Owner.TOPIC, theirs.name()),
+        Map<String, String> settings = supportedConfigs(
+                new ConfigResource(ConfigResource.TOPIC, theirs.name()),
                 theirs.overrides(),
-                (key, value) -> ConfigTable.TOPIC.complaint(key, value).isEmpty());
+                (key, value) -> ConfigTable.TOPIC.validationError(key, value).isEmpty());
         Optional<TopicRegistration> ours = state.image().topic(theirs.id());
         if (ours.isPresent()) {
             update(ours.get(), theirs, settings);
@@ -119,31 +120,31 @@ public final class KafkaMetadataImport {
                     theirs.name(),
                     settings,
                     theirs.partitions().stream()
-                            .map(partition -> here(partition, partition.leaderEpoch()))
+                            .map(partition -> asLocalPartition(partition, partition.leaderEpoch()))
                             .toList())));
         }
     }
 
-    private void update(TopicRegistration ours, TopicRegistration theirs, Map<String, String> settings) {
-        if ((!completing || LogAdoption.lacksSettings(ours))
-                && !ours.overrides().equals(settings)) {
-            changes.add(new TopicConfigChanged(ours.id(), settings));
+    private void update(TopicRegistration ours, TopicRegistration theirs, Map<String, String> importConfigs) {
+        if ((!completing || LogAdoption.lacksConfigs(ours)) && !ours.overrides().equals(importConfigs)) {
+            changes.add(new TopicConfigChanged(ours.id(), importConfigs));
         }
         for (PartitionRegistration partition : theirs.partitions()) {
             if (partition.partition() >= ours.partitions().size()) {
-                changes.add(new PartitionsAdded(ours.id(), List.of(here(partition, partition.leaderEpoch()))));
+                changes.add(
+                        new PartitionsAdded(ours.id(), List.of(asLocalPartition(partition, partition.leaderEpoch()))));
                 continue;
             }
             int ourEpoch = ours.partitions().get(partition.partition()).leaderEpoch();
             if (!completing || ourEpoch <= partition.leaderEpoch()) {
-                changes.add(
-                        new PartitionChanged(ours.id(), here(partition, Math.max(ourEpoch, partition.leaderEpoch()))));
+                changes.add(new PartitionChanged(
+                        ours.id(), asLocalPartition(partition, Math.max(ourEpoch, partition.leaderEpoch()))));
             }
         }
     }
 
     /** Returns the partition with this broker as its only replica, in the leader epoch after {@code lastEpoch}. */
-    private PartitionRegistration here(PartitionRegistration theirs, int lastEpoch) {
+    private PartitionRegistration asLocalPartition(PartitionRegistration theirs, int lastEpoch) {
         return new PartitionRegistration(
                 theirs.partition(),
                 nodeId,
@@ -153,30 +154,32 @@ public final class KafkaMetadataImport {
                 List.of(nodeId));
     }
 
-    private void settings(Owner owner, Map<String, String> theirs) {
-        if (owner.type() == Owner.BROKER) {
+    private void importConfigs(ConfigResource owner, Map<String, String> theirs) {
+        if (owner.type() == ConfigResource.BROKER) {
             int node = owner.name().isEmpty() ? ClusterImage.CLUSTER_DEFAULT : Integer.parseInt(owner.name());
-            Map<String, String> settings = usable(owner, theirs, KafkaMetadataImport::isDynamic);
+            Map<String, String> settings = supportedConfigs(owner, theirs, KafkaMetadataImport::isDynamic);
             Map<String, String> ours = state.image().dynamicConfigs().brokers().getOrDefault(node, Map.of());
             changes.add(new BrokerConfigChanged(node, merged(ours, settings)));
-        } else if (owner.type() == Owner.GROUP) {
-            Map<String, String> settings = usable(
-                    owner,
-                    theirs,
-                    (key, value) -> ConfigTable.GROUP.complaint(key, value).isEmpty());
-            Map<String, String> ours = state.image().dynamicConfigs().groups().getOrDefault(owner.name(), Map.of());
-            changes.add(new GroupConfigChanged(owner.name(), merged(ours, settings)));
-        } else if (owner.type() == Owner.CLIENT_METRICS) {
-            Map<String, String> settings = usable(
+        } else if (owner.type() == ConfigResource.GROUP) {
+            Map<String, String> settings = supportedConfigs(
                     owner,
                     theirs,
                     (key, value) ->
-                            ConfigTable.CLIENT_METRICS.complaint(key, value).isEmpty());
+                            ConfigTable.GROUP.validationError(key, value).isEmpty());
+            Map<String, String> ours = state.image().dynamicConfigs().groups().getOrDefault(owner.name(), Map.of());
+            changes.add(new GroupConfigChanged(owner.name(), merged(ours, settings)));
+        } else if (owner.type() == ConfigResource.CLIENT_METRICS) {
+            Map<String, String> settings = supportedConfigs(
+                    owner,
+                    theirs,
+                    (key, value) -> ConfigTable.CLIENT_METRICS
+                            .validationError(key, value)
+                            .isEmpty());
             Map<String, String> ours =
                     state.image().dynamicConfigs().clientMetrics().getOrDefault(owner.name(), Map.of());
             changes.add(new ClientMetricsChanged(owner.name(), merged(ours, settings)));
         } else {
-            usable(owner, theirs, (key, value) -> false);
+            supportedConfigs(owner, theirs, (key, value) -> false);
         }
     }
 
@@ -189,14 +192,15 @@ public final class KafkaMetadataImport {
     }
 
     private static boolean isDynamic(String key, String value) {
-        return ConfigTable.ofNode(key)
+        return ConfigTable.findBrokerKey(key)
                 .filter(ConfigKey::isDynamic)
-                .filter(known -> known.complaint(value).isEmpty())
+                .filter(known -> known.validationError(value).isEmpty())
                 .isPresent();
     }
 
     /** Returns the supported configs. The others are retained unchanged. */
-    private Map<String, String> usable(Owner owner, Map<String, String> theirs, BiPredicate<String, String> known) {
+    private Map<String, String> supportedConfigs(
+            ConfigResource owner, Map<String, String> theirs, BiPredicate<String, String> known) {
         Map<String, String> usable = new HashMap<>();
         theirs.forEach((key, value) -> {
             if (known.test(key, value)) {

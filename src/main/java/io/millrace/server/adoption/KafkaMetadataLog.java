@@ -1,10 +1,10 @@
 package io.millrace.server.adoption;
 
-import io.millrace.metadata.KafkaRecord;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordReader;
 import io.millrace.log.record.TornWriteDetector;
+import io.millrace.metadata.KafkaRecord;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,7 +33,7 @@ public record KafkaMetadataLog(Path directory, List<Path> snapshots, List<Path> 
     private static final int MAX_BATCH_BYTES = 64 << 20;
 
     /** Finds the metadata log in a Kafka log directory; empty if the directory has no KRaft metadata. */
-    public static Optional<KafkaMetadataLog> in(Path logDirectory) throws IOException {
+    public static Optional<KafkaMetadataLog> find(Path logDirectory) throws IOException {
         Path directory = logDirectory.resolve(NAME);
         if (!Files.isDirectory(directory)) {
             return Optional.empty();
@@ -52,12 +52,12 @@ public record KafkaMetadataLog(Path directory, List<Path> snapshots, List<Path> 
     }
 
     /** Returns a fingerprint of the log. It changes when Kafka runs, because Kafka adds or extends files. */
-    public String state() throws IOException {
-        return state(0);
+    public String fingerprint() throws IOException {
+        return fingerprint(0);
     }
 
     /** Returns the fingerprint that the log will have after bytes are appended to its last segment. */
-    String state(int addedBytes) throws IOException {
+    String fingerprint(int addedBytes) throws IOException {
         StringBuilder state = new StringBuilder();
         for (List<Path> files : List.of(snapshots, segments)) {
             if (!files.isEmpty()) {
@@ -79,7 +79,7 @@ public record KafkaMetadataLog(Path directory, List<Path> snapshots, List<Path> 
         long begin = 0;
         if (!snapshots.isEmpty()) {
             Path latest = snapshots.get(snapshots.size() - 1);
-            requireWhole(latest, replay(latest, 0, replay));
+            requireIntact(latest, replay(latest, 0, replay));
             begin = offsetOf(latest);
         }
         if (!segments.isEmpty() && offsetOf(segments.get(0)) > begin) {
@@ -89,19 +89,19 @@ public record KafkaMetadataLog(Path directory, List<Path> snapshots, List<Path> 
         for (Path segment : segments) {
             boolean whole = replay(segment, begin, replay);
             if (!segment.equals(segments.get(segments.size() - 1))) {
-                requireWhole(segment, whole);
+                requireIntact(segment, whole);
             } else if (!whole) {
                 requireTornEnd(segment);
             }
         }
-        return replay.finish(state());
+        return replay.finish(fingerprint());
     }
 
     private static long offsetOf(Path file) {
         return Long.parseLong(file.getFileName().toString().substring(0, OFFSET_DIGITS));
     }
 
-    private static void requireWhole(Path file, boolean whole) throws CorruptRecordException {
+    private static void requireIntact(Path file, boolean whole) throws CorruptRecordException {
         if (!whole) {
             throw new CorruptRecordException(file.getFileName() + " is corrupt");
         }
@@ -109,7 +109,7 @@ public record KafkaMetadataLog(Path directory, List<Path> snapshots, List<Path> 
 
     /** A crash may have torn the end of the last segment. */
     private static void requireTornEnd(Path segment) throws IOException, CorruptRecordException {
-        OptionalLong behind = TornWriteDetector.offsetBehind(segment, offsetOf(segment));
+        OptionalLong behind = TornWriteDetector.nextValidOffset(segment, offsetOf(segment));
         if (behind.isPresent()) {
             throw new CorruptRecordException(
                     "%s is corrupt before offset %d".formatted(segment.getFileName(), behind.getAsLong()));

@@ -1,11 +1,11 @@
 package io.millrace.server.adoption;
 
-import io.millrace.server.adoption.KafkaMetadata.Owner;
+import io.millrace.common.TopicId;
+import io.millrace.log.record.CorruptRecordException;
 import io.millrace.metadata.KafkaRecord;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.TopicId;
-import io.millrace.log.record.CorruptRecordException;
+import io.millrace.server.adoption.KafkaMetadata.ConfigResource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 /** Replays Kafka's metadata records in order, as Kafka's controller does. Confined to the reading of one log. */
 final class MetadataReplay {
     /** The leader value in a partition change record that means no leader change. */
-    private static final int SAME_LEADER = -2;
+    private static final int NO_LEADER_CHANGE = -2;
 
     private final Map<TopicId, String> names = new LinkedHashMap<>();
     private final Map<TopicId, Map<Integer, PartitionRegistration>> partitions = new HashMap<>();
-    private final Map<Owner, Map<String, String>> settings = new HashMap<>();
+    private final Map<ConfigResource, Map<String, String>> configs = new HashMap<>();
     private final Map<String, KafkaRecord> others = new LinkedHashMap<>();
     private long nextProducerId;
 
@@ -60,11 +60,11 @@ final class MetadataReplay {
             }
             case "RemoveTopicRecord" -> {
                 partitions.remove(topicId(record));
-                settings.remove(new Owner(Owner.TOPIC, String.valueOf(names.remove(topicId(record)))));
+                configs.remove(new ConfigResource(ConfigResource.TOPIC, String.valueOf(names.remove(topicId(record)))));
             }
             case "PartitionRecord" -> partitionsOf(record).put((int) record.number("PartitionId"), partition(record));
-            case "PartitionChangeRecord" -> change(record);
-            case "ConfigRecord" -> setting(record);
+            case "PartitionChangeRecord" -> applyPartitionChange(record);
+            case "ConfigRecord" -> applyConfig(record);
             case "ProducerIdsRecord" -> nextProducerId = record.number("NextProducerId");
             case "RemoveAccessControlEntryRecord" -> others.remove("AccessControlEntryRecord" + record.text("Id"));
             case "RemoveUserScramCredentialRecord" ->
@@ -105,9 +105,9 @@ final class MetadataReplay {
     }
 
     /** Sets a config or, if the value is null, resets it to its default. */
-    private void setting(KafkaRecord record) {
-        Owner owner = new Owner((int) record.number("ResourceType"), record.text("ResourceName"));
-        Map<String, String> own = settings.computeIfAbsent(owner, key -> new TreeMap<>());
+    private void applyConfig(KafkaRecord record) {
+        ConfigResource owner = new ConfigResource((int) record.number("ResourceType"), record.text("ResourceName"));
+        Map<String, String> own = configs.computeIfAbsent(owner, key -> new TreeMap<>());
         String value = record.fields().get("Value");
         if (value == null) {
             own.remove(record.text("Name"));
@@ -127,7 +127,7 @@ final class MetadataReplay {
     }
 
     /** A change that names a leader increments the leader epoch, even if the leader is the same. */
-    private void change(KafkaRecord record) throws CorruptRecordException {
+    private void applyPartitionChange(KafkaRecord record) throws CorruptRecordException {
         Map<Integer, PartitionRegistration> topic = partitionsOf(record);
         int number = (int) record.number("PartitionId");
         PartitionRegistration before = topic.get(number);
@@ -135,14 +135,14 @@ final class MetadataReplay {
             throw new CorruptRecordException("it changes partition " + number + " of " + names.get(topicId(record))
                     + ", which does not exist at that offset");
         }
-        int leader = Integer.parseInt(record.fields().getOrDefault("Leader", Integer.toString(SAME_LEADER)));
+        int leader = Integer.parseInt(record.fields().getOrDefault("Leader", Integer.toString(NO_LEADER_CHANGE)));
         List<Integer> replicas = numbers(record, "Replicas");
         topic.put(
                 number,
                 new PartitionRegistration(
                         number,
-                        leader == SAME_LEADER ? before.leader() : leader,
-                        before.leaderEpoch() + (leader == SAME_LEADER ? 0 : 1),
+                        leader == NO_LEADER_CHANGE ? before.leader() : leader,
+                        before.leaderEpoch() + (leader == NO_LEADER_CHANGE ? 0 : 1),
                         before.partitionEpoch() + 1,
                         replicas.isEmpty() ? before.replicas() : replicas,
                         before.isr()));
@@ -175,10 +175,10 @@ final class MetadataReplay {
         names.forEach((id, name) -> topics.add(new TopicRegistration(
                 id,
                 name,
-                settings.getOrDefault(new Owner(Owner.TOPIC, name), Map.of()),
+                configs.getOrDefault(new ConfigResource(ConfigResource.TOPIC, name), Map.of()),
                 List.copyOf(partitions.getOrDefault(id, new TreeMap<>()).values()))));
-        Map<Owner, Map<String, String>> rest = new HashMap<>(settings);
-        rest.keySet().removeIf(owner -> owner.type() == Owner.TOPIC);
+        Map<ConfigResource, Map<String, String>> rest = new HashMap<>(configs);
+        rest.keySet().removeIf(owner -> owner.type() == ConfigResource.TOPIC);
         return new KafkaMetadata(source, topics, rest, nextProducerId, List.copyOf(others.values()));
     }
 }

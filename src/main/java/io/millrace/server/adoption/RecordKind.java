@@ -1,7 +1,7 @@
 package io.millrace.server.adoption;
 
-import io.millrace.metadata.KafkaRecord;
 import io.millrace.log.record.CorruptRecordException;
+import io.millrace.metadata.KafkaRecord;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ record RecordKind(int number, String name, int latestVersion, List<Field> fields
     private static final int FRAME_VERSION = 1;
 
     /** Record types about Kafka's runtime state and node discovery, which are irrelevant once it has stopped. */
-    private static final Set<Integer> PASSED_OVER = Set.of(0, 1, 7, 8, 17, 20, 21, 27, 28, 29);
+    private static final Set<Integer> IGNORED_TYPES = Set.of(0, 1, 7, 8, 17, 20, 21, 27, 28, 29);
 
     /**
      * Type code, name and latest version, then each field with its type, {@code @version} if added later, and {@code
@@ -88,17 +88,17 @@ record RecordKind(int number, String name, int latestVersion, List<Field> fields
      */
     static Optional<KafkaRecord> decode(ByteBuffer value) throws CorruptRecordException {
         try {
-            int frame = FieldType.number(value);
+            int frame = FieldType.readUnsignedVarint(value);
             if (frame != FRAME_VERSION) {
                 throw new CorruptRecordException("it has frame version " + frame + ", but only version 1 is supported");
             }
-            int number = FieldType.number(value);
-            int version = FieldType.number(value);
+            int number = FieldType.readUnsignedVarint(value);
+            int version = FieldType.readUnsignedVarint(value);
             RecordKind kind = KNOWN.get(number);
             if (kind != null) {
                 return Optional.of(new KafkaRecord(kind.name, kind.read(value, version)));
             }
-            if (PASSED_OVER.contains(number)) {
+            if (IGNORED_TYPES.contains(number)) {
                 return Optional.empty();
             }
             throw new CorruptRecordException("it has record type " + number + ", which does not exist in Kafka 4.4");
@@ -118,7 +118,7 @@ record RecordKind(int number, String name, int latestVersion, List<Field> fields
                 field.type.read(value, field.name, read);
             }
         }
-        FieldType.tagged(value, tagged, read);
+        FieldType.readTaggedFields(value, tagged, read);
         if (value.hasRemaining()) {
             throw new CorruptRecordException("it is a %s with %d trailing bytes".formatted(name, value.remaining()));
         }

@@ -1,11 +1,11 @@
 package io.millrace.server.member;
 
+import io.millrace.common.Outcome;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.controller.BrokerDecisions;
 import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.common.Outcome;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -21,13 +21,13 @@ import org.slf4j.LoggerFactory;
  */
 public final class BrokerLifecycle implements ImageListener {
     private static final Logger log = LoggerFactory.getLogger(BrokerLifecycle.class);
-    private static final int ACTIVE_PATIENCE_SECONDS = 30;
-    private static final int STOP_PATIENCE_SECONDS = 15;
-    private static final long AGAIN_MS = 1_000;
+    private static final int ACTIVATION_TIMEOUT_SECONDS = 30;
+    private static final int SHUTDOWN_TIMEOUT_SECONDS = 15;
+    private static final long RETRY_BACKOFF_MS = 1_000;
 
     private final BrokerRegistration registration;
     private final Promise<Void> active = Promise.promise();
-    private volatile boolean leaving;
+    private volatile boolean shuttingDown;
 
     public BrokerLifecycle(BrokerRegistration registration) {
         this.registration = registration;
@@ -46,26 +46,26 @@ public final class BrokerLifecycle implements ImageListener {
      * Blocks until this broker may lead partitions, or logs a message and returns if the controller does not activate
      * it in time.
      */
-    public void enter(Vertx vertx, MetadataCommands metadata) {
-        sayReady(vertx, metadata);
+    public void awaitActive(Vertx vertx, MetadataCommands metadata) {
+        reportReady(vertx, metadata);
         try {
-            active.future().await(ACTIVE_PATIENCE_SECONDS, TimeUnit.SECONDS);
+            active.future().await(ACTIVATION_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException late) {
             log.warn(
                     "Broker {} is ready, but no controller has activated it within {} s. It will not lead any"
                             + " partitions until it is activated",
                     registration.nodeId(),
-                    ACTIVE_PATIENCE_SECONDS);
+                    ACTIVATION_TIMEOUT_SECONDS);
         }
     }
 
     /** Retries until readiness is recorded in the metadata. Otherwise the broker would never lead a partition. */
-    private void sayReady(Vertx vertx, MetadataCommands metadata) {
-        metadata.submit(state -> BrokerDecisions.ready(state, registration.nodeId(), registration.incarnation()))
+    private void reportReady(Vertx vertx, MetadataCommands metadata) {
+        metadata.submit(state -> BrokerDecisions.markReady(state, registration.nodeId(), registration.incarnation()))
                 .onComplete(said -> {
                     boolean isKnown = said.succeeded() && said.result() instanceof Outcome.Done;
-                    if (!isKnown && !leaving) {
-                        vertx.setTimer(AGAIN_MS, later -> sayReady(vertx, metadata));
+                    if (!isKnown && !shuttingDown) {
+                        vertx.setTimer(RETRY_BACKOFF_MS, later -> reportReady(vertx, metadata));
                     }
                 });
     }
@@ -74,14 +74,14 @@ public final class BrokerLifecycle implements ImageListener {
      * Blocks until other brokers lead this broker's partitions, or until no election is possible. Returns immediately
      * on the last running broker of a cluster.
      */
-    public void leave(MetadataCommands metadata, MajorityMonitor majority) {
-        leaving = true;
+    public void controlledShutdown(MetadataCommands metadata, MajorityMonitor majority) {
+        shuttingDown = true;
         Promise<Void> alone = Promise.promise();
-        majority.whenSeparated(alone::tryComplete);
+        majority.onPartitioned(alone::tryComplete);
         Future<?> moved = metadata.submit(
-                state -> BrokerDecisions.stop(state, registration.nodeId(), registration.incarnation()));
+                state -> BrokerDecisions.controlledShutdown(state, registration.nodeId(), registration.incarnation()));
         try {
-            Future.any(moved, alone.future()).await(STOP_PATIENCE_SECONDS, TimeUnit.SECONDS);
+            Future.any(moved, alone.future()).await(SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException late) {
             alone.tryComplete();
         }

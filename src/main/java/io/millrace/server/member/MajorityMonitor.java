@@ -1,10 +1,10 @@
 package io.millrace.server.member;
 
+import io.millrace.common.OperationError;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.Membership;
 import io.millrace.metadata.runtime.ImageListener;
-import io.millrace.common.OperationError;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -19,65 +19,65 @@ import org.slf4j.LoggerFactory;
 public final class MajorityMonitor implements ImageListener, Supplier<Optional<OperationError>> {
     private static final Logger log = LoggerFactory.getLogger(MajorityMonitor.class);
 
-    private static final OperationError STOOD_STILL = new OperationError(
+    private static final OperationError PROCESS_PAUSED_ERROR = new OperationError(
             OperationError.Reason.SEPARATED,
             "this broker was paused for several seconds, so leadership may have moved: refresh metadata"
                     + " from another broker");
 
     private final Membership membership;
     private final ProcessPauseDetector processPauseDetector;
-    private volatile Optional<OperationError> refusal = Optional.empty();
-    private volatile Runnable whenSeparated = () -> {};
+    private volatile Optional<OperationError> error = Optional.empty();
+    private volatile Runnable onPartitioned = () -> {};
 
     public MajorityMonitor(Membership membership, ClusterView cluster, ProcessPauseDetector processPauseDetector) {
         this.membership = membership;
         this.processPauseDetector = processPauseDetector;
-        membership.onChange(() -> look(cluster.image()));
+        membership.onChange(() -> check(cluster.image()));
     }
 
     /** Returns the reason why this broker cannot commit now; normally empty. */
     @Override
     public Optional<OperationError> get() {
-        Optional<OperationError> seen = refusal;
-        return seen.isEmpty() && processPauseDetector.isRecent() ? Optional.of(STOOD_STILL) : seen;
+        Optional<OperationError> seen = error;
+        return seen.isEmpty() && processPauseDetector.wasRecentlyPaused() ? Optional.of(PROCESS_PAUSED_ERROR) : seen;
     }
 
     /** Returns whether this broker cannot reach a majority. */
-    boolean isSeparated() {
-        return refusal.isPresent();
+    boolean isPartitioned() {
+        return error.isPresent();
     }
 
     /**
      * Sets the task to run whenever this broker is found to be partitioned, replacing any earlier task. Runs it now if
      * it already is.
      */
-    void whenSeparated(Runnable task) {
-        whenSeparated =
+    void onPartitioned(Runnable task) {
+        onPartitioned =
                 task; // Set the task before reading the error. look() uses the opposite order, so at least one of the
         // two sees both.
-        if (refusal.isPresent()) {
+        if (error.isPresent()) {
             task.run();
         }
     }
 
     @Override
     public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
-        look(current);
+        check(current);
         return Future.succeededFuture();
     }
 
     /** Returns how many registered brokers are reachable, including this one. */
-    static long seen(Membership membership, ClusterImage image) {
+    static long reachableCount(Membership membership, ClusterImage image) {
         return membership.members().keySet().stream()
                 .filter(image.brokers()::containsKey)
                 .count();
     }
 
-    private void look(ClusterImage image) {
+    private void check(ClusterImage image) {
         int nodes = image.brokers().size();
-        long seen = seen(membership, image);
+        long seen = reachableCount(membership, image);
         boolean separated = nodes > 0 && seen <= nodes / 2;
-        if (separated != refusal.isPresent()) {
+        if (separated != error.isPresent()) {
             log.warn(
                     separated
                             ? "Only {} of {} brokers are reachable. Rejecting acks=all writes until a majority is reachable"
@@ -85,7 +85,7 @@ public final class MajorityMonitor implements ImageListener, Supplier<Optional<O
                     seen,
                     nodes);
         }
-        refusal = separated
+        error = separated
                 ? Optional.of(new OperationError(
                         OperationError.Reason.SEPARATED,
                         ("this broker can reach only %d of %d brokers, so leadership may have moved: refresh metadata"
@@ -93,7 +93,7 @@ public final class MajorityMonitor implements ImageListener, Supplier<Optional<O
                                 .formatted(seen, nodes)))
                 : Optional.empty();
         if (separated) {
-            whenSeparated.run();
+            onPartitioned.run();
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.millrace.server.member;
 
+import io.millrace.common.Clock;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.Membership;
-import io.millrace.common.Clock;
 import java.util.function.Consumer;
 
 /**
@@ -14,14 +14,14 @@ import java.util.function.Consumer;
  * <p>Confined to the disk monitoring thread.
  */
 public final class MetadataStallWatchdog {
-    static final long PATIENCE_MS = 10_000;
+    static final long STALL_TIMEOUT_MS = 10_000;
 
     private final Membership membership;
     private final ClusterView cluster;
     private final Clock clock;
     private final Consumer<String> leave;
-    private long heldAtVersion = -1;
-    private long heldSinceMs;
+    private long stalledAtVersion = -1;
+    private long stalledSinceMs;
     private boolean hasLeft;
 
     /** @param leave leaves the cluster and restarts the broker; takes the reason as a sentence fragment */
@@ -33,16 +33,16 @@ public final class MetadataStallWatchdog {
     }
 
     /** Must be called repeatedly while a disk hangs. */
-    public void diskHangs() {
+    public void onDiskStall() {
         long acted = cluster.image().version();
         ClusterImage newest = cluster.newestImage();
         if (hasLeft || acted == newest.version()) {
             return;
         }
-        if (acted != heldAtVersion) {
-            heldAtVersion = acted;
-            heldSinceMs = clock.monotonicMs();
-        } else if (clock.monotonicMs() - heldSinceMs >= PATIENCE_MS && othersAreAMajority(newest)) {
+        if (acted != stalledAtVersion) {
+            stalledAtVersion = acted;
+            stalledSinceMs = clock.monotonicMs();
+        } else if (clock.monotonicMs() - stalledSinceMs >= STALL_TIMEOUT_MS && othersAreAMajority(newest)) {
             hasLeft = true;
             leave.accept("stalled disk I/O prevents it from applying metadata, and other brokers can take over its"
                     + " partitions. Check the disks in log.dirs and the kernel log for hung I/O");
@@ -50,6 +50,7 @@ public final class MetadataStallWatchdog {
     }
 
     private boolean othersAreAMajority(ClusterImage image) {
-        return MajorityMonitor.seen(membership, image) - 1 > image.brokers().size() / 2;
+        return MajorityMonitor.reachableCount(membership, image) - 1
+                > image.brokers().size() / 2;
     }
 }

@@ -12,40 +12,40 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ProcessPauseDetector {
     /** Longer than the heartbeat timeout, so that a broker that is still a member resumes immediately. */
-    private static final long LONG_NANOS = TimeUnit.SECONDS.toNanos(6);
+    private static final long PAUSE_THRESHOLD_NANOS = TimeUnit.SECONDS.toNanos(6);
 
     /** How long the membership view may take to reflect what happened during the pause. */
-    private static final long DOUBT_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long STALE_VIEW_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private static final long BEAT_MS = 500;
+    private static final long TICK_MS = 500;
 
     private final Clock clock;
-    private volatile long beatNanos;
+    private volatile long lastTickNanos;
     private volatile long trustedFromNanos;
 
     public ProcessPauseDetector(Clock clock) {
         this.clock = clock;
-        this.beatNanos = clock.nowNanos();
-        this.trustedFromNanos = beatNanos;
+        this.lastTickNanos = clock.nowNanos();
+        this.trustedFromNanos = lastTickNanos;
     }
 
     /** Checks periodically until Vert.x is closed. */
-    public void watch(Vertx vertx) {
-        beat();
-        vertx.setPeriodic(BEAT_MS, ignored -> beat());
+    public void start(Vertx vertx) {
+        tick();
+        vertx.setPeriodic(TICK_MS, ignored -> tick());
     }
 
-    void beat() {
+    void tick() {
         long nowNanos = clock.nowNanos();
-        if (nowNanos - beatNanos >= LONG_NANOS) {
-            trustedFromNanos = nowNanos + DOUBT_NANOS;
+        if (nowNanos - lastTickNanos >= PAUSE_THRESHOLD_NANOS) {
+            trustedFromNanos = nowNanos + STALE_VIEW_NANOS;
         }
-        beatNanos = nowNanos;
+        lastTickNanos = nowNanos;
     }
 
     /** Also correct immediately after the process resumes, before the timer has fired. */
-    boolean isRecent() {
+    boolean wasRecentlyPaused() {
         long nowNanos = clock.nowNanos();
-        return nowNanos - beatNanos >= LONG_NANOS || nowNanos - trustedFromNanos < 0;
+        return nowNanos - lastTickNanos >= PAUSE_THRESHOLD_NANOS || nowNanos - trustedFromNanos < 0;
     }
 }

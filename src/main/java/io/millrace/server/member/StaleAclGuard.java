@@ -1,5 +1,8 @@
 package io.millrace.server.member;
 
+import io.millrace.common.Clock;
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
 import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
@@ -7,9 +10,6 @@ import io.millrace.metadata.Membership;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.FeatureLevelDecisions;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.common.Clock;
-import io.millrace.common.OperationError;
-import io.millrace.common.Outcome;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.HashSet;
@@ -27,21 +27,21 @@ import org.slf4j.LoggerFactory;
  * This is the case while the broker is partitioned or after a long process pause, until a commit of its own proves that
  * it has caught up. Stopped brokers change nothing, so the last survivor of a cluster is not stale.
  *
- * <p>Thread-safe because the published state is volatile; {@link #look} is confined to one context.
+ * <p>Thread-safe because the published state is volatile; {@link #check} is confined to one context.
  */
 public final class StaleAclGuard implements Supplier<Optional<OperationError>> {
     private static final Logger log = LoggerFactory.getLogger(StaleAclGuard.class);
 
-    private static final long LOOK_MS = 500;
-    private static final long COMMIT_PATIENCE_SECONDS = 5;
+    private static final long CHECK_INTERVAL_MS = 500;
+    private static final long COMMIT_TIMEOUT_SECONDS = 5;
 
     /**
      * A stopping broker keeps its port open briefly. A majority that was unreachable for longer may have made any
      * change.
      */
-    static final long FORGIVEN_MS = 3_000;
+    static final long GRACE_PERIOD_MS = 3_000;
 
-    private static final Optional<OperationError> DOUBT = Optional.of(new OperationError(
+    private static final Optional<OperationError> STALE_ACL_ERROR = Optional.of(new OperationError(
             OperationError.Reason.SEPARATED,
             "this broker has lost contact with the quorum, so its credentials and ACLs may be stale:"
                     + " refresh metadata from another broker"));
@@ -52,7 +52,7 @@ public final class StaleAclGuard implements Supplier<Optional<OperationError>> {
     private final ClusterView cluster;
     private final MajorityMonitor majority;
     private final MetadataCommands metadata;
-    private final boolean hasRules;
+    private final boolean aclsEnabled;
 
     /** Cleared by a commit that proves this broker has caught up. */
     private volatile boolean mayBeBehind;
@@ -61,12 +61,12 @@ public final class StaleAclGuard implements Supplier<Optional<OperationError>> {
     private volatile boolean isSurvivor;
 
     /** The start time of the first check since the last commit that found a possibly running majority. */
-    private OptionalLong outOfSightSinceMs = OptionalLong.empty();
+    private OptionalLong isolatedSinceMs = OptionalLong.empty();
 
-    private boolean wasLongOutOfSight;
-    private boolean isAsking;
+    private boolean wasLongIsolated;
+    private boolean requestInFlight;
 
-    /** @param hasRules whether ACLs are enforced */
+    /** @param aclsEnabled whether ACLs are enforced */
     public StaleAclGuard(
             Vertx vertx,
             Clock clock,
@@ -74,91 +74,91 @@ public final class StaleAclGuard implements Supplier<Optional<OperationError>> {
             ClusterView cluster,
             MajorityMonitor majority,
             MetadataCommands metadata,
-            boolean hasRules) {
+            boolean aclsEnabled) {
         this.vertx = vertx;
         this.clock = clock;
         this.membership = membership;
         this.cluster = cluster;
         this.majority = majority;
         this.metadata = metadata;
-        this.hasRules = hasRules;
+        this.aclsEnabled = aclsEnabled;
     }
 
     /** Checks periodically until Vert.x is closed. */
-    public void watch() {
-        vertx.setPeriodic(LOOK_MS, ignored -> look());
+    public void start() {
+        vertx.setPeriodic(CHECK_INTERVAL_MS, ignored -> check());
     }
 
     /** Returns the reason why produce and fetch requests are rejected now; normally empty. */
     @Override
     public Optional<OperationError> get() {
-        boolean doubts = majority.isSeparated()
+        boolean doubts = majority.isPartitioned()
                 ? !isSurvivor
                 : mayBeBehind || majority.get().isPresent();
-        return doubts && hasRights() ? DOUBT : Optional.empty();
+        return doubts && usesAccessControl() ? STALE_ACL_ERROR : Optional.empty();
     }
 
-    private boolean hasRights() {
-        return hasRules || cluster.image().security().hasLogins();
+    private boolean usesAccessControl() {
+        return aclsEnabled || cluster.image().security().hasCredentials();
     }
 
     /** Runs one check. The future completes when its requests have completed. */
-    Future<?> look() {
+    Future<?> check() {
         boolean isOut = majority.get().isPresent();
         mayBeBehind |= isOut;
-        if (isAsking || !mayBeBehind) {
+        if (requestInFlight || !mayBeBehind) {
             return Future.succeededFuture();
         }
-        if (!hasRights()) {
+        if (!usesAccessControl()) {
             mayBeBehind = isOut;
             return Future.succeededFuture();
         }
-        if (majority.isSeparated()) {
+        if (majority.isPartitioned()) {
             long beganMs = clock.monotonicMs();
-            return asking(
-                    vertx.executeBlocking(membership::stopped, false).onSuccess(stopped -> judge(stopped, beganMs)));
+            return trackRequest(
+                    vertx.executeBlocking(membership::stopped, false).onSuccess(stopped -> evaluate(stopped, beganMs)));
         }
         isSurvivor = false;
-        return isOut ? Future.succeededFuture() : asking(catchUp());
+        return isOut ? Future.succeededFuture() : trackRequest(catchUp());
     }
 
-    private Future<?> asking(Future<?> question) {
-        isAsking = true;
+    private Future<?> trackRequest(Future<?> question) {
+        requestInFlight = true;
         return question.onFailure(failed ->
                         log.debug("The request failed and will be retried at the next check: {}", failed.toString()))
-                .andThen(answered -> isAsking = false);
+                .andThen(answered -> requestInFlight = false);
     }
 
-    private void judge(Set<Integer> stopped, long beganMs) {
+    private void evaluate(Set<Integer> stopped, long beganMs) {
         ClusterImage image = cluster.image();
         Set<Integer> elsewhere = new HashSet<>(image.brokers().keySet());
         elsewhere.removeAll(membership.members().keySet());
         elsewhere.removeAll(stopped);
         boolean mayCommit = elsewhere.size() > image.brokers().size() / 2;
-        if (mayCommit && outOfSightSinceMs.isEmpty()) {
-            outOfSightSinceMs = OptionalLong.of(beganMs);
+        if (mayCommit && isolatedSinceMs.isEmpty()) {
+            isolatedSinceMs = OptionalLong.of(beganMs);
         }
-        if (mayCommit && !wasLongOutOfSight && beganMs - outOfSightSinceMs.orElseThrow() > FORGIVEN_MS) {
-            wasLongOutOfSight = true;
+        if (mayCommit && !wasLongIsolated && beganMs - isolatedSinceMs.orElseThrow() > GRACE_PERIOD_MS) {
+            wasLongIsolated = true;
             log.warn(
                     "Brokers {} may be changing users and ACLs without this broker. Rejecting reads and writes of"
                             + " records until the quorum is reachable again",
                     elsewhere);
         }
-        isSurvivor = !mayCommit && !wasLongOutOfSight;
+        isSurvivor = !mayCommit && !wasLongIsolated;
     }
 
     /** Older brokers do not support this commit. */
     private Future<?> catchUp() {
-        boolean confirms = cluster.level() >= ChangeKind.TERM_CHECKS.number();
+        boolean confirms = cluster.featureLevel() >= ChangeKind.TERM_CHECKS.number();
         return metadata.submit(state ->
-                        new Decision<>(confirms ? List.of(FeatureLevelDecisions.confirm(state)) : List.of(), true))
-                .timeout(COMMIT_PATIENCE_SECONDS, TimeUnit.SECONDS)
+                        new Decision<>(confirms ? List.of(FeatureLevelDecisions.noOpChange(state)) : List.of(), true))
+                .timeout(COMMIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .onSuccess(outcome -> {
                     if (outcome instanceof Outcome.Done) {
                         mayBeBehind = false;
-                        outOfSightSinceMs = OptionalLong.empty();
-                        wasLongOutOfSight = false;
+                        isolatedSinceMs = OptionalLong.empty();
+                        wasLongIsolated = false;
                     }
                 });
     }

@@ -102,7 +102,7 @@ public final class HeapMonitor implements AutoCloseable {
             nextLogMs = clock.monotonicMs() + LOG_INTERVAL_MS;
             log.warn("The broker is {}.", report.describeHeap());
         }
-        report.noteRejections();
+        report.recordRejections();
         requirement.update(loaded);
         recommendedMb = requirement.recommendedMb();
         return true;

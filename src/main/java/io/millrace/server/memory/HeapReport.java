@@ -4,10 +4,10 @@ import io.millrace.common.Clock;
 import io.millrace.common.memory.HeapAccount;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.memory.HeapUse;
-import io.millrace.common.text.Amounts;
-import io.millrace.http.HealthCheck;
 import io.millrace.common.metrics.Exposition;
 import io.millrace.common.metrics.MetricsSource;
+import io.millrace.common.text.Amounts;
+import io.millrace.http.HealthCheck;
 import io.millrace.server.memory.HeapPressure.Level;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -42,7 +42,7 @@ public final class HeapReport implements MetricsSource {
     }
 
     /** Remembers when each account last rejected a request. */
-    void noteRejections() {
+    void recordRejections() {
         for (HeapAccount account : budget.accounts()) {
             Rejections known = rejections.get(account.use());
             if (account.rejections() > (known == null ? 0 : known.count())) {
@@ -103,7 +103,7 @@ public final class HeapReport implements MetricsSource {
                         isRejecting(account) ? "rejecting more" : "near its limit for",
                         account.use().description(),
                         Amounts.bytes(account.usedBytes()),
-                        account.use().setting(),
+                        account.use().configKey(),
                         Amounts.bytes(account.limitBytes()));
     }
 

@@ -59,7 +59,7 @@ final class HeapRequirement {
             try {
                 FileReplacement.write(file, UTF_8.encode(neededMb + "\n"), Durability.LATER);
             } catch (IOException failed) {
-                log.warn("Cannot record the required heap in {}: {}", file, FileErrorMessages.of(failed));
+                log.warn("Cannot record the required heap in {}: {}", file, FileErrorMessages.describe(failed));
             }
         }
     }

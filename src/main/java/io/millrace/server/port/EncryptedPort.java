@@ -21,18 +21,18 @@ final class EncryptedPort {
     private final Function<BrokerConfig, TlsSettings> settings;
     private final BrokerConfig startup;
     private final KeyReloader keys;
-    private Use use = (settings, keys) -> {};
+    private ReloadListener reloadListener = (settings, keys) -> {};
 
     /** Receives reloaded keys. */
     @FunctionalInterface
-    interface Use {
+    interface ReloadListener {
         void accept(TlsSettings settings, LoadedKeys keys) throws UnusableKeysException;
     }
 
     /** Builds an object from TLS settings and keys. */
     @FunctionalInterface
-    interface Making<T> {
-        T of(TlsSettings settings, LoadedKeys keys) throws UnusableKeysException;
+    interface Factory<T> {
+        T create(TlsSettings settings, LoadedKeys keys) throws UnusableKeysException;
     }
 
     /**
@@ -49,33 +49,33 @@ final class EncryptedPort {
         try {
             this.keys = new KeyReloader(name, settings.apply(startup), clock);
         } catch (UnusableKeysException | IllegalArgumentException unusable) {
-            throw refused(unusable);
+            throw invalidKeysError(unusable);
         }
     }
 
-    private IOException refused(Exception unusable) {
+    private IOException invalidKeysError(Exception unusable) {
         return new IOException("Cannot enable TLS for " + name + ": " + unusable.getMessage(), unusable);
     }
 
-    <T> T make(Making<T> making) throws IOException {
+    <T> T make(Factory<T> making) throws IOException {
         try {
-            return making.of(settings.apply(startup), keys.current());
+            return making.create(settings.apply(startup), keys.current());
         } catch (UnusableKeysException unusable) {
-            throw refused(unusable);
+            throw invalidKeysError(unusable);
         }
     }
 
-    /** Registers {@code use} to receive reloaded keys. */
-    void whenRenewed(Use use) {
-        this.use = use;
+    /** Registers {@code reloadListener} to receive reloaded keys. */
+    void onReload(ReloadListener reloadListener) {
+        this.reloadListener = reloadListener;
     }
 
     /** Checks for new keys. Performs blocking file I/O. */
-    void look(BrokerConfig now) {
+    void reloadIfChanged(BrokerConfig now) {
         TlsSettings current = settings.apply(now);
-        keys.look(current).ifPresent(renewed -> {
+        keys.maybeReload(current).ifPresent(renewed -> {
             try {
-                use.accept(current, renewed);
+                reloadListener.accept(current, renewed);
             } catch (UnusableKeysException unusable) {
                 log.error(
                         "{}: cannot load the new TLS keys, keeping the previous ones: {}", name, unusable.getMessage());

@@ -1,15 +1,15 @@
 package io.millrace.server.port;
 
 import io.millrace.cluster.hazelcast.MemberTls;
+import io.millrace.cluster.tls.MemberSockets;
 import io.millrace.common.Clock;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.ClusterConfig;
 import io.millrace.common.config.PortConfig;
-import io.millrace.cluster.tls.MemberSockets;
-import io.millrace.server.address.ClusterAddress;
 import io.millrace.security.keys.UnusableKeysException;
 import io.millrace.security.tls.FileStamp;
 import io.millrace.security.tls.MemberKeys;
+import io.millrace.server.address.ClusterAddress;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,14 +27,14 @@ import org.slf4j.LoggerFactory;
  */
 public final class InterBrokerTls {
     private static final Logger log = LoggerFactory.getLogger(InterBrokerTls.class);
-    private static final long LOOK_INTERVAL_MS = 10_000;
+    private static final long RELOAD_INTERVAL_MS = 10_000;
 
     private final int nodeId;
     private final ClusterConfig config;
     private final Clock clock;
     private final MemberSockets sockets;
     /** The state of the files at the last load attempt, successful or not. */
-    private List<FileStamp> seen;
+    private List<FileStamp> lastStamps;
 
     private volatile SSLContext context;
 
@@ -42,10 +42,10 @@ public final class InterBrokerTls {
         this.nodeId = nodeId;
         this.config = config;
         this.clock = clock;
-        this.seen = stamps();
+        this.lastStamps = stamps();
         MemberKeys keys = read();
         this.context = keys.context();
-        this.sockets = new MemberSockets(keys, config.isAuthorityRequired());
+        this.sockets = new MemberSockets(keys, config.isCaRequired());
     }
 
     /**
@@ -55,7 +55,7 @@ public final class InterBrokerTls {
      */
     public static Optional<InterBrokerTls> of(BrokerConfig node, ClusterAddress own, Clock clock) throws IOException {
         ClusterConfig config = node.cluster();
-        if (config.authority().isEmpty() && config.tls().isEmpty()) {
+        if (config.caFile().isEmpty() && config.tls().isEmpty()) {
             if (!own.isLoopback()) {
                 log.warn(
                         "The inter-broker ports are unauthenticated: any host that can reach {} can join and modify"
@@ -65,7 +65,7 @@ public final class InterBrokerTls {
             return Optional.empty();
         }
         try {
-            if (!config.isAuthorityRequired()) {
+            if (!config.isCaRequired()) {
                 log.warn(
                         "cluster.ca.mode=optional: brokers without a certificate are accepted until it is set to required");
             }
@@ -76,8 +76,8 @@ public final class InterBrokerTls {
     }
 
     /** Returns the TLS setup with which cluster members authenticate each other. */
-    public MemberTls members() {
-        return new MemberTls(() -> context, config.isAuthorityRequired());
+    public MemberTls memberTls() {
+        return new MemberTls(() -> context, config.isCaRequired());
     }
 
     /** Returns the TLS setup for event bus and replication sockets. */
@@ -86,22 +86,22 @@ public final class InterBrokerTls {
     }
 
     /** Starts checking periodically for new keys. Existing connections stay open. */
-    public void watch(Vertx vertx) {
+    public void startReloading(Vertx vertx) {
         vertx.setPeriodic(
-                LOOK_INTERVAL_MS,
-                tick -> vertx.executeBlocking(this::look)
+                RELOAD_INTERVAL_MS,
+                tick -> vertx.executeBlocking(this::reloadIfChanged)
                         .onFailure(failure -> log.error("Failed to check for new inter-broker TLS keys", failure)));
     }
 
-    boolean look() {
+    boolean reloadIfChanged() {
         List<FileStamp> now = stamps();
-        if (now.equals(seen)) {
+        if (now.equals(lastStamps)) {
             return false;
         }
-        seen = now;
+        lastStamps = now;
         try {
             MemberKeys keys = read();
-            sockets.renew(keys);
+            sockets.reloadKeys(keys);
             context = keys.context();
             log.info("Reloaded the inter-broker TLS keys. They apply to new connections");
         } catch (UnusableKeysException unusable) {
@@ -114,7 +114,7 @@ public final class InterBrokerTls {
     private List<FileStamp> stamps() {
         Optional<PortConfig> own = config.tls();
         return Stream.of(
-                        config.authority().map(Path::toString),
+                        config.caFile().map(Path::toString),
                         own.flatMap(keys -> keys.text("keystore.location")),
                         own.flatMap(keys -> keys.text("truststore.location")))
                 .map(file -> FileStamp.of(file.orElse("")))
@@ -123,7 +123,7 @@ public final class InterBrokerTls {
 
     private MemberKeys read() throws UnusableKeysException {
         Instant now = Instant.ofEpochMilli(clock.nowMs());
-        Optional<Path> authority = config.authority();
+        Optional<Path> authority = config.caFile();
         Optional<PortConfig> own = config.tls();
         if (authority.isPresent() && own.isPresent()) {
             throw new UnusableKeysException(
@@ -131,11 +131,11 @@ public final class InterBrokerTls {
         }
         MemberKeys keys =
                 own.isPresent() ? MemberKeys.read(own.get()) : MemberKeys.read(authority.orElseThrow(), nodeId, now);
-        if (keys.endsSoon(now)) {
+        if (keys.expiresSoon(now)) {
             log.warn(
                     "The {} expires on {}. After that, other brokers will reject this broker. {}",
                     own.isPresent() ? "certificate in cluster.tls.keystore" : "CA certificate in " + authority.get(),
-                    keys.own().certificate().getNotAfter().toInstant(),
+                    keys.identity().certificate().getNotAfter().toInstant(),
                     own.isPresent() ? "Replace the certificate" : "Rotate the CA with 'millrace cluster ca --renew'");
         }
         return keys;

@@ -1,6 +1,5 @@
 package io.millrace.server.port;
 
-import io.millrace.metadata.ClusterImage;
 import io.millrace.common.Clock;
 import io.millrace.common.Secret;
 import io.millrace.common.config.BrokerConfig;
@@ -12,6 +11,7 @@ import io.millrace.http.server.HttpTls;
 import io.millrace.kafka.net.ListenerSecurity;
 import io.millrace.kafka.net.SaslPolicy;
 import io.millrace.kafka.net.TlsPort;
+import io.millrace.metadata.ClusterImage;
 import io.millrace.security.delegation.ClusterTokenDirectory;
 import io.millrace.security.delegation.DelegationTokens;
 import io.millrace.security.issuer.IdentityProvider;
@@ -43,14 +43,14 @@ import org.slf4j.LoggerFactory;
  */
 public final class PortSecurity {
     private static final Logger log = LoggerFactory.getLogger(PortSecurity.class);
-    private static final long LOOK_INTERVAL_MS = 10_000;
+    private static final long RELOAD_INTERVAL_MS = 10_000;
 
     private final Map<String, EncryptedPort> listeners = new HashMap<>();
     private final Map<String, SaslPolicy> policies = new HashMap<>();
-    private final boolean isLoginNeededEverywhere;
+    private final boolean allPortsRequireAuth;
     private final Optional<EncryptedPort> http;
     private final IdentityProviders identityProviders;
-    private final Optional<IdentityProvider> issuerOfHttp;
+    private final Optional<IdentityProvider> httpIdentityProvider;
     private final Optional<OidcLoginFlow> signIn;
 
     /** The cluster's users; empty until this broker has the metadata. */
@@ -66,7 +66,7 @@ public final class PortSecurity {
     public PortSecurity(BrokerConfig config, Clock clock) throws IOException {
         identityProviders = new IdentityProviders(clock);
         for (Listener listener : config.listeners()) {
-            if (config.protocol(listener).hasLogin()) {
+            if (config.protocol(listener).usesSasl()) {
                 policies.put(listener.name(), policy(config, listener, clock));
             }
             if (config.protocol(listener).isEncrypted()) {
@@ -76,16 +76,17 @@ public final class PortSecurity {
                                 "listener " + listener.name(),
                                 config,
                                 now -> TlsSettings.of(
-                                        now.of(listener), now.protocol(listener).hasLogin()),
+                                        now.of(listener), now.protocol(listener).usesSasl()),
                                 clock));
             }
         }
-        isLoginNeededEverywhere =
-                policies.size() == config.listeners().size() && UnauthenticatedPorts.isPasswordNeeded(config.http());
+        allPortsRequireAuth =
+                policies.size() == config.listeners().size() && UnauthenticatedPorts.requiresPassword(config.http());
         HttpConfig web = config.http();
         PortConfig everywhere = new PortConfig(config, "");
-        issuerOfHttp = web.enabled() && web.login() ? issuer(everywhere) : Optional.empty();
-        signIn = web.enabled() && web.login() ? signIn(everywhere) : Optional.empty();
+        httpIdentityProvider =
+                web.enabled() && web.authenticationRequired() ? identityProvider(everywhere) : Optional.empty();
+        signIn = web.enabled() && web.authenticationRequired() ? signIn(everywhere) : Optional.empty();
         http = web.enabled() && web.tls().isPresent()
                 ? Optional.of(new EncryptedPort(
                         "HTTP", config, now -> TlsSettings.of(now.http().tls().orElseThrow(), true), clock))
@@ -99,7 +100,8 @@ public final class PortSecurity {
     private SaslPolicy policy(BrokerConfig config, Listener listener, Clock clock) throws IOException {
         try {
             PortConfig port = config.of(listener);
-            Optional<IdentityProvider> issuer = issuer(new PortConfig(config, port.prefix() + "oauthbearer."));
+            Optional<IdentityProvider> issuer =
+                    identityProvider(new PortConfig(config, port.prefix() + "oauthbearer."));
             if (issuer.isEmpty() && port.texts("sasl.enabled.mechanisms").contains("OAUTHBEARER")) {
                 log.warn(
                         "OAUTHBEARER authentication is unavailable on listener {}: sasl.oauthbearer.jwks.endpoint.url"
@@ -114,7 +116,7 @@ public final class PortSecurity {
         }
     }
 
-    private Optional<IdentityProvider> issuer(PortConfig port) throws IOException {
+    private Optional<IdentityProvider> identityProvider(PortConfig port) throws IOException {
         try {
             return identityProviders.of(port);
         } catch (IllegalArgumentException | UnusableKeysException unusable) {
@@ -125,7 +127,7 @@ public final class PortSecurity {
     private Optional<OidcLoginFlow> signIn(PortConfig port) throws IOException {
         try {
             return OidcLoginConfig.of(port, IdentityProviderConfig.of(port))
-                    .map(settings -> issuerOfHttp.orElseThrow().signIn(settings));
+                    .map(settings -> httpIdentityProvider.orElseThrow().loginFlow(settings));
         } catch (IllegalArgumentException unusable) {
             throw new IOException(unusable.getMessage(), unusable);
         }
@@ -151,14 +153,14 @@ public final class PortSecurity {
     }
 
     /** Returns the handshake handlers by listener name. Unsecured listeners have none. */
-    public Map<String, ListenerSecurity> gates(BrokerConfig config) throws IOException {
+    public Map<String, ListenerSecurity> listenerSecurity(BrokerConfig config) throws IOException {
         Map<String, ListenerSecurity> gates = new HashMap<>();
         for (Listener listener : config.listeners()) {
             EncryptedPort port = listeners.get(listener.name());
             Optional<TlsPort> tls = Optional.empty();
             if (port != null) {
                 TlsPort made = port.make(TlsPort::new);
-                port.whenRenewed(made::renew);
+                port.onReload(made::reloadKeys);
                 tls = Optional.of(made);
             }
             String anonymous = config.of(listener).text("anonymous.principal").orElseThrow();
@@ -174,12 +176,12 @@ public final class PortSecurity {
      *
      * @param renewed notified when the keys are reloaded
      */
-    public Optional<HttpTls> ofHttp(Consumer<HttpTls> renewed) throws IOException {
+    public Optional<HttpTls> httpTlsSetup(Consumer<HttpTls> renewed) throws IOException {
         if (http.isEmpty()) {
             return Optional.empty();
         }
         EncryptedPort port = http.get();
-        port.whenRenewed((settings, keys) -> renewed.accept(httpTls(settings, keys)));
+        port.onReload((settings, keys) -> renewed.accept(httpTls(settings, keys)));
         return Optional.of(port.make(PortSecurity::httpTls));
     }
 
@@ -188,12 +190,12 @@ public final class PortSecurity {
     }
 
     /** Starts fetching signing keys from the identity providers, which takes some time. */
-    public void askIssuers(Vertx vertx) {
+    public void startJwksRefresh(Vertx vertx) {
         identityProviders.start(vertx);
     }
 
     /** Stops polling the identity providers at shutdown. */
-    public void leaveIssuers() {
+    public void stopJwksRefresh() {
         identityProviders.stop();
     }
 
@@ -201,16 +203,16 @@ public final class PortSecurity {
      * Returns the health checks for authentication. They never make the broker unhealthy, because passwords and
      * verifiable tokens still work while an identity provider is unreachable.
      */
-    public List<HealthCheck> checks() {
+    public List<HealthCheck> healthChecks() {
         List<HealthCheck> checks = new ArrayList<>();
-        warning().ifPresent(warning -> checks.add(HealthCheck.good("login", warning)));
-        identityProviders.troubles().forEach(trouble -> checks.add(HealthCheck.good("issuer", trouble)));
+        warning().ifPresent(warning -> checks.add(HealthCheck.healthy("login", warning)));
+        identityProviders.errors().forEach(trouble -> checks.add(HealthCheck.healthy("issuer", trouble)));
         return checks;
     }
 
     /** Returns instructions if every port requires authentication but no credentials exist yet, otherwise empty. */
     public Optional<String> warning() {
-        return !isLoginNeededEverywhere || policies.values().stream().anyMatch(SaslPolicy::hasUsers)
+        return !allPortsRequireAuth || policies.values().stream().anyMatch(SaslPolicy::hasUsers)
                 ? Optional.empty()
                 : Optional.of(
                         "inaccessible to clients: every port requires authentication, but no users exist. Define the"
@@ -239,23 +241,23 @@ public final class PortSecurity {
     }
 
     /** Returns the identity provider whose tokens HTTP accepts, if any. */
-    public Optional<IdentityProvider> issuerOfHttp() {
-        return issuerOfHttp;
+    public Optional<IdentityProvider> httpIdentityProvider() {
+        return httpIdentityProvider;
     }
 
     /** Starts checking periodically for new keys. */
-    public void watch(Vertx vertx, Supplier<BrokerConfig> config) {
+    public void startReloading(Vertx vertx, Supplier<BrokerConfig> config) {
         if (isNeeded()) {
             vertx.setPeriodic(
-                    LOOK_INTERVAL_MS,
-                    tick -> vertx.executeBlocking(() -> look(config.get()))
+                    RELOAD_INTERVAL_MS,
+                    tick -> vertx.executeBlocking(() -> reloadIfChanged(config.get()))
                             .onFailure(failure -> log.error("Failed to check for new TLS keys", failure)));
         }
     }
 
-    private boolean look(BrokerConfig config) {
-        listeners.values().forEach(port -> port.look(config));
-        http.ifPresent(port -> port.look(config));
+    private boolean reloadIfChanged(BrokerConfig config) {
+        listeners.values().forEach(port -> port.reloadIfChanged(config));
+        http.ifPresent(port -> port.reloadIfChanged(config));
         return true;
     }
 }

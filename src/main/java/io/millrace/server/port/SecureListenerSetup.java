@@ -6,9 +6,9 @@ import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.ConfigException;
 import io.millrace.common.config.ConfigSource;
 import io.millrace.common.config.Listener;
-import io.millrace.server.address.LocalAddresses;
 import io.millrace.security.keys.UnusableKeysException;
 import io.millrace.security.own.GeneratedSecrets;
+import io.millrace.server.address.LocalAddresses;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -31,8 +31,8 @@ import java.util.regex.Pattern;
  * @param host the host, as in {@code listeners}
  */
 public record SecureListenerSetup(String host, int port) {
-    private static final int USUAL_PORT = 9092;
-    private static final int LAST_PORT = 65_535;
+    private static final int DEFAULT_PORT = 9092;
+    private static final int MAX_PORT = 65_535;
     private static final Pattern FORM = Pattern.compile("(\\[[0-9a-fA-F:.]+]|[^:/\\[\\]\\s,]+)(?::([0-9]{1,5}))?");
     private static final Pattern BARE_V6 = Pattern.compile("[0-9a-fA-F.]*:[0-9a-fA-F.]*:[0-9a-fA-F:.]*");
     private static final Pattern CERTIFIABLE = Pattern.compile("[A-Za-z0-9._-]+|[0-9a-fA-F:.]+");
@@ -46,8 +46,8 @@ public record SecureListenerSetup(String host, int port) {
     public static SecureListenerSetup of(String typed) throws ConfigException {
         String address = typed.strip();
         Matcher parts = FORM.matcher(BARE_V6.matcher(address).matches() ? "[" + address + "]" : address);
-        int port = parts.matches() && parts.group(2) != null ? Integer.parseInt(parts.group(2)) : USUAL_PORT;
-        if (!parts.matches() || port == 0 || port > LAST_PORT) {
+        int port = parts.matches() && parts.group(2) != null ? Integer.parseInt(parts.group(2)) : DEFAULT_PORT;
+        if (!parts.matches() || port == 0 || port > MAX_PORT) {
             throw new ConfigException("Invalid value '" + typed
                     + "' for --listen: it must be a local address, such as 0.0.0.0 (all interfaces), 10.0.0.5 or"
                     + " 10.0.0.5:9093.");
@@ -81,7 +81,7 @@ public record SecureListenerSetup(String host, int port) {
         } catch (FileSystemException unusable) {
             throw new IOException(
                     "Cannot store the keys and credentials for --listen in "
-                            + secrets.directory().toAbsolutePath() + ": " + FileErrorMessages.of(unusable)
+                            + secrets.directory().toAbsolutePath() + ": " + FileErrorMessages.describe(unusable)
                             + ". The data directory must be writable by this user. Use --data to choose another directory.",
                     unusable);
         }
@@ -91,9 +91,10 @@ public record SecureListenerSetup(String host, int port) {
         settings.put("http.login", "true");
         settings.put("super.users", "User:" + GeneratedSecrets.USER);
         settings.keySet().removeAll(given);
-        settings.put("http.ssl.keystore.location", secrets.keys().toString());
+        settings.put("http.ssl.keystore.location", secrets.keyFile().toString());
         settings.put(
-                "listener.name.sasl_ssl.ssl.keystore.location", secrets.keys().toString());
+                "listener.name.sasl_ssl.ssl.keystore.location",
+                secrets.keyFile().toString());
         settings.put("listeners", NAME + "://" + host + ":" + port);
         settings.put("security.secrets.dir", secrets.directory().toString());
         return settings;
@@ -116,7 +117,7 @@ public record SecureListenerSetup(String host, int port) {
         for (Listener advertised : config.advertisedListeners()) {
             return bracketed(advertised.host()) + ":" + advertised.port();
         }
-        boolean any = LocalAddresses.isAny(plain(host));
+        boolean any = LocalAddresses.isWildcard(plain(host));
         return bracketed(any ? LocalAddresses.address().getHostAddress() : plain(host)) + ":" + port;
     }
 
@@ -127,7 +128,7 @@ public record SecureListenerSetup(String host, int port) {
     /** Returns all names and addresses at which this host may be reached. */
     private List<String> names(BrokerConfig config) throws IOException {
         Set<String> names = new LinkedHashSet<>(List.of("localhost", "127.0.0.1", "::1"));
-        if (!LocalAddresses.isAny(plain(host))) {
+        if (!LocalAddresses.isWildcard(plain(host))) {
             names.add(plain(host));
         }
         config.advertisedListeners().forEach(advertised -> names.add(advertised.host()));

@@ -25,12 +25,12 @@ public final class UnauthenticatedPorts {
      * Returns a listener's security label for the ready line, or an empty string if it is unauthenticated but only
      * reachable locally.
      */
-    public static String mark(BrokerConfig config, Listener listener) {
+    public static String securityLabel(BrokerConfig config, Listener listener) {
         List<String> words = new ArrayList<>();
         if (config.protocol(listener).isEncrypted()) {
             words.add("TLS");
         }
-        if (config.protocol(listener).hasLogin()) {
+        if (config.protocol(listener).usesSasl()) {
             words.add("login");
         } else if (isOpen(config, listener)) {
             words.add(OPEN);
@@ -39,47 +39,47 @@ public final class UnauthenticatedPorts {
     }
 
     /** Returns the security label for HTTP. The URL scheme already indicates TLS. */
-    public static String markOfHttp(BrokerConfig config) {
+    public static String httpSecurityLabel(BrokerConfig config) {
         return isHttpOpen(config) ? " (" + OPEN + ")" : "";
     }
 
     private static boolean isOpen(BrokerConfig config, Listener listener) {
-        return !knowsWhoComes(config, listener) && !config.isOpenAcknowledged() && isReachable(listener.host());
+        return !authenticatesClients(config, listener) && !config.isOpenAcknowledged() && isReachable(listener.host());
     }
 
     private static boolean isHttpOpen(BrokerConfig config) {
         return config.http().enabled()
-                && !knowsWhoComes(config.http())
+                && !authenticatesClients(config.http())
                 && !config.isOpenAcknowledged()
                 && isReachable(config.http().host());
     }
 
     /** Returns the ports that accept unauthenticated clients, even if only from this host. */
-    public static List<String> withoutLogin(BrokerConfig config) {
+    public static List<String> unauthenticated(BrokerConfig config) {
         List<String> ports = new ArrayList<>();
         config.listeners().stream()
-                .filter(listener -> !knowsWhoComes(config, listener))
+                .filter(listener -> !authenticatesClients(config, listener))
                 .forEach(listener -> ports.add("listener " + listener.name()));
-        if (config.http().enabled() && !knowsWhoComes(config.http())) {
+        if (config.http().enabled() && !authenticatesClients(config.http())) {
             ports.add("HTTP");
         }
         return ports;
     }
 
-    private static boolean knowsWhoComes(BrokerConfig config, Listener listener) {
-        return config.protocol(listener).hasLogin()
+    private static boolean authenticatesClients(BrokerConfig config, Listener listener) {
+        return config.protocol(listener).usesSasl()
                 || (config.protocol(listener).isEncrypted() && wantsCertificate(config.of(listener)));
     }
 
-    private static boolean knowsWhoComes(HttpConfig http) {
-        return http.login()
+    private static boolean authenticatesClients(HttpConfig http) {
+        return http.authenticationRequired()
                 || http.tls().filter(UnauthenticatedPorts::wantsCertificate).isPresent();
     }
 
     /** Returns whether HTTP rejects clients that present only a certificate, or no credentials. */
-    static boolean isPasswordNeeded(HttpConfig http) {
+    static boolean requiresPassword(HttpConfig http) {
         return !http.enabled()
-                || (http.login()
+                || (http.authenticationRequired()
                         && http.tls()
                                 .flatMap(port -> port.text("ssl.client.auth"))
                                 .filter(wish -> !"none".equalsIgnoreCase(wish))
@@ -119,15 +119,15 @@ public final class UnauthenticatedPorts {
     }
 
     /** Returns health checks for the open ports. They do not make the broker unhealthy. */
-    public static List<HealthCheck> checks(BrokerConfig config) {
+    public static List<HealthCheck> healthChecks(BrokerConfig config) {
         List<HealthCheck> checks = new ArrayList<>();
-        warning(config).ifPresent(warning -> checks.add(HealthCheck.good("login", warning)));
-        warningOfCluster(config).ifPresent(warning -> checks.add(HealthCheck.good("cluster", warning)));
+        warning(config).ifPresent(warning -> checks.add(HealthCheck.healthy("login", warning)));
+        interBrokerWarning(config).ifPresent(warning -> checks.add(HealthCheck.healthy("cluster", warning)));
         return checks;
     }
 
     /** Returns a warning if the inter-broker port is open. May perform DNS lookups. */
-    public static Optional<String> warningOfCluster(BrokerConfig config) {
+    public static Optional<String> interBrokerWarning(BrokerConfig config) {
         return isClusterOpen(config)
                 ? Optional.of("OPEN to unauthenticated brokers: any host that can reach its cluster port can join and"
                         + " modify the cluster. Run 'millrace cluster ca' and set cluster.ca to enable mutual TLS. If"
@@ -138,8 +138,8 @@ public final class UnauthenticatedPorts {
     /** Returns whether other hosts can reach the inter-broker port without a certificate. */
     private static boolean isClusterOpen(BrokerConfig config) {
         ClusterConfig cluster = config.cluster();
-        boolean isGuarded = cluster.isAuthorityRequired()
-                && (cluster.authority().isPresent() || cluster.tls().isPresent());
+        boolean isGuarded = cluster.isCaRequired()
+                && (cluster.caFile().isPresent() || cluster.tls().isPresent());
         List<String> own = cluster.listen().map(List::of).orElseGet(cluster::nodes);
         return !isGuarded
                 && !config.isOpenAcknowledged()

@@ -13,15 +13,15 @@ class ClientSettingsTest {
 
     @Test
     void limitsOfACommandMakeRoomForThoseThatWereGiven() {
-        assertThat(ClientSettings.over(OF_ADMIN, Map.of("request.timeout.ms", "20000")))
+        assertThat(ClientSettings.merge(OF_ADMIN, Map.of("request.timeout.ms", "20000")))
                 .containsEntry("default.api.timeout.ms", "20000");
-        assertThat(ClientSettings.over(OF_ADMIN, Map.of("default.api.timeout.ms", "9000")))
+        assertThat(ClientSettings.merge(OF_ADMIN, Map.of("default.api.timeout.ms", "9000")))
                 .containsEntry("request.timeout.ms", "9000");
         Map<String, Object> ofProducer = Map.of("request.timeout.ms", 15_000, "delivery.timeout.ms", 30_000);
-        assertThat(ClientSettings.over(ofProducer, Map.of("request.timeout.ms", "60000", "linger.ms", "50")))
+        assertThat(ClientSettings.merge(ofProducer, Map.of("request.timeout.ms", "60000", "linger.ms", "50")))
                 .containsEntry("delivery.timeout.ms", "60050");
 
-        assertThatCode(() -> Admin.create(ClientSettings.over(OF_ADMIN, Map.of("request.timeout.ms", "20000")))
+        assertThatCode(() -> Admin.create(ClientSettings.merge(OF_ADMIN, Map.of("request.timeout.ms", "20000")))
                         .close())
                 .doesNotThrowAnyException();
     }
@@ -34,7 +34,7 @@ class ClientSettingsTest {
                 "ssl.truststore.password", "\"in quotes\" ",
                 "schema.registry.url", "\"http://x\"");
 
-        assertThat(ClientSettings.meant(written))
+        assertThat(ClientSettings.normalize(written))
                 .isEqualTo(Map.of(
                         "security.protocol", "SASL_SSL",
                         "sasl.mechanism", "PLAIN",

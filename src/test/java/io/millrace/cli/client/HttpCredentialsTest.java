@@ -19,7 +19,7 @@ class HttpCredentialsTest {
 
     private static String find(String node, Map<String, String> environment, Map<String, String> settings) {
         return HttpCredentials.find(URI.create(node), environment, settings, name -> Optional.of("typed by " + name))
-                .map(login -> login.login().reveal())
+                .map(login -> login.userInfo().reveal())
                 .orElse("nobody");
     }
 

@@ -14,12 +14,12 @@ class ClusterStatusCommandTest {
         "6, '6 brokers tolerate 2 failures, and 7 would tolerate 3'",
     })
     void saysWhatAnEvenNumberOfNodesIsWorth(int voters, String advice) {
-        assertThat(ClusterStatusCommand.advice(voters)).endsWith(advice);
+        assertThat(ClusterStatusCommand.voterCountAdvice(voters)).endsWith(advice);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 5})
     void hasNoAdviceForAnOddNumber(int voters) {
-        assertThat(ClusterStatusCommand.advice(voters)).isEmpty();
+        assertThat(ClusterStatusCommand.voterCountAdvice(voters)).isEmpty();
     }
 }

@@ -3,9 +3,9 @@ package io.millrace.cli.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.cli.client.StartPosition;
+import io.millrace.cli.group.OffsetTarget.Absolute;
 import io.millrace.cli.group.OffsetTarget.Bounds;
 import io.millrace.cli.group.OffsetTarget.Shift;
-import io.millrace.cli.group.OffsetTarget.To;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,15 +26,15 @@ class OffsetTargetTest {
 
     @Test
     void goesToEitherEndOrToAnOffset() {
-        assertThat(new To(new StartPosition.Beginning()).resolve(BOUNDS)).isEqualTo(10);
-        assertThat(new To(new StartPosition.End()).resolve(BOUNDS)).isEqualTo(100);
-        assertThat(new To(new StartPosition.At(55)).resolve(BOUNDS)).isEqualTo(55);
-        assertThat(new To(new StartPosition.At(5)).resolve(BOUNDS)).isEqualTo(10);
+        assertThat(new Absolute(new StartPosition.Beginning()).resolve(BOUNDS)).isEqualTo(10);
+        assertThat(new Absolute(new StartPosition.End()).resolve(BOUNDS)).isEqualTo(100);
+        assertThat(new Absolute(new StartPosition.At(55)).resolve(BOUNDS)).isEqualTo(55);
+        assertThat(new Absolute(new StartPosition.At(5)).resolve(BOUNDS)).isEqualTo(10);
     }
 
     @Test
     void goesToTheFirstRecordOfATimeOrBehindTheLastOne() {
-        OffsetTarget since = new To(new StartPosition.Since(1_000));
+        OffsetTarget since = new Absolute(new StartPosition.Since(1_000));
 
         assertThat(since.resolve(new Bounds(10, 100, 40, 77))).isEqualTo(77);
         assertThat(since.resolve(BOUNDS)).isEqualTo(100);

@@ -42,7 +42,7 @@ class BrokerSupervisorTest {
         assertThat(nodes.get(0).stops()).isEqualTo(1);
         assertThat(nodes.get(1).stops()).isZero();
         assertThat(console.err()).contains("restarting automatically: membership was lost.");
-        assertThat(keeper.end()).contains(ExitCode.OK);
+        assertThat(keeper.shutdown()).contains(ExitCode.OK);
         assertThat(nodes.get(1).stops()).isEqualTo(1);
         end(process);
     }
@@ -51,8 +51,8 @@ class BrokerSupervisorTest {
     void stopsANodeOnceOnly() throws InterruptedException {
         Thread process = runNode();
 
-        assertThat(keeper.end()).contains(ExitCode.OK);
-        assertThat(keeper.end()).isEmpty();
+        assertThat(keeper.shutdown()).contains(ExitCode.OK);
+        assertThat(keeper.shutdown()).isEmpty();
         assertThat(nodes.get(0).stops()).isEqualTo(1);
         end(process);
     }

@@ -72,12 +72,12 @@ class GracefulShutdownTest {
         }
 
         @Override
-        public CompletionStage<String> restartWanted() {
+        public CompletionStage<String> restartRequested() {
             return new CompletableFuture<>();
         }
 
         @Override
-        public String stopping() {
+        public String stoppingComponent() {
             return "the logs";
         }
 

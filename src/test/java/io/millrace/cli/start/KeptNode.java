@@ -7,12 +7,12 @@ import java.util.concurrent.CompletionStage;
 
 /** A node that does nothing, and counts how often it was stopped. Confined to a test, but for the count. */
 final class KeptNode implements RunningNode {
-    private final CompletableFuture<String> restartWanted;
+    private final CompletableFuture<String> restartRequested;
     private volatile int stops;
 
-    /** @param restartWanted completed by the test with a reason to start again */
-    KeptNode(CompletableFuture<String> restartWanted) {
-        this.restartWanted = restartWanted;
+    /** @param restartRequested completed by the test with a reason to start again */
+    KeptNode(CompletableFuture<String> restartRequested) {
+        this.restartRequested = restartRequested;
     }
 
     int stops() {
@@ -30,8 +30,8 @@ final class KeptNode implements RunningNode {
     }
 
     @Override
-    public CompletionStage<String> restartWanted() {
-        return restartWanted;
+    public CompletionStage<String> restartRequested() {
+        return restartRequested;
     }
 
     @Override
@@ -40,7 +40,7 @@ final class KeptNode implements RunningNode {
     }
 
     @Override
-    public String stopping() {
+    public String stoppingComponent() {
         return "";
     }
 }

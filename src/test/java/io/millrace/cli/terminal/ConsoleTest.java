@@ -20,8 +20,8 @@ class ConsoleTest {
         table.row("x", "EMPTY");
 
         table.print(captured.console());
-        captured.console().say(FOREIGN);
-        captured.console().note(FOREIGN);
+        captured.console().printlnAndFlush(FOREIGN);
+        captured.console().printErr(FOREIGN);
 
         String shown = "a\\u001b[2K\\r\\nGROUP forged\\tb\\u009b\\u0085é漢";
         assertThat(captured.out().lines())

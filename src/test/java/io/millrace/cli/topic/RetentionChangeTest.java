@@ -26,7 +26,7 @@ class RetentionChangeTest {
         "cleanup.policy, delete, delete, false"
     })
     void warnsOnlyWhenRecordsCanGo(String key, String before, String after, boolean warns) {
-        var losses = RetentionChange.losses(Map.of(key, before), Map.of(key, after));
+        var losses = RetentionChange.dataLossWarnings(Map.of(key, before), Map.of(key, after));
 
         assertThat(!losses.isEmpty()).isEqualTo(warns);
     }
@@ -37,6 +37,6 @@ class RetentionChangeTest {
         var now = Map.of("remote.storage.enable", before, "remote.log.delete.on.disable", "false");
         var next = Map.of("remote.storage.enable", after, "remote.log.delete.on.disable", deletes);
 
-        assertThat(RetentionChange.losses(now, next)).hasSize(losses);
+        assertThat(RetentionChange.dataLossWarnings(now, next)).hasSize(losses);
     }
 }

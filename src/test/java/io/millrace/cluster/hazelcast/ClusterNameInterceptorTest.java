@@ -18,7 +18,7 @@ class ClusterNameInterceptorTest {
         "one, 5, on, 3, false",
     })
     void lengthsOfListsDoNotMakeTwoClusters(String name, int length, String otherName, int otherLength, boolean one) {
-        assertThat(ClusterNameInterceptor.isOfOneCluster(nameOf(name, length), nameOf(otherName, otherLength)))
+        assertThat(ClusterNameInterceptor.isSameCluster(nameOf(name, length), nameOf(otherName, otherLength)))
                 .isEqualTo(one);
     }
 

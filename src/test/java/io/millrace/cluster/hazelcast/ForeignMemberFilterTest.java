@@ -13,21 +13,21 @@ class ForeignMemberFilterTest {
 
     @Test
     void aWaitNamesTheOtherClusterAsLongAsItsNodeIsHere() {
-        boolean counts = foreignMemberFilter.isOfThisCluster(2, OTHER, "theirs", "ours");
+        boolean counts = foreignMemberFilter.isSameCluster(2, OTHER, "theirs", "ours");
 
         assertThat(counts).isFalse();
-        assertThat(foreignMemberFilter.obstacle("journals are needed", List.of(OTHER)))
+        assertThat(foreignMemberFilter.waitReason("journals are needed", List.of(OTHER)))
                 .contains("broker 2 has the data of cluster theirs", "cluster ours");
-        assertThat(foreignMemberFilter.obstacle("", List.of(OTHER))).isEmpty();
-        assertThat(foreignMemberFilter.obstacle("journals are needed", List.of()))
+        assertThat(foreignMemberFilter.waitReason("", List.of(OTHER))).isEmpty();
+        assertThat(foreignMemberFilter.waitReason("journals are needed", List.of()))
                 .isEqualTo("journals are needed");
     }
 
     @Test
     void aNodeWithoutDataIsNoStranger() {
-        assertThat(foreignMemberFilter.isOfThisCluster(2, OTHER, "", "ours")).isTrue();
-        assertThat(foreignMemberFilter.isOfThisCluster(2, OTHER, "theirs", "")).isTrue();
-        assertThat(foreignMemberFilter.obstacle("journals are needed", List.of(OTHER)))
+        assertThat(foreignMemberFilter.isSameCluster(2, OTHER, "", "ours")).isTrue();
+        assertThat(foreignMemberFilter.isSameCluster(2, OTHER, "theirs", "")).isTrue();
+        assertThat(foreignMemberFilter.waitReason("journals are needed", List.of(OTHER)))
                 .isEqualTo("journals are needed");
     }
 }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
-import io.millrace.metadata.MetadataChange.ClusterNamed;
-import io.millrace.metadata.MetadataChange.ProducerIdsClaimed;
+import io.millrace.metadata.MetadataChange.ClusterIdSet;
+import io.millrace.metadata.MetadataChange.ProducerIdsAllocated;
 import io.millrace.metadata.log.StandaloneClusterStore;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.FreePorts;
@@ -102,7 +102,7 @@ class HazelcastClusterStoreIT {
     @Test
     void aStandaloneNodeGetsCompanyThatGoesOnWithoutIt() throws Exception {
         try (StandaloneClusterStore alone = StandaloneClusterStore.open(dir.resolve("node-1"), 1)) {
-            alone.commit(List.of(new ClusterNamed("first"), new ProducerIdsClaimed(++claimed)), 0);
+            alone.commit(List.of(new ClusterIdSet("first"), new ProducerIdsAllocated(++claimed)), 0);
             alone.commit(List.of(new BrokerRegistered(new BrokerRegistration(1, List.of(), Optional.empty()))), 1);
         }
 
@@ -124,12 +124,12 @@ class HazelcastClusterStoreIT {
             process.register();
         }
         commitOn(1);
-        assertThat(process(1).store().state().journalsElect()).isFalse();
+        assertThat(process(1).store().state().quorumElections()).isFalse();
 
         kill(Set.of(1, 2, 3));
         timed("two leave the register", () -> start(Set.of(1, 3)));
         commitOn(3);
-        assertThat(process(3).store().state().journalsElect()).isTrue();
+        assertThat(process(3).store().state().quorumElections()).isTrue();
         start(Set.of(2), five(), ClusterProcess::start);
 
         commitOn(2);
@@ -176,7 +176,7 @@ class HazelcastClusterStoreIT {
     private void commitOn(int node) {
         ClusterProcess process = process(node);
         assertThat(process.store().state().nextProducerId()).isLessThanOrEqualTo(claimed);
-        process.commit(new ProducerIdsClaimed(++claimed));
+        process.commit(new ProducerIdsAllocated(++claimed));
         assertThat(process.store().state().nextProducerId()).isEqualTo(claimed);
     }
 

@@ -90,15 +90,15 @@ class HazelcastNodeTest {
 
     @Test
     void nodesWhoseListsDoNotNameEachOtherMeetWhereTheyWereBefore(@TempDir Path directory) throws IOException {
-        KnownPeersFile.in(directory).note(Map.of(1, "127.0.0.1:" + ports.get(0), 7, "127.0.0.1:1"), Set.of(1, 2));
-        KnownPeersFile known = KnownPeersFile.in(directory);
+        KnownPeersFile.load(directory).update(Map.of(1, "127.0.0.1:" + ports.get(0), 7, "127.0.0.1:1"), Set.of(1, 2));
+        KnownPeersFile known = KnownPeersFile.load(directory);
 
         HazelcastNode first = start(alone(1, Optional.empty()));
         HazelcastNode second = start(alone(2, Optional.of(known)));
 
         Await.until("one sees the other", () -> first.membership().members().size() == 2);
-        known.note(second.membership().places(), Set.of(1, 2, 3));
-        assertThat(KnownPeersFile.in(directory).addresses()).containsExactly("127.0.0.1:" + ports.get(0));
+        known.update(second.membership().peerAddresses(), Set.of(1, 2, 3));
+        assertThat(KnownPeersFile.load(directory).addresses()).containsExactly("127.0.0.1:" + ports.get(0));
     }
 
     @Test
@@ -106,16 +106,16 @@ class HazelcastNodeTest {
         List<String> places = ports.stream().map(port -> "127.0.0.1:" + port).toList();
         HazelcastNode alone =
                 start(2, "127.0.0.1", ports.get(1), new UUID(2, 2), List.of(places.get(1), places.get(2)));
-        assertThat(alone.namedOutside()).isEmpty();
+        assertThat(alone.seedInOtherCluster()).isEmpty();
 
         start(alone(1, Optional.empty()));
         HazelcastNode younger =
                 start(3, "127.0.0.1", ports.get(2), new UUID(3, 3), List.of(places.get(2), places.get(0)));
 
         assertThat(younger.membership().members()).containsOnlyKeys(1, 3);
-        assertThat(alone.namedOutside())
+        assertThat(alone.seedInOtherCluster())
                 .contains(new InetSocketAddress(InetAddress.getLoopbackAddress(), ports.get(2)));
-        assertThat(younger.namedOutside()).isEmpty();
+        assertThat(younger.seedInOtherCluster()).isEmpty();
     }
 
     private ClusterSettings alone(int nodeId, Optional<KnownPeersFile> met) {
@@ -142,11 +142,12 @@ class HazelcastNodeTest {
         Await.until(
                 "they have found each other", () -> first.membership().members().size() == 3);
 
-        assertThat(first.founders().missing(Set.of(1, 2))).contains("3 brokers are required", seeds.toString());
-        assertThat(first.founders().missing(Set.of(1, 2, 4))).contains("127.0.0.1:" + ports.get(2));
+        assertThat(first.initialVoters().describeMissing(Set.of(1, 2)))
+                .contains("3 brokers are required", seeds.toString());
+        assertThat(first.initialVoters().describeMissing(Set.of(1, 2, 4))).contains("127.0.0.1:" + ports.get(2));
         start(3, 2, new UUID(3, 3));
         Await.until("the last one has come", () -> first.membership().members().size() == 4);
-        assertThat(first.founders().missing(Set.of(1, 2, 3))).isEmpty();
+        assertThat(first.initialVoters().describeMissing(Set.of(1, 2, 3))).isEmpty();
     }
 
     @Test
@@ -158,7 +159,7 @@ class HazelcastNodeTest {
                 new UUID(1, 1),
                 List.of("127.0.0.1:" + ports.get(0), "localhost:" + ports.get(0), "127.0.0.1:1"));
 
-        assertThat(node.founders().missing(Set.of(1)))
+        assertThat(node.initialVoters().describeMissing(Set.of(1)))
                 .endsWith(
                         "where 127.0.0.1:%1$d and localhost:%1$d resolve to the same address".formatted(ports.get(0)));
     }
@@ -184,12 +185,12 @@ class HazelcastNodeTest {
     @Test
     void aTakeoverOfPartitionsIsSeenAsLongAsItIsUnderWay() throws IOException {
         HazelcastNode node = start(1, 0, new UUID(1, 1));
-        assertThat(StuckPromotionDetector.isTakingOver(node.instance())).isFalse();
-        assertThat(StuckPromotionDetector.isTakingOver(node.instance())).isFalse();
+        assertThat(StuckPromotionDetector.isPromoting(node.instance())).isFalse();
+        assertThat(StuckPromotionDetector.isPromoting(node.instance())).isFalse();
 
         StuckMigration.beginTakeover(node.instance());
 
-        assertThat(StuckPromotionDetector.isTakingOver(node.instance())).isTrue();
+        assertThat(StuckPromotionDetector.isPromoting(node.instance())).isTrue();
     }
 
     @Test
@@ -208,11 +209,11 @@ class HazelcastNodeTest {
         HazelcastNode alone = startThree();
         Vertx vertx = Vertx.vertx();
         try {
-            alone.keepWithinReach(vertx, Duration.ofSeconds(1));
+            alone.keepReachable(vertx, Duration.ofSeconds(1));
 
             Await.until("it is alone, and takes nobody", () -> isFrozenAlone(alone));
 
-            assertThat(HostedNode.await(alone.restartWanted())).contains("2 brokers are reachable");
+            assertThat(HostedNode.await(alone.restartRequested())).contains("2 brokers are reachable");
             assertThat(alone.isRunning()).isFalse();
         } finally {
             vertx.close().await();

@@ -13,12 +13,12 @@ class MetadataLogWatchdogTest {
         boolean found = false;
         for (int look = 0; look < times; look++) {
             if (turns) {
-                watch.turned();
+                watch.recordProgress();
             }
             if (messages) {
-                watch.heard();
+                watch.recordPeerMessage();
             }
-            found = watch.look();
+            found = watch.checkStalled();
         }
         return found;
     }

@@ -31,7 +31,7 @@ class QuorumInboxTest {
             arrive(5);
             journalThread.remove().run(); // No tick has its turn in all this time.
 
-            assertThat(watch.look()).as("look %d", look).isFalse();
+            assertThat(watch.checkStalled()).as("look %d", look).isFalse();
         }
     }
 
@@ -41,7 +41,7 @@ class QuorumInboxTest {
         boolean found = false;
         for (int look = 0; look <= PATIENCE; look++) {
             arrive(1);
-            found = watch.look();
+            found = watch.checkStalled();
         }
 
         assertThat(found).isTrue();

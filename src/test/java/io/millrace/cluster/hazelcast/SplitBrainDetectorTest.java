@@ -114,7 +114,7 @@ class SplitBrainDetectorTest {
 
     private void look(SplitBrainDetector watch) {
         Promise<Void> looked = Promise.promise();
-        context.runOnContext(now -> watch.look().onComplete(looked));
+        context.runOnContext(now -> watch.check().onComplete(looked));
         HostedNode.await(looked.future());
     }
 

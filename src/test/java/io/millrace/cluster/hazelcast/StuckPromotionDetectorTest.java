@@ -15,7 +15,7 @@ class StuckPromotionDetectorTest {
     @Test
     void tellsOnceOfATakeoverThatDoesNotEnd() {
         underWay.set(true);
-        look(StuckPromotionDetector.PATIENCE - 1);
+        look(StuckPromotionDetector.STUCK_AFTER_CHECKS - 1);
         assertThat(told).isEmpty();
 
         look(10);
@@ -27,7 +27,7 @@ class StuckPromotionDetectorTest {
     void takesOneAfterTheOtherForNoStandstill() {
         for (int takeover = 0; takeover < 10; takeover++) {
             underWay.set(true);
-            look(StuckPromotionDetector.PATIENCE - 1);
+            look(StuckPromotionDetector.STUCK_AFTER_CHECKS - 1);
             underWay.set(false);
             look(1);
         }
@@ -37,7 +37,7 @@ class StuckPromotionDetectorTest {
 
     private void look(int times) {
         for (int i = 0; i < times; i++) {
-            watch.look();
+            watch.check();
         }
     }
 }

@@ -32,25 +32,29 @@ class SubscriptionFilterTest {
 
         assertThat(told).hasSize(1);
         assertThat(told.get(0).registrations()).containsExactly(at("old"));
-        assertThat(table.of("a", List.of(at("dead")))).isEmpty();
+        assertThat(table.subscribersOf("a", List.of(at("dead")))).isEmpty();
     }
 
     @Test
     void aMemberGoesOnHearingItsOwnAddressWhenTheTableLosesIt() {
         String own = BusAddress.of("metadata", 1);
-        assertThat(table.of(own, List.of())).as("before it was ever listed").isEmpty();
-        table.of(own, List.of(at("old")));
-        table.of("millrace.news", List.of(at("old")));
+        assertThat(table.subscribersOf(own, List.of()))
+                .as("before it was ever listed")
+                .isEmpty();
+        table.subscribersOf(own, List.of(at("old")));
+        table.subscribersOf("millrace.news", List.of(at("old")));
 
         table.registrationsUpdated(new RegistrationUpdateEvent(own, List.of()));
         assertThat(told.get(0).registrations()).containsExactly(at("old"));
-        assertThat(table.of("millrace.news", List.of())).isEmpty();
+        assertThat(table.subscribersOf("millrace.news", List.of())).isEmpty();
 
         members.remove("old");
-        assertThat(table.of(own, List.of())).as("while it is cut off").isEmpty();
+        assertThat(table.subscribersOf(own, List.of()))
+                .as("while it is cut off")
+                .isEmpty();
         members.add("old");
-        assertThat(table.of(own, List.of())).as("when it is back").containsExactly(at("old"));
-        assertThat(table.of(own, List.of(at("other"))))
+        assertThat(table.subscribersOf(own, List.of())).as("when it is back").containsExactly(at("old"));
+        assertThat(table.subscribersOf(own, List.of(at("other"))))
                 .as("when it is replaced")
                 .containsExactly(at("other"));
     }
@@ -59,9 +63,9 @@ class SubscriptionFilterTest {
     void theWaysToOtherNodesStayWhenOneIsForgotten() {
         String question = BusAddress.of("peer", 1) + ".question";
         List.of(question, BusAddress.of("metadata", 1), BusAddress.of("metadata", 12), "millrace.news")
-                .forEach(table::reads);
+                .forEach(table::recordLookup);
 
-        table.forgetOf(node -> node == 1);
+        table.invalidateBrokers(node -> node == 1);
 
         assertThat(told)
                 .extracting(RegistrationUpdateEvent::address)
@@ -70,8 +74,8 @@ class SubscriptionFilterTest {
 
     @Test
     void whatWasReadOfATableThatIsLostIsForgottenOnce() {
-        table.reads("a");
-        table.reads("b");
+        table.recordLookup("a");
+        table.recordLookup("b");
         members.remove("old");
 
         table.registrationsLost();

@@ -21,6 +21,6 @@ class ClusterConfigTest {
                 .with("cluster", cluster == null ? "" : cluster)
                 .with("cluster.config", ownSettings == null ? "" : ownSettings);
 
-        assertThat(config.cluster().nodesToExpect()).isEqualTo(nodes);
+        assertThat(config.cluster().expectedClusterSize()).isEqualTo(nodes);
     }
 }

@@ -121,10 +121,10 @@ class ConfigSourcesTest {
         BrokerConfig config = new ConfigSources().file(file).load();
 
         assertThat(config.rack()).contains("a # left");
-        assertThat(config.trailingComments().orElseThrow())
+        assertThat(config.trailingCommentsWarning().orElseThrow())
                 .startsWith("The value of broker.rack, ssl.keystore.password contains a #")
                 .doesNotContain("#1");
-        assertThat(new ConfigSources().load().trailingComments()).isEmpty();
+        assertThat(new ConfigSources().load().trailingCommentsWarning()).isEmpty();
     }
 
     @Test
@@ -174,11 +174,11 @@ class ConfigSourcesTest {
         Path file = write("ssl.keystore.password=marked\nssl.key.password=\nnode.id=1\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
 
-        assertThat(ExposedPasswordCheck.remark(file).orElseThrow())
+        assertThat(ExposedPasswordCheck.warning(file).orElseThrow())
                 .contains("secrets (ssl.keystore.password)")
                 .doesNotContain("marked");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
-        assertThat(ExposedPasswordCheck.remark(file)).isEmpty();
+        assertThat(ExposedPasswordCheck.warning(file)).isEmpty();
     }
 
     @Test

@@ -101,7 +101,7 @@ class GroupOverridesTest {
     void takesAndListsValuesAsKafkaDoes(String name, String value, String listed) {
         Map<String, String> overrides = Map.of(name, value);
 
-        assertThat(GroupOverrides.complaint(BROKER, overrides).isEmpty()).isEqualTo(listed != null);
+        assertThat(GroupOverrides.validationError(BROKER, overrides).isEmpty()).isEqualTo(listed != null);
 
         if (listed != null) {
             assertThat(GroupOverrides.of(BROKER, overrides).describe())
@@ -117,16 +117,16 @@ class GroupOverridesTest {
                 .set("group.share.max.heartbeat.interval.ms", "60000")
                 .load();
 
-        assertThat(GroupOverrides.complaint(wide, Map.of("share.heartbeat.interval.ms", "45000")))
+        assertThat(GroupOverrides.validationError(wide, Map.of("share.heartbeat.interval.ms", "45000")))
                 .hasValue("share.heartbeat.interval.ms (45000) must be less than share.session.timeout.ms (45000).");
-        assertThat(GroupOverrides.complaint(
+        assertThat(GroupOverrides.validationError(
                         wide, Map.of("share.heartbeat.interval.ms", "45000", "share.session.timeout.ms", "60000")))
                 .isEmpty();
     }
 
     @Test
     void aRefusalNamesTheBoundOfTheNode() {
-        assertThat(GroupOverrides.complaint(BROKER, Map.of("streams.num.standby.replicas", "3")))
+        assertThat(GroupOverrides.validationError(BROKER, Map.of("streams.num.standby.replicas", "3")))
                 .hasValue(
                         "streams.num.standby.replicas must be at most 2 (group.streams.max.standby.replicas), but is 3.");
     }

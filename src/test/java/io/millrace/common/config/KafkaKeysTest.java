@@ -34,7 +34,8 @@ class KafkaKeysTest {
     @Test
     void everyKeyOfKafkaHasAnEffectOrASynonymOrAReason() {
         for (String[] key : KAFKA) {
-            boolean ours = ConfigTable.BROKER.find(KafkaSynonyms.meant(key[0])).isPresent();
+            boolean ours =
+                    ConfigTable.BROKER.find(KafkaSynonyms.canonicalName(key[0])).isPresent();
 
             assertThat(KafkaKeys.reason(key[0]).isPresent()).as(key[0]).isNotEqualTo(ours);
         }
@@ -68,7 +69,7 @@ class KafkaKeysTest {
         assertThat(config.listeners()).containsExactly(new Listener("PLAINTEXT", "", 9092));
         assertThat(config.advertisedListeners()).containsExactly(new Listener("PLAINTEXT", "localhost", 9092));
         assertThat(config.logDirs()).containsExactly(Path.of("/tmp/kraft-combined-logs"));
-        assertThat(config.withoutEffect().orElseThrow())
+        assertThat(config.ignoredConfigsWarning().orElseThrow())
                 .startsWith("Ignoring Kafka configs")
                 .contains("num.io.threads (this work runs on event loops")
                 .contains("controller.listener.names, controller.quorum.bootstrap.servers, inter.broker.listener.name,"
@@ -89,7 +90,7 @@ class KafkaKeysTest {
 
         assertThat(config.nodeId()).isEqualTo(7);
         assertThat(config.logDirs()).containsExactly(Path.of("/var/kafka"));
-        assertThat(config.withoutEffect().orElseThrow())
+        assertThat(config.ignoredConfigsWarning().orElseThrow())
                 .contains("inter.broker.protocol.version, zookeeper.connect, zookeeper.connection.timeout.ms")
                 .doesNotContain("secret");
     }
@@ -110,7 +111,7 @@ class KafkaKeysTest {
         PortConfig port = new PortConfig(config, "listener.name.sasl_ssl.oauthbearer.");
         assertThat(port.text("sasl.oauthbearer.jwks.endpoint.url")).contains("https://login.example/keys");
         assertThat(port.texts("sasl.oauthbearer.expected.audience")).containsExactly("kafka");
-        assertThat(config.withoutEffect().orElseThrow())
+        assertThat(config.ignoredConfigsWarning().orElseThrow())
                 .contains("sasl.oauthbearer.token.endpoint.url (the broker does not request OAuth tokens");
     }
 
@@ -147,7 +148,7 @@ class KafkaKeysTest {
                 .load();
 
         assertThat(config.nodeId()).isEqualTo(5);
-        assertThat(config.withoutEffect().orElseThrow()).contains("num.io.threads");
+        assertThat(config.ignoredConfigsWarning().orElseThrow()).contains("num.io.threads");
     }
 
     @Test
@@ -198,7 +199,7 @@ class KafkaKeysTest {
         String bucket = "rsm.config.storage.s3.bucket.name=records\n";
 
         for (String off : List.of("", enable, bucket)) {
-            assertThat(file(encryption + off).load().withoutEffect().orElseThrow())
+            assertThat(file(encryption + off).load().ignoredConfigsWarning().orElseThrow())
                     .contains("rsm.config.encryption.enabled");
         }
         assertThatThrownBy(file(encryption + enable + bucket)::load)
@@ -212,7 +213,7 @@ class KafkaKeysTest {
 
         assertThat(config.remoteStore()).isEmpty();
         assertThat(config.remoteStoreWarning().orElseThrow()).contains("remote.store.bucket");
-        assertThat(TopicConfig.complaint(config, Map.of("remote.storage.enable", "true"))
+        assertThat(TopicConfig.validationError(config, Map.of("remote.storage.enable", "true"))
                         .orElseThrow())
                 .contains("remote.store.bucket");
     }

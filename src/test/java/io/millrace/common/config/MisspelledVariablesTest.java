@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MisspelledVariablesTest {
     @Test
     void namesTheVariableThatWasMeantAndNoValue() {
-        assertThat(MisspelledVariables.remark(
+        assertThat(MisspelledVariables.warning(
                         variables("MILLRACE_LOG_SEGMNT_BYTES", "MILLRACE_HTTP_PROT", "MILLRACE_LOG_DIRS")))
                 .hasValue(
                         "Ignoring environment variables that do not match a config: MILLRACE_HTTP_PROT (did you mean"
@@ -29,7 +29,7 @@ class MisspelledVariablesTest {
                 "MILLRACE_LISTENER_NAME_SASL_SSL_SSL_CLIENT_AUTH LOG_SEGMNT_BYTES"
             })
     void isSilentAboutWhatHasAnotherMeaning(String names) {
-        assertThat(MisspelledVariables.remark(variables(names.split(" ")))).isEmpty();
+        assertThat(MisspelledVariables.warning(variables(names.split(" ")))).isEmpty();
     }
 
     private static Map<String, String> variables(String... names) {

@@ -51,11 +51,11 @@ class PortKeysTest {
         assertThat(config.protocol(outside)).isEqualTo(SecurityProtocol.SSL);
         assertThat(config.protocol(inside)).isEqualTo(SecurityProtocol.PLAINTEXT);
         assertThat(config.of(outside).text("ssl.keystore.location")).contains("/outside.pem");
-        assertThat(config.of(outside).ownText("ssl.client.auth")).contains("required");
+        assertThat(config.of(outside).explicitValue("ssl.client.auth")).contains("required");
         assertThat(config.of(outside).secret("ssl.key.password")).isEqualTo(Secret.of(" with blanks "));
         assertThat(config.of(inside).text("ssl.keystore.location")).contains("/node.pem");
         assertThat(config.of(inside).text("ssl.client.auth")).contains("none");
-        assertThat(config.of(inside).ownText("ssl.client.auth")).isEmpty();
+        assertThat(config.of(inside).explicitValue("ssl.client.auth")).isEmpty();
     }
 
     @Test
@@ -96,7 +96,7 @@ class PortKeysTest {
 
         BrokerConfig changed = config.withDynamic(Map.of(), Map.of(key, "/new.pem"));
 
-        assertThat(ConfigTable.ofNode(key).orElseThrow().isDynamic()).isTrue();
+        assertThat(ConfigTable.findBrokerKey(key).orElseThrow().isDynamic()).isTrue();
         assertThat(changed.of(new Listener("OUTSIDE", "", 1)).text("ssl.keystore.location"))
                 .contains("/new.pem");
     }

@@ -27,12 +27,12 @@ class QuantityTest {
         "connection_creation_rate, 1MB, 1MB",
     })
     void isANumberInTheUnitThatTheKeyNames(String key, String value, String plain) {
-        assertThat(Quantity.plain(key, value)).isEqualTo(plain);
+        assertThat(Quantity.normalize(key, value)).isEqualTo(plain);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"-1", "86400000", "-3d", "3 dogs", "d", "3d4", "3d,4h", "1e3", "3d 10MB", ""})
     void leavesAloneWhatIsNone(String value) {
-        assertThat(Quantity.plain("retention.ms", value)).isEqualTo(value);
+        assertThat(Quantity.normalize("retention.ms", value)).isEqualTo(value);
     }
 }

@@ -20,13 +20,13 @@ class TierSettingsTest {
         for (int i = 0; i < settings.length; i += 2) {
             topic.put(settings[i], settings[i + 1]);
         }
-        return TopicConfig.complaint(BROKER, topic);
+        return TopicConfig.validationError(BROKER, topic);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"/kafka", "/", "a//b", "a//", "./a", "a/../b", "a/..", "a\\b", "a\tb"})
     void refusesAPrefixThatStoresReadInTheirOwnWays(String prefix) {
-        assertThat(BROKER.with("remote.store.prefix", prefix).complaint().orElseThrow())
+        assertThat(BROKER.with("remote.store.prefix", prefix).validationError().orElseThrow())
                 .contains("such as kafka/prod");
     }
 
@@ -43,7 +43,7 @@ class TierSettingsTest {
     @ParameterizedTest
     @ValueSource(strings = {"records/kafka", "s3://records"})
     void refusesABucketWithAFolder(String bucket) {
-        assertThat(BROKER.with("remote.store.bucket", bucket).complaint().orElseThrow())
+        assertThat(BROKER.with("remote.store.bucket", bucket).validationError().orElseThrow())
                 .contains("bucket name only");
     }
 

@@ -67,7 +67,7 @@ class TopicConfigTest {
     void refusesAMinimumCompactionLagAboveTheMaximum() {
         Map<String, String> overrides = Map.of("min.compaction.lag.ms", "100", "max.compaction.lag.ms", "50");
 
-        assertThat(TopicConfig.complaint(BrokerConfig.defaults(), overrides))
+        assertThat(TopicConfig.validationError(BrokerConfig.defaults(), overrides))
                 .hasValue("min.compaction.lag.ms (100) must not be greater than max.compaction.lag.ms (50).");
     }
 

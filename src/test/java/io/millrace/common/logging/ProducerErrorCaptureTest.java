@@ -7,7 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 class ProducerErrorCaptureTest {
-    private final Logger speaker = LoggerFactory.getLogger(ProducerErrorCapture.SPEAKER);
+    private final Logger speaker = LoggerFactory.getLogger(ProducerErrorCapture.LOGGER_NAME);
 
     @Test
     void hearsTheLastRefusalWhereWarningsAreNotLogged() {

@@ -20,7 +20,7 @@ class SpaceSavingTest {
             sketch.add(thing);
         }
 
-        assertThat(sketch.most(2)).containsExactly(new Counted<>("a", 3, 0), new Counted<>("b", 2, 0));
+        assertThat(sketch.top(2)).containsExactly(new Counted<>("a", 3, 0), new Counted<>("b", 2, 0));
     }
 
     @RepeatedTest(20)
@@ -38,7 +38,7 @@ class SpaceSavingTest {
         }
 
         Map<Integer, Counted<Integer>> found = new HashMap<>();
-        sketch.most(capacity).forEach(counted -> found.put(counted.thing(), counted));
+        sketch.top(capacity).forEach(counted -> found.put(counted.item(), counted));
         assertThat(found).hasSize(Math.min(capacity, exact.size()));
         found.forEach((thing, counted) -> {
             assertThat(counted.count()).isGreaterThanOrEqualTo(exact.get(thing));

@@ -21,7 +21,7 @@ class UnescapedPathCheckTest {
     void saysWhatIsReadInPlaceOfAPath() throws IOException {
         Files.writeString(file, "log.dirs=C:\\data\r\nssl.keystore.location = C:\\\\keys\\server.p12\n");
 
-        assertThat(UnescapedPathCheck.remark(file))
+        assertThat(UnescapedPathCheck.warning(file))
                 .hasValue("Unescaped backslashes are dropped in " + file + ": log.dirs is read as 'C:data',"
                         + " ssl.keystore.location is read as 'C:\\keysserver.p12'."
                         + " Use double backslashes or forward slashes: C:\\\\data or C:/data.");
@@ -39,6 +39,6 @@ class UnescapedPathCheckTest {
     void isSilentWhereNothingIsLost(String line) throws IOException {
         Files.writeString(file, line + "\n");
 
-        assertThat(UnescapedPathCheck.remark(file)).isEmpty();
+        assertThat(UnescapedPathCheck.warning(file)).isEmpty();
     }
 }

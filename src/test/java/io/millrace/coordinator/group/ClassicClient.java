@@ -143,7 +143,7 @@ final class ClassicClient {
                 generationId,
                 Optional.empty(),
                 false,
-                List.of(new OffsetCommit.Position(
+                List.of(new OffsetCommit.PartitionOffset(
                         TopicId.ZERO, new TopicPartition(topic, partition), offset, -1, metadata)));
     }
 }

@@ -9,11 +9,11 @@ import io.millrace.coordinator.group.classic.ClassicJoin;
 import io.millrace.coordinator.group.classic.ClassicMember;
 import io.millrace.coordinator.group.command.JoinGroup;
 import io.millrace.coordinator.group.command.SyncGroup;
+import io.millrace.coordinator.group.common.GroupSettings;
+import io.millrace.coordinator.group.common.GroupTimer;
 import io.millrace.coordinator.group.event.ClassicGroupSnapshot;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.OpaqueBytes;
-import io.millrace.coordinator.group.common.GroupSettings;
-import io.millrace.coordinator.group.common.GroupTimer;
 import io.millrace.testkit.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -212,7 +212,7 @@ class ClassicGroupPropertyTest {
 
     private void checkNothingIsLeftBehind() {
         agents.forEach(Agent::act);
-        driver.advanceMs(2L * ClassicJoin.FIRST_JOIN_PATIENCE_MS);
+        driver.advanceMs(2L * ClassicJoin.NEW_MEMBER_JOIN_TIMEOUT_MS);
         assertThat(driver.open()).as("tokens without an answer").isEmpty();
         assertThat(driver.timers()).containsExactly(new GroupTimer.OffsetExpiry());
     }

@@ -15,9 +15,9 @@ import io.millrace.coordinator.group.command.JoinGroup;
 import io.millrace.coordinator.group.command.LeaveGroup;
 import io.millrace.coordinator.group.command.Rebalance;
 import io.millrace.coordinator.group.command.RebalanceHistory;
-import io.millrace.coordinator.group.event.OpaqueBytes;
 import io.millrace.coordinator.group.common.GroupSettings;
 import io.millrace.coordinator.group.common.GroupTimer;
+import io.millrace.coordinator.group.event.OpaqueBytes;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -355,9 +355,8 @@ class ClassicGroupTest {
                         new LeaveGroup.LeavingMember("", Optional.of("i-1"), ""),
                         new LeaveGroup.LeavingMember("", Optional.of("i-2"), ""))));
 
-        assertThat(left.reply().members().get(0).refusal()).isEmpty();
-        assertThat(left.reply().members().get(1).refusal().orElseThrow().reason())
-                .isEqualTo(Reason.UNKNOWN_MEMBER_ID);
+        assertThat(left.reply().members().get(0).error()).isEmpty();
+        assertThat(left.reply().members().get(1).error().orElseThrow().reason()).isEqualTo(Reason.UNKNOWN_MEMBER_ID);
         assertThat(state()).isEqualTo("Empty");
     }
 

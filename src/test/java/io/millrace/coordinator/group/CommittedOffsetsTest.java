@@ -14,10 +14,10 @@ import io.millrace.coordinator.group.command.ListGroups;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetDelete;
 import io.millrace.coordinator.group.command.OffsetFetch;
+import io.millrace.coordinator.group.common.GroupSettings;
 import io.millrace.coordinator.group.event.CommittedOffset;
 import io.millrace.coordinator.group.offset.CommittedOffsets;
 import io.millrace.coordinator.group.offset.OffsetExpiry;
-import io.millrace.coordinator.group.common.GroupSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,7 +46,7 @@ class CommittedOffsetsTest {
     }
 
     private long fetched() {
-        return fetch(false).positions().get(0).offset();
+        return fetch(false).offsets().get(0).offset();
     }
 
     private OffsetFetch.Reply fetch(boolean requireStable) {
@@ -98,7 +98,7 @@ class CommittedOffsetsTest {
     void refusesMetadataThatIsTooLongAndKeepsTheRest() {
         var commit = commitAlone(5, "x".repeat(4_097));
 
-        assertThat(commit.reply().positions().get(0).refusal().orElseThrow().reason())
+        assertThat(commit.reply().partitions().get(0).error().orElseThrow().reason())
                 .isEqualTo(Reason.OFFSET_METADATA_TOO_LARGE);
         assertThat(fetched()).isEqualTo(OffsetFetch.NO_OFFSET);
     }
@@ -134,7 +134,7 @@ class CommittedOffsetsTest {
 
     @Test
     void expiresOffsetsThatWereCommittedForAShorterTime() {
-        var position = new OffsetCommit.Position(TopicId.ZERO, ORDERS_0, 5, -1, "");
+        var position = new OffsetCommit.PartitionOffset(TopicId.ZERO, ORDERS_0, 5, -1, "");
         driver.send(new OffsetCommit(GROUP, "", Optional.empty(), -1, Optional.of(CHECK_MS), false, List.of(position)));
 
         driver.advanceMs(2 * CHECK_MS);
@@ -144,9 +144,9 @@ class CommittedOffsetsTest {
 
     @Test
     void expiresMoreOffsetsThanOneSliceHoldsInOneGo() {
-        List<OffsetCommit.Position> positions = IntStream.range(0, OffsetExpiry.SLICE_EVENTS + 500)
-                .mapToObj(partition ->
-                        new OffsetCommit.Position(TopicId.ZERO, new TopicPartition("orders", partition), 5, -1, ""))
+        List<OffsetCommit.PartitionOffset> positions = IntStream.range(0, OffsetExpiry.SLICE_EVENTS + 500)
+                .mapToObj(partition -> new OffsetCommit.PartitionOffset(
+                        TopicId.ZERO, new TopicPartition("orders", partition), 5, -1, ""))
                 .toList();
         driver.send(new OffsetCommit(GROUP, "", Optional.empty(), -1, Optional.of(1L), false, positions));
 
@@ -166,8 +166,8 @@ class CommittedOffsetsTest {
                 .reply()
                 .partitions();
 
-        assertThat(deleted.get(0).refusal().orElseThrow().reason()).isEqualTo(Reason.GROUP_SUBSCRIBED_TO_TOPIC);
-        assertThat(deleted.get(1).refusal()).isEmpty();
+        assertThat(deleted.get(0).error().orElseThrow().reason()).isEqualTo(Reason.GROUP_SUBSCRIBED_TO_TOPIC);
+        assertThat(deleted.get(1).error()).isEmpty();
         assertThat(driver.machine().groups().offsets().ofGroup(GROUP)).containsOnlyKeys(ORDERS_0);
     }
 
@@ -215,9 +215,9 @@ class CommittedOffsetsTest {
                 ORDERS_0,
                 new CommittedOffset(TopicId.ZERO, 6, -1, "", driver.nowMs(), Optional.empty()));
 
-        var stable = fetch(true).positions().get(0);
+        var stable = fetch(true).offsets().get(0);
 
-        assertThat(stable.refusal().orElseThrow().reason()).isEqualTo(Reason.UNSTABLE_OFFSET_COMMIT);
+        assertThat(stable.error().orElseThrow().reason()).isEqualTo(Reason.UNSTABLE_OFFSET_COMMIT);
         assertThat(fetched()).isEqualTo(5);
         offsets.endTransaction(99, 0, true);
         assertThat(fetched()).isEqualTo(6);

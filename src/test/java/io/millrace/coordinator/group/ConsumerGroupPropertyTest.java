@@ -6,10 +6,10 @@ import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.assignor.PartitionSet;
 import io.millrace.coordinator.group.command.OffsetCommit;
-import io.millrace.coordinator.group.consumer.ConsumerGroup;
-import io.millrace.coordinator.group.consumer.ConsumerMember;
 import io.millrace.coordinator.group.common.GroupSettings;
 import io.millrace.coordinator.group.common.GroupTimer;
+import io.millrace.coordinator.group.consumer.ConsumerGroup;
+import io.millrace.coordinator.group.consumer.ConsumerMember;
 import io.millrace.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -112,10 +112,10 @@ class ConsumerGroupPropertyTest {
                         epoch,
                         Optional.empty(),
                         true,
-                        List.of(new OffsetCommit.Position(
+                        List.of(new OffsetCommit.PartitionOffset(
                                 orders, new TopicPartition("orders", partition), step, -1, ""))))
                 .granted()
-                .filter(reply -> reply.positions().get(0).refusal().isEmpty())
+                .filter(reply -> reply.partitions().get(0).error().isEmpty())
                 .isPresent();
         if (taken && epoch < currentEpoch(client)) {
             Held held = Objects.requireNonNull(holders.get(partition), "nobody holds it");
@@ -139,7 +139,7 @@ class ConsumerGroupPropertyTest {
                 .groups()
                 .consumer(ConsumerClient.GROUP)
                 .flatMap(group -> group.member(client.memberId))
-                .map(member -> member.progress().memberEpoch())
+                .map(member -> member.assignment().memberEpoch())
                 .orElse(0);
     }
 
@@ -158,18 +158,19 @@ class ConsumerGroupPropertyTest {
         assertThat(group.targetEpoch()).isLessThanOrEqualTo(group.groupEpoch());
         PartitionSet held = PartitionSet.EMPTY;
         for (ConsumerMember member : group.members()) {
-            assertThat(held.and(member.progress().held()).isEmpty())
+            assertThat(held.intersect(member.assignment().held()).isEmpty())
                     .as("one holder for each partition")
                     .isTrue();
-            held = held.plus(member.progress().held());
+            held = held.plus(member.assignment().held());
         }
         watch(group);
         for (ConsumerClient client : clients) {
             group.member(client.memberId)
                     .filter(member -> client.epoch > 0)
-                    .ifPresent(member -> assertThat(
-                                    client.owned.minus(member.progress().held()).isEmpty())
-                            .as("%s owns %s and holds %s", client.memberId, client.owned, member.progress())
+                    .ifPresent(member -> assertThat(client.owned
+                                    .minus(member.assignment().held())
+                                    .isEmpty())
+                            .as("%s owns %s and holds %s", client.memberId, client.owned, member.assignment())
                             .isTrue());
         }
     }
@@ -180,9 +181,9 @@ class ConsumerGroupPropertyTest {
         Map<Integer, Held> now = new HashMap<>();
         for (ConsumerMember member : group.members()) {
             steps.computeIfAbsent(member.memberId(), id -> new TreeMap<>())
-                    .put(member.progress().memberEpoch(), step);
+                    .put(member.assignment().memberEpoch(), step);
             for (int partition = 0; partition < 6; partition++) {
-                if (member.progress().held().contains(orders, partition)) {
+                if (member.assignment().held().contains(orders, partition)) {
                     Held before = holders.get(partition);
                     boolean same = before != null && before.memberId().equals(member.memberId());
                     now.put(partition, same ? before : new Held(member.memberId(), step));

@@ -14,10 +14,10 @@ import io.millrace.coordinator.group.command.DescribeGroup;
 import io.millrace.coordinator.group.command.ListGroups;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.RebalanceHistory;
-import io.millrace.coordinator.group.consumer.SubscribedTopics;
-import io.millrace.coordinator.group.event.CurrentAssignment;
 import io.millrace.coordinator.group.common.ConsumerTimings;
 import io.millrace.coordinator.group.common.GroupSettings;
+import io.millrace.coordinator.group.consumer.SubscribedTopics;
+import io.millrace.coordinator.group.event.CurrentAssignment;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,7 +70,7 @@ class ConsumerGroupTest {
         second.beat();
 
         assertThat(second.owned.count()).isEqualTo(3);
-        assertThat(second.owned.and(first.owned).isEmpty()).isTrue();
+        assertThat(second.owned.intersect(first.owned).isEmpty()).isTrue();
         assertThat(describe().state()).isEqualTo("Stable");
     }
 
@@ -104,7 +104,7 @@ class ConsumerGroupTest {
 
     @Test
     void aGroupMayHaveTimingsOfItsOwn() {
-        ConsumerTimings hasty = ConsumerTimings.same(9_000, 3_000);
+        ConsumerTimings hasty = ConsumerTimings.fixed(9_000, 3_000);
         GroupDriver own = new GroupDriver(GroupSettings.DEFAULTS, hasty, topics, new Random(1));
         ConsumerClient member = new ConsumerClient(own, "m-1");
 
@@ -116,7 +116,7 @@ class ConsumerGroupTest {
 
     @Test
     void whoJoinsSoonAfterAnAssignmentWaitsForTheNextOne() {
-        ConsumerTimings patient = ConsumerTimings.same(SESSION_MS, 5_000, 1_000);
+        ConsumerTimings patient = ConsumerTimings.fixed(SESSION_MS, 5_000, 1_000);
         GroupDriver own = new GroupDriver(GroupSettings.DEFAULTS, patient, topics, new Random(1));
         ConsumerClient early = new ConsumerClient(own, "m-1");
         ConsumerClient late = new ConsumerClient(own, "m-2");
@@ -181,7 +181,7 @@ class ConsumerGroupTest {
         assertThat(driver.send(new RebalanceHistory(GROUP)).reply().rebalances())
                 .last()
                 .satisfies(rebalance ->
-                        assertThat(rebalance.trouble().orElseThrow()).contains("max.poll.interval.ms"));
+                        assertThat(rebalance.failureReason().orElseThrow()).contains("max.poll.interval.ms"));
     }
 
     @Test
@@ -224,7 +224,7 @@ class ConsumerGroupTest {
         assertThat(first.owned.count()).isEqualTo(9);
         topics.with("paybacks", 1);
 
-        driver.advanceMs(SubscribedTopics.MATCHES_KEPT_MS);
+        driver.advanceMs(SubscribedTopics.MATCH_CACHE_TTL_MS);
         first.beat();
 
         assertThat(first.owned.count()).isEqualTo(10);
@@ -307,15 +307,15 @@ class ConsumerGroupTest {
     private Optional<Reason> commit(ConsumerClient member, int partition, int epoch) {
         return send(member.memberId, partition, epoch)
                 .reply()
-                .positions()
+                .partitions()
                 .get(0)
-                .refusal()
+                .error()
                 .map(OperationError::reason);
     }
 
     private Pending<OffsetCommit.Reply> send(String memberId, int partition, int epoch) {
         TopicId orders = topics.byName("orders").orElseThrow().id();
-        var position = new OffsetCommit.Position(orders, new TopicPartition("orders", partition), 5, -1, "");
+        var position = new OffsetCommit.PartitionOffset(orders, new TopicPartition("orders", partition), 5, -1, "");
         return driver.send(
                 new OffsetCommit(GROUP, memberId, Optional.empty(), epoch, Optional.empty(), true, List.of(position)));
     }

@@ -6,14 +6,14 @@ import io.millrace.coordinator.EncodedEvent;
 import io.millrace.coordinator.Framing;
 import io.millrace.coordinator.TestHeap;
 import io.millrace.coordinator.group.command.VerifyTransaction;
-import io.millrace.coordinator.group.event.GroupEvent;
-import io.millrace.coordinator.group.event.GroupEventCodec;
 import io.millrace.coordinator.group.common.ConsumerTimings;
 import io.millrace.coordinator.group.common.GroupSettings;
 import io.millrace.coordinator.group.common.ShareTimings;
 import io.millrace.coordinator.group.common.StreamsGroupConfig;
 import io.millrace.coordinator.group.common.StreamsSettings;
 import io.millrace.coordinator.group.common.TopicCatalog;
+import io.millrace.coordinator.group.event.GroupEvent;
+import io.millrace.coordinator.group.event.GroupEventCodec;
 import java.util.Random;
 
 /** A coordinator of groups that is run by hand. Owned by one test. */
@@ -24,7 +24,7 @@ final class GroupDriver extends CoordinatorDriver<GroupEvent, GroupCoordinator> 
     private static final GroupEventCodec CODEC = new GroupEventCodec();
 
     GroupDriver(GroupSettings settings, TopicCatalog topics, Random random) {
-        this(settings, ConsumerTimings.same(SESSION_TIMEOUT_MS, HEARTBEAT_INTERVAL_MS), topics, random);
+        this(settings, ConsumerTimings.fixed(SESSION_TIMEOUT_MS, HEARTBEAT_INTERVAL_MS), topics, random);
     }
 
     GroupDriver(GroupSettings settings, ConsumerTimings timings, TopicCatalog topics, Random random) {
@@ -43,7 +43,7 @@ final class GroupDriver extends CoordinatorDriver<GroupEvent, GroupCoordinator> 
     GroupDriver(TopicCatalog topics, CoordinatorHeap heap) {
         this(
                 GroupSettings.DEFAULTS,
-                ConsumerTimings.same(SESSION_TIMEOUT_MS, HEARTBEAT_INTERVAL_MS, 1_000),
+                ConsumerTimings.fixed(SESSION_TIMEOUT_MS, HEARTBEAT_INTERVAL_MS, 1_000),
                 group -> StreamsGroupConfig.DEFAULTS,
                 topics,
                 new Random(1),
@@ -61,7 +61,7 @@ final class GroupDriver extends CoordinatorDriver<GroupEvent, GroupCoordinator> 
                 () -> new GroupCoordinator(
                         settings,
                         timings,
-                        ShareTimings.same(SESSION_TIMEOUT_MS, HEARTBEAT_INTERVAL_MS, 1_000),
+                        ShareTimings.fixed(SESSION_TIMEOUT_MS, HEARTBEAT_INTERVAL_MS, 1_000),
                         streams,
                         topics,
                         random,

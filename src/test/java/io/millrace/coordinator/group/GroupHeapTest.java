@@ -12,9 +12,9 @@ import io.millrace.coordinator.group.command.InitializeShareState;
 import io.millrace.coordinator.group.command.JoinGroup;
 import io.millrace.coordinator.group.command.ShareGroupHeartbeat;
 import io.millrace.coordinator.group.command.ShareStateInitialized;
+import io.millrace.coordinator.group.common.GroupSettings;
 import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.coordinator.group.event.OpaqueBytes;
-import io.millrace.coordinator.group.common.GroupSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,9 +35,9 @@ class GroupHeapTest {
     private Optional<OperationError> commit(String groupId, int partition, String metadata) {
         return driver.send(ClassicClient.commitOf(groupId, "", Optional.empty(), -1, "orders", partition, 5, metadata))
                 .reply()
-                .positions()
+                .partitions()
                 .get(0)
-                .refusal();
+                .error();
     }
 
     /** Creates groups until one is rejected, and returns their number. */
@@ -158,10 +158,10 @@ class GroupHeapTest {
 
         assertThat(second.groups().all()).hasSize(count);
         assertThat(heap.account().usedBytes()).isEqualTo(2 * usedBytes);
-        second.loaded(driver.nowMs());
+        second.onLoaded(driver.nowMs());
         assertThat(commit("old-0", 0, "larger metadata")).isEmpty();
-        second.unloaded();
-        driver.machine().unloaded();
+        second.onUnloaded();
+        driver.machine().onUnloaded();
         assertThat(heap.account().usedBytes()).isZero();
     }
 

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.coordinator.group.command.ViewGroups;
 import io.millrace.coordinator.group.command.ViewGroups.GroupView;
-import io.millrace.coordinator.group.command.ViewGroups.PositionView;
-import io.millrace.coordinator.group.event.CommittedOffset;
+import io.millrace.coordinator.group.command.ViewGroups.PartitionView;
 import io.millrace.coordinator.group.common.GroupSettings;
+import io.millrace.coordinator.group.event.CommittedOffset;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -32,17 +32,17 @@ class GroupViewsTest {
 
         GroupView view = view();
 
-        assertThat(view.positions())
+        assertThat(view.partitions())
                 .hasSize(3)
                 .allSatisfy(position -> assertThat(position.ownerId()).contains(member.memberId()));
-        assertThat(view.positions().stream().flatMap(position -> position.committed().stream()))
+        assertThat(view.partitions().stream().flatMap(position -> position.committed().stream()))
                 .extracting(CommittedOffset::offset)
                 .containsExactly(7L);
         assertThat(view.rebalanceCount()).isEqualTo(1);
         assertThat(view.members())
                 .singleElement()
-                .satisfies(shown -> assertThat(shown.lastHeardMs().orElseThrow())
-                        .isBetween(driver.nowMs() - 1_000, driver.nowMs()));
+                .satisfies(shown ->
+                        assertThat(shown.lastSeenMs().orElseThrow()).isBetween(driver.nowMs() - 1_000, driver.nowMs()));
     }
 
     @Test
@@ -53,7 +53,7 @@ class GroupViewsTest {
         first.beat();
 
         assertThat(first.owned.count()).as("told to give one up").isEqualTo(2);
-        assertThat(view().positions())
+        assertThat(view().partitions())
                 .hasSize(3)
                 .allSatisfy(position -> assertThat(position.ownerId()).contains("m-1"));
     }
@@ -66,10 +66,10 @@ class GroupViewsTest {
 
         GroupView view = view();
 
-        assertThat(view.positions()).hasSize(5);
-        assertThat(view.positions().stream()
+        assertThat(view.partitions()).hasSize(5);
+        assertThat(view.partitions().stream()
                         .filter(position -> position.ownerId().isEmpty()))
-                .extracting(PositionView::partition)
+                .extracting(PartitionView::partition)
                 .extracting(Object::toString)
                 .containsExactly("orders-3", "orders-4");
     }

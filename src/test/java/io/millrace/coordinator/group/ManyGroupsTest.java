@@ -11,9 +11,9 @@ import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.ViewGroups.GroupView;
 import io.millrace.coordinator.group.command.ViewNextGroups;
 import io.millrace.coordinator.group.command.ViewNextGroups.Queue;
-import io.millrace.coordinator.group.offset.OffsetExpiry;
 import io.millrace.coordinator.group.common.Group;
 import io.millrace.coordinator.group.common.GroupSettings;
+import io.millrace.coordinator.group.offset.OffsetExpiry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,9 +37,9 @@ class ManyGroupsTest {
     }
 
     private void commit(String groupId) {
-        List<OffsetCommit.Position> positions = IntStream.range(0, PARTITIONS)
+        List<OffsetCommit.PartitionOffset> positions = IntStream.range(0, PARTITIONS)
                 .mapToObj(partition ->
-                        new OffsetCommit.Position(topicId, new TopicPartition("orders", partition), 5, -1, ""))
+                        new OffsetCommit.PartitionOffset(topicId, new TopicPartition("orders", partition), 5, -1, ""))
                 .toList();
         driver.send(new OffsetCommit(groupId, "", Optional.empty(), -1, Optional.empty(), true, positions))
                 .reply();

@@ -6,11 +6,11 @@ import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.assignor.PartitionSet;
 import io.millrace.coordinator.group.classic.ClassicGroup;
 import io.millrace.coordinator.group.classic.GroupState;
+import io.millrace.coordinator.group.common.Group;
+import io.millrace.coordinator.group.common.GroupSettings;
 import io.millrace.coordinator.group.consumer.ConsumerGroup;
 import io.millrace.coordinator.group.consumer.ConsumerMember;
 import io.millrace.coordinator.group.event.CommittedOffset;
-import io.millrace.coordinator.group.common.Group;
-import io.millrace.coordinator.group.common.GroupSettings;
 import io.millrace.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -124,10 +124,10 @@ class MigrationPropertyTest {
         if (group().orElse(null) instanceof ConsumerGroup group) {
             PartitionSet held = PartitionSet.EMPTY;
             for (ConsumerMember member : group.members()) {
-                assertThat(held.and(member.progress().held()).isEmpty())
+                assertThat(held.intersect(member.assignment().held()).isEmpty())
                         .as("one holder for each partition")
                         .isTrue();
-                held = held.plus(member.progress().held());
+                held = held.plus(member.assignment().held());
             }
         }
     }

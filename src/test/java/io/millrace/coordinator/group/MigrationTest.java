@@ -13,12 +13,12 @@ import io.millrace.coordinator.group.command.Heartbeat;
 import io.millrace.coordinator.group.command.JoinGroup;
 import io.millrace.coordinator.group.command.Rebalance;
 import io.millrace.coordinator.group.command.RebalanceHistory;
-import io.millrace.coordinator.group.consumer.ConsumerGroup;
-import io.millrace.coordinator.group.event.MemberProtocol;
-import io.millrace.coordinator.group.event.OpaqueBytes;
 import io.millrace.coordinator.group.common.Group;
 import io.millrace.coordinator.group.common.GroupSettings;
 import io.millrace.coordinator.group.common.MigrationPolicy;
+import io.millrace.coordinator.group.consumer.ConsumerGroup;
+import io.millrace.coordinator.group.event.MemberProtocol;
+import io.millrace.coordinator.group.event.OpaqueBytes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,7 +73,7 @@ class MigrationTest {
         assertThat(driver.send(new ConsumerGroupDescribe(GROUP)).reply().members())
                 .extracting(ConsumerGroupDescribe.DescribedMember::classic)
                 .containsExactly(true, false);
-        assertThat(old.commit(old.owned().iterator().next(), 7).reply().positions())
+        assertThat(old.commit(old.owned().iterator().next(), 7).reply().partitions())
                 .as("still in its generation")
                 .hasSize(1);
     }
@@ -171,7 +171,7 @@ class MigrationTest {
 
         var zombie = ClassicClient.commitOf(GROUP, old.memberId(), Optional.empty(), before, "orders", 0, 5, "");
 
-        assertThat(driver.send(zombie).reply().positions().get(0).refusal().map(OperationError::reason))
+        assertThat(driver.send(zombie).reply().partitions().get(0).error().map(OperationError::reason))
                 .contains(Reason.ILLEGAL_GENERATION);
     }
 

@@ -37,9 +37,9 @@ class OffsetTransactionsTest {
         var commit = driver.send(commit(0, 5));
         assertThat(commit.waits()).isTrue();
         answer(Optional.empty());
-        assertThat(commit.reply().positions().get(0).refusal()).isEmpty();
+        assertThat(commit.reply().partitions().get(0).error()).isEmpty();
         assertThat(fetched(false).offset()).isEqualTo(OffsetFetch.NO_OFFSET);
-        assertThat(fetched(true).refusal().orElseThrow().reason()).isEqualTo(Reason.UNSTABLE_OFFSET_COMMIT);
+        assertThat(fetched(true).error().orElseThrow().reason()).isEqualTo(Reason.UNSTABLE_OFFSET_COMMIT);
 
         driver.send(end(1, true)).reply();
 
@@ -71,7 +71,7 @@ class OffsetTransactionsTest {
 
         var second = driver.send(commit(0, 6));
 
-        assertThat(second.reply().positions()).hasSize(1);
+        assertThat(second.reply().partitions()).hasSize(1);
         assertThat(driver.effects()).isEmpty();
     }
 
@@ -136,7 +136,7 @@ class OffsetTransactionsTest {
     @Test
     void admitsStrangersOnlyWithoutClaims() {
         OffsetTransaction transaction = new OffsetTransaction("tx", PRODUCER, (short) 0, true);
-        var position = new OffsetCommit.Position(TopicId.ZERO, ORDERS_0, 5, -1, "");
+        var position = new OffsetCommit.PartitionOffset(TopicId.ZERO, ORDERS_0, 5, -1, "");
         var claims = driver.send(new OffsetCommit(
                 GROUP,
                 "member",
@@ -178,7 +178,7 @@ class OffsetTransactionsTest {
                 driver.failOver();
             }
             assertThat(fetched(false).offset()).as("step %d", step).isEqualTo(counts);
-            assertThat(fetched(true).refusal().isPresent()).isEqualTo(!open.isEmpty());
+            assertThat(fetched(true).error().isPresent()).isEqualTo(!open.isEmpty());
         }
     }
 
@@ -215,17 +215,17 @@ class OffsetTransactionsTest {
                 Optional.empty(),
                 Optional.of(new OffsetTransaction("tx", producerId, epoch, true)),
                 false,
-                List.of(new OffsetCommit.Position(TopicId.ZERO, ORDERS_0, offset, -1, "")));
+                List.of(new OffsetCommit.PartitionOffset(TopicId.ZERO, ORDERS_0, offset, -1, "")));
     }
 
     private static EndOffsetTransaction end(int epoch, boolean commit) {
         return new EndOffsetTransaction(PRODUCER, (short) epoch, COORDINATOR_EPOCH, commit, true);
     }
 
-    private OffsetFetch.FetchedPosition fetched(boolean requireStable) {
+    private OffsetFetch.FetchedOffset fetched(boolean requireStable) {
         return driver.send(new OffsetFetch(GROUP, Optional.empty(), -1, requireStable, Optional.of(List.of(ORDERS_0))))
                 .reply()
-                .positions()
+                .offsets()
                 .get(0);
     }
 }

@@ -42,7 +42,7 @@ class RebalanceTroubleTest {
 
     private List<String> troubles() {
         return driver.send(new RebalanceHistory(ClassicClient.GROUP)).reply().rebalances().stream()
-                .flatMap(rebalance -> rebalance.trouble().stream())
+                .flatMap(rebalance -> rebalance.failureReason().stream())
                 .toList();
     }
 

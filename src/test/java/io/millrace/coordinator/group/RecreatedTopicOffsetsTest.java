@@ -50,7 +50,7 @@ class RecreatedTopicOffsetsTest {
                 Optional.empty(),
                 transaction,
                 true,
-                List.of(new OffsetCommit.Position(topicId, ORDERS_0, offset, -1, ""))));
+                List.of(new OffsetCommit.PartitionOffset(topicId, ORDERS_0, offset, -1, ""))));
         if (pending.waits()) {
             VerifyTransaction question = driver.nextQuestion();
             driver.send(new TransactionVerified(
@@ -59,17 +59,17 @@ class RecreatedTopicOffsetsTest {
                     question.attempt(),
                     Optional.empty()));
         }
-        return pending.reply().positions().get(0).refusal().map(OperationError::reason);
+        return pending.reply().partitions().get(0).error().map(OperationError::reason);
     }
 
     private long fetched() {
         return fetch(Optional.of(List.of(ORDERS_0))).get(0).offset();
     }
 
-    private List<OffsetFetch.FetchedPosition> fetch(Optional<List<TopicPartition>> wanted) {
+    private List<OffsetFetch.FetchedOffset> fetch(Optional<List<TopicPartition>> wanted) {
         return driver.send(new OffsetFetch(GROUP, Optional.empty(), -1, false, wanted))
                 .reply()
-                .positions();
+                .offsets();
     }
 
     /** Nobody coordinated the group when the topic was deleted. */
@@ -82,7 +82,7 @@ class RecreatedTopicOffsetsTest {
                             .reply()
                             .groups()
                             .get(0)
-                            .positions())
+                            .partitions())
                     .as(where)
                     .isEmpty();
             driver.failOver();

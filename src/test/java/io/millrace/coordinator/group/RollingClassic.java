@@ -171,7 +171,7 @@ final class RollingClassic implements RollingMember {
             return;
         }
         hasToJoin = true;
-        Reason reason = refused.refusal().reason();
+        Reason reason = refused.error().reason();
         if (reason == Reason.UNKNOWN_MEMBER_ID) {
             memberId = "";
         }
@@ -195,7 +195,7 @@ final class RollingClassic implements RollingMember {
                 generationId,
                 Optional.empty(),
                 true,
-                List.of(new OffsetCommit.Position(TopicId.ZERO, partition, offset, -1, ""))));
+                List.of(new OffsetCommit.PartitionOffset(TopicId.ZERO, partition, offset, -1, ""))));
     }
 
     @Override

@@ -46,7 +46,7 @@ final class RollingConsumer implements RollingMember {
                 client.epoch,
                 Optional.empty(),
                 true,
-                List.of(new OffsetCommit.Position(TopicId.ZERO, partition, offset, -1, ""))));
+                List.of(new OffsetCommit.PartitionOffset(TopicId.ZERO, partition, offset, -1, ""))));
     }
 
     @Override

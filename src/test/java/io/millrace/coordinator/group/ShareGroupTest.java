@@ -21,9 +21,9 @@ import io.millrace.coordinator.group.command.ShareGroupDescribe;
 import io.millrace.coordinator.group.command.ShareGroupHeartbeat;
 import io.millrace.coordinator.group.command.ShareStateDeleted;
 import io.millrace.coordinator.group.command.ShareStateInitialized;
+import io.millrace.coordinator.group.common.GroupSettings;
 import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.coordinator.group.event.ShareGroupEvent.SharedTopic;
-import io.millrace.coordinator.group.common.GroupSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -87,7 +87,7 @@ class ShareGroupTest {
         ShareGroupHeartbeat.Reply second = heartbeat("a", first.memberEpoch()).reply();
 
         assertThat(first.assignment()).contains(List.of());
-        assertThat(first.heartbeatIntervalMs()).isEqualTo(ShareGroups.SOON_MS);
+        assertThat(first.heartbeatIntervalMs()).isEqualTo(ShareGroups.FAST_HEARTBEAT_MS);
         assertThat(count(second)).isEqualTo(3);
         assertThat(second.heartbeatIntervalMs()).isEqualTo(5_000);
         assertThat(heartbeat("a", second.memberEpoch()).reply().assignment()).isEmpty();
@@ -105,7 +105,7 @@ class ShareGroupTest {
 
         assertThat(before).isEqualTo(2);
         assertThat(waits.memberEpoch()).isEqualTo(2);
-        assertThat(waits.heartbeatIntervalMs()).isEqualTo(ShareGroups.SOON_MS);
+        assertThat(waits.heartbeatIntervalMs()).isEqualTo(ShareGroups.FAST_HEARTBEAT_MS);
         assertThat(assigned.memberEpoch()).isEqualTo(3);
         assertThat(count(assigned)).isEqualTo(3);
     }
@@ -134,7 +134,7 @@ class ShareGroupTest {
         carryOut(false);
         heartbeat("b", 0, "orders").reply();
 
-        driver.advanceMs(ShareGroups.STATES_PATIENCE_MS);
+        driver.advanceMs(ShareGroups.STATE_INIT_TIMEOUT_MS);
 
         assertThat(count(heartbeat("b", 0, "orders").reply())).isPositive();
     }

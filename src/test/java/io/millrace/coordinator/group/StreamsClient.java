@@ -3,7 +3,7 @@ package io.millrace.coordinator.group;
 import io.millrace.coordinator.CoordinatorDriver.Pending;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.Reply;
-import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.StateProgress;
+import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.TaskOffsets;
 import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.coordinator.group.event.StreamsTopology;
 import io.millrace.coordinator.group.streams.task.TaskId;
@@ -23,7 +23,7 @@ final class StreamsClient {
     private final SortedMap<String, String> tags = new TreeMap<>();
     private StreamsTopology topology;
     private Optional<String> instanceId = Optional.empty();
-    private StateProgress progress = StateProgress.UNCHANGED;
+    private TaskOffsets progress = TaskOffsets.UNCHANGED;
     private int epoch;
     private Tasks tasks = Tasks.NONE;
 
@@ -45,7 +45,7 @@ final class StreamsClient {
     }
 
     StreamsClient reports(Map<TaskId, Long> offsets) {
-        progress = new StateProgress(Optional.of(offsets), Optional.empty());
+        progress = new TaskOffsets(Optional.of(offsets), Optional.empty());
         return this;
     }
 
@@ -88,7 +88,7 @@ final class StreamsClient {
     }
 
     Pending<Reply> send(int memberEpoch) {
-        boolean joins = memberEpoch == StreamsGroupHeartbeat.JOINS;
+        boolean joins = memberEpoch == StreamsGroupHeartbeat.JOIN_EPOCH;
         return driver.send(new StreamsGroupHeartbeat(
                 GROUP,
                 memberId,
@@ -115,7 +115,7 @@ final class StreamsClient {
     }
 
     Reply leave() {
-        Reply reply = send(StreamsGroupHeartbeat.LEAVES).reply();
+        Reply reply = send(StreamsGroupHeartbeat.LEAVE_EPOCH).reply();
         forget();
         return reply;
     }

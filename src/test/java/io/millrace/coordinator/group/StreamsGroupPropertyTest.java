@@ -37,7 +37,7 @@ class StreamsGroupPropertyTest {
     private GroupDriver driver(Random random) {
         return new GroupDriver(
                 GroupSettings.DEFAULTS,
-                ConsumerTimings.same(GroupDriver.SESSION_TIMEOUT_MS, 5_000),
+                ConsumerTimings.fixed(GroupDriver.SESSION_TIMEOUT_MS, 5_000),
                 groupId -> new StreamsGroupConfig(
                         45_000, 5_000, 1_000, standbys, 3_000, 300, 5_000, List.of(), 60_000, 10_000),
                 topics,

@@ -16,15 +16,15 @@ import io.millrace.coordinator.group.command.Rebalance;
 import io.millrace.coordinator.group.command.RebalanceHistory;
 import io.millrace.coordinator.group.command.StreamsGroupDescribe;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat;
-import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.Hindrance;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.Reply;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.Status;
-import io.millrace.coordinator.group.event.ClientIdentity;
-import io.millrace.coordinator.group.event.StreamsTopology;
-import io.millrace.coordinator.group.event.StreamsTopology.InternalTopic;
+import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.StatusCode;
 import io.millrace.coordinator.group.common.ConsumerTimings;
 import io.millrace.coordinator.group.common.GroupSettings;
 import io.millrace.coordinator.group.common.StreamsGroupConfig;
+import io.millrace.coordinator.group.event.ClientIdentity;
+import io.millrace.coordinator.group.event.StreamsTopology;
+import io.millrace.coordinator.group.event.StreamsTopology.InternalTopic;
 import io.millrace.coordinator.group.streams.task.TaskId;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,7 @@ class StreamsGroupTest {
     private StreamsGroupConfig rules = StreamsGroupConfig.DEFAULTS;
     private final GroupDriver driver = new GroupDriver(
             GroupSettings.DEFAULTS,
-            ConsumerTimings.same(GroupDriver.SESSION_TIMEOUT_MS, 5_000),
+            ConsumerTimings.fixed(GroupDriver.SESSION_TIMEOUT_MS, 5_000),
             groupId -> rules,
             topics,
             new Random(1));
@@ -74,8 +74,8 @@ class StreamsGroupTest {
         return driver.send(new StreamsGroupDescribe(GROUP)).reply();
     }
 
-    private static List<Hindrance> hindrances(Reply reply) {
-        return reply.statuses().stream().map(Status::hindrance).toList();
+    private static List<StatusCode> hindrances(Reply reply) {
+        return reply.statuses().stream().map(Status::code).toList();
     }
 
     @Test
@@ -101,11 +101,11 @@ class StreamsGroupTest {
         driver.advanceMs(rules.initialQuietMs());
         Reply assigned = client.heartbeat();
 
-        assertThat(hindrances(first)).containsExactly(Hindrance.MISSING_INTERNAL_TOPICS);
+        assertThat(hindrances(first)).containsExactly(StatusCode.MISSING_INTERNAL_TOPICS);
         assertThat(first.missingTopics())
                 .extracting(InternalTopic::name, InternalTopic::partitions)
                 .containsExactly(tuple("by-item", 4), tuple("counts", 4));
-        assertThat(hindrances(waits)).containsExactly(Hindrance.ASSIGNMENT_DELAYED);
+        assertThat(hindrances(waits)).containsExactly(StatusCode.ASSIGNMENT_DELAYED);
         assertThat(waits.heartbeatIntervalMs()).isEqualTo(100);
         assertThat(assigned.statuses()).isEmpty();
         assertThat(assigned.tasks().orElseThrow().active()).hasSize(8);
@@ -145,7 +145,7 @@ class StreamsGroupTest {
         assertThat(described().moves())
                 .filteredOn(move -> move.to().equals("b"))
                 .hasSize(4)
-                .allSatisfy(move -> assertThat(move.why()).contains("from 8 to 4 active tasks"));
+                .allSatisfy(move -> assertThat(move.reason()).contains("from 8 to 4 active tasks"));
     }
 
     @Test
@@ -220,9 +220,9 @@ class StreamsGroupTest {
         driver.advanceMs(GroupDriver.SESSION_TIMEOUT_MS);
         Reply missing = client("a").runs(absent).heartbeat();
 
-        assertThat(uneven.statuses().get(0).hindrance()).isEqualTo(Hindrance.INCORRECTLY_PARTITIONED_TOPICS);
+        assertThat(uneven.statuses().get(0).code()).isEqualTo(StatusCode.INCORRECTLY_PARTITIONED_TOPICS);
         assertThat(uneven.statuses().get(0).detail()).contains("{orders=4, payments=3}");
-        assertThat(missing.statuses().get(0).hindrance()).isEqualTo(Hindrance.MISSING_SOURCE_TOPICS);
+        assertThat(missing.statuses().get(0).code()).isEqualTo(StatusCode.MISSING_SOURCE_TOPICS);
         assertThat(missing.statuses().get(0).detail()).contains("nowhere");
         assertThat(described().state()).isEqualTo("NotReady");
     }
@@ -311,7 +311,7 @@ class StreamsGroupTest {
         return driver.send(new OffsetFetch(
                         GROUP, Optional.empty(), -1, false, Optional.of(List.of(new TopicPartition("orders", 0)))))
                 .reply()
-                .positions()
+                .offsets()
                 .get(0)
                 .offset();
     }
@@ -351,11 +351,11 @@ class StreamsGroupTest {
                         Optional.empty(),
                         Optional.empty(),
                         0,
-                        StreamsGroupHeartbeat.StateProgress.UNCHANGED,
+                        StreamsGroupHeartbeat.TaskOffsets.UNCHANGED,
                         true,
                         false))
                 .reply();
 
-        assertThat(hindrances(first.heartbeat())).containsExactly(Hindrance.SHUTDOWN_APPLICATION);
+        assertThat(hindrances(first.heartbeat())).containsExactly(StatusCode.SHUTDOWN_APPLICATION);
     }
 }

@@ -25,7 +25,7 @@ class StreamsRestartTest {
 
     private final GroupDriver driver = new GroupDriver(
             GroupSettings.DEFAULTS,
-            ConsumerTimings.same(GroupDriver.SESSION_TIMEOUT_MS, 5_000),
+            ConsumerTimings.fixed(GroupDriver.SESSION_TIMEOUT_MS, 5_000),
             groupId -> StreamsGroupConfig.DEFAULTS,
             FakeTopics.none().with("orders", 6).with("by-item", 6).with("counts", 6),
             new Random(1));

@@ -4,8 +4,6 @@ import static io.millrace.testkit.HostedNode.await;
 import static io.millrace.testkit.HostedNode.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.ClusterState;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
@@ -22,12 +20,14 @@ import io.millrace.coordinator.runtime.Counters.Fail;
 import io.millrace.coordinator.runtime.Counters.Read;
 import io.millrace.coordinator.runtime.Counters.ReadLater;
 import io.millrace.coordinator.runtime.Counters.ReadLatest;
-import io.millrace.partition.HostedPartition;
+import io.millrace.log.AppendOutcome;
 import io.millrace.log.record.ControlRecord;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.log.record.RecordSlice;
-import io.millrace.log.AppendOutcome;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterState;
+import io.millrace.partition.HostedPartition;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.GatedDisk;
 import io.millrace.testkit.HostedNode;
@@ -345,7 +345,7 @@ class CoordinatorShardTest {
     }
 
     private static Reason reason(Outcome<Long> outcome) {
-        return ((Outcome.Refused<Long>) outcome).refusal().reason();
+        return ((Outcome.Refused<Long>) outcome).error().reason();
     }
 
     private HostedPartition partition() {
@@ -376,7 +376,7 @@ class CoordinatorShardTest {
     }
 
     private static ByteBuffer transactional(long producerId, ByteBuffer[] record) {
-        return RecordBatchBuilder.plain()
+        return RecordBatchBuilder.uncompressed()
                 .transactional()
                 .producer(producerId, (short) 0, 0)
                 .append(SystemClock.INSTANCE.nowMs(), record[0], record[1])
@@ -385,7 +385,7 @@ class CoordinatorShardTest {
 
     private static ByteBuffer marker(long producerId, ControlRecord.Type type) {
         ControlRecord marker = new ControlRecord(type, 0);
-        return RecordBatchBuilder.plain()
+        return RecordBatchBuilder.uncompressed()
                 .transactional()
                 .control()
                 .producer(producerId, (short) 0, RecordBatch.NO_SEQUENCE)
@@ -395,7 +395,7 @@ class CoordinatorShardTest {
 
     private void append(ByteBuffer batch) {
         AppendOutcome outcome =
-                await(partition().appendOfCoordinator(node.vertx.getOrCreateContext(), batch, 0, Long.MAX_VALUE / 2));
+                await(partition().appendAsCoordinator(node.vertx.getOrCreateContext(), batch, 0, Long.MAX_VALUE / 2));
         assertThat(outcome).isInstanceOf(AppendOutcome.Appended.class);
     }
 }

@@ -37,7 +37,7 @@ final class Counters implements Coordinator<Counters.Counted> {
     /** As {@link Read}, where an outdated total would do harm. */
     record ReadLatest(String name) implements Command<Long> {
         @Override
-        public boolean needsLatest() {
+        public boolean needsLeadershipCheck() {
             return true;
         }
     }
@@ -59,35 +59,35 @@ final class Counters implements Coordinator<Counters.Counted> {
         ReplyToken<Long> reply = (ReplyToken<Long>) replyTo;
         if (command instanceof Add add) {
             decisionBuilder.emit(new Counted(add.name(), total(add.name()) + add.amount()));
-            decisionBuilder.answer(reply, total(add.name()));
+            decisionBuilder.respond(reply, total(add.name()));
         } else if (command instanceof AddAloud aloud) {
             decisionBuilder.emit(new Counted(aloud.name(), total(aloud.name()) + aloud.amount()));
-            decisionBuilder.effect(new Announcement(aloud.name(), total(aloud.name())));
-            decisionBuilder.answer(reply, total(aloud.name()));
+            decisionBuilder.addEffect(new Announcement(aloud.name(), total(aloud.name())));
+            decisionBuilder.respond(reply, total(aloud.name()));
         } else if (command instanceof AddMany many) {
             for (int i = 0; i < many.count(); i++) {
                 decisionBuilder.emit(new Counted(many.name(), total(many.name()) + 1));
             }
-            decisionBuilder.answer(reply, total(many.name()));
+            decisionBuilder.respond(reply, total(many.name()));
         } else if (command instanceof ReadLater later) {
             parked.put(later.name(), reply);
             decisionBuilder.schedule(new Later(later.name()), later.delayMs());
         } else if (command instanceof Read read) {
-            decisionBuilder.answer(reply, total(read.name()));
+            decisionBuilder.respond(reply, total(read.name()));
         } else if (command instanceof ReadLatest read) {
-            decisionBuilder.answer(reply, total(read.name()));
+            decisionBuilder.respond(reply, total(read.name()));
         } else {
             throw new IllegalStateException("made by a test");
         }
-        return decisionBuilder.decision();
+        return decisionBuilder.build();
     }
 
     @Override
-    public Decision<Counted> fire(TimerKey timer, long nowMs) {
+    public Decision<Counted> onTimer(TimerKey timer, long nowMs) {
         DecisionBuilder<Counted> decisionBuilder = new DecisionBuilder<>(nowMs, this::apply);
         String name = ((Later) timer).name();
-        decisionBuilder.answer(parked.remove(name), total(name));
-        return decisionBuilder.decision();
+        decisionBuilder.respond(parked.remove(name), total(name));
+        return decisionBuilder.build();
     }
 
     @Override
@@ -96,8 +96,8 @@ final class Counters implements Coordinator<Counters.Counted> {
     }
 
     @Override
-    public Decision<Counted> loaded(long nowMs) {
-        return new DecisionBuilder<Counted>(nowMs, this::apply).decision();
+    public Decision<Counted> onLoaded(long nowMs) {
+        return new DecisionBuilder<Counted>(nowMs, this::apply).build();
     }
 
     private long total(String name) {

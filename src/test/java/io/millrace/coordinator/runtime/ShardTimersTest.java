@@ -68,7 +68,7 @@ class ShardTimersTest {
             }
             if (!twin.isEmpty()) {
                 long earliestMs = twin.values().stream().min(Long::compare).orElseThrow();
-                assertThat(timers.nextLookNanos().orElseThrow()).isLessThanOrEqualTo(earliestMs * 1_000_000);
+                assertThat(timers.nextPollNanos().orElseThrow()).isLessThanOrEqualTo(earliestMs * 1_000_000);
             }
         }
     }

@@ -8,7 +8,7 @@ import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.CoordinatorDriver.Pending;
 import io.millrace.coordinator.Effect;
 import io.millrace.coordinator.transaction.EndTransaction.Reply.Decided;
-import io.millrace.coordinator.transaction.EndTransaction.Reply.FreshProducerIdWanted;
+import io.millrace.coordinator.transaction.EndTransaction.Reply.NewProducerIdRequired;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -154,7 +154,7 @@ class TransactionCoordinatorTest {
         ProducerIdentity producer = begun();
         driver.add(ID, producer, V1, A);
 
-        List<Boolean> belongs = driver.verify(ID, producer, A, B).reply().refusals().stream()
+        List<Boolean> belongs = driver.verify(ID, producer, A, B).reply().errors().stream()
                 .map(Optional::isEmpty)
                 .toList();
 
@@ -173,7 +173,7 @@ class TransactionCoordinatorTest {
         driver.writeMarkers();
 
         assertThat(waited).isTrue();
-        assertThat(added.reply().refusals()).containsExactly(Optional.empty());
+        assertThat(added.reply().errors()).containsExactly(Optional.empty());
         assertThat(driver.describe(ID).partitions()).containsExactly(B);
     }
 
@@ -202,7 +202,7 @@ class TransactionCoordinatorTest {
         assertThat(next).isEqualTo(producer);
         assertThat(effects).containsExactly(new WriteMarkers(ID, producer, true, 0, List.of(A, B)));
         assertThat(state()).isEqualTo(TransactionState.COMPLETE_COMMIT);
-        assertThat(driver.add(ID, producer, V1, A).reply().refusals()).hasSize(1);
+        assertThat(driver.add(ID, producer, V1, A).reply().errors()).hasSize(1);
     }
 
     @Test
@@ -260,7 +260,7 @@ class TransactionCoordinatorTest {
         ProducerIdentity last = exhausted();
         driver.add(ID, last, V2, A);
 
-        boolean wanted = driver.end(ID, last, true, V2).reply() instanceof FreshProducerIdWanted;
+        boolean wanted = driver.end(ID, last, true, V2).reply() instanceof NewProducerIdRequired;
         Decided decided = decided(driver.send(new EndTransaction(ID, last, true, V2, OptionalLong.of(77))));
         Decided repeated = decided(driver.end(ID, last, true, V2));
         Pending<AddPartitions.Reply> early = driver.add(ID, decided.next(), V2, B);
@@ -270,7 +270,7 @@ class TransactionCoordinatorTest {
         assertThat(wanted).isTrue();
         assertThat(decided.next()).isEqualTo(ProducerIdentity.first(77)).isEqualTo(repeated.next());
         assertThat(effects).containsExactly(new WriteMarkers(ID, at(last, Short.MAX_VALUE), true, 2, List.of(A)));
-        assertThat(early.reply().refusals()).containsExactly(Optional.empty());
+        assertThat(early.reply().errors()).containsExactly(Optional.empty());
         assertThat(driver.describe(ID).previousProducerId()).isEqualTo(77);
     }
 

@@ -110,7 +110,7 @@ class TransactionSimulationTest {
                 } else {
                     long now = leader.guard(producer.producerId());
                     await(driver.verify(id, producer, leader.partition), verified -> {
-                        if (verified.refusals().get(0).isEmpty()) {
+                        if (verified.errors().get(0).isEmpty()) {
                             append(producer, leader, name, now);
                         } else {
                             giveUp();

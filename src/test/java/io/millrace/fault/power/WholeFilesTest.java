@@ -82,9 +82,10 @@ class WholeFilesTest {
 
         cutAtEveryMoment((left, moment) -> {
             GeneratedSecrets secrets = new GeneratedSecrets(left.resolve("own"));
-            assertThat(moment < made || Files.exists(secrets.login())).isTrue();
+            assertThat(moment < made || Files.exists(secrets.clientConfigFile()))
+                    .isTrue();
             secrets.prepare(List.of("localhost"), "localhost:9094", NOW);
-            assertThat(Files.readString(secrets.login())).contains("localhost:9094");
+            assertThat(Files.readString(secrets.clientConfigFile())).contains("localhost:9094");
         });
     }
 }

@@ -27,7 +27,7 @@ class PartitionPurgeTest {
         }
 
         @Override
-        public Future<Outcome<EpochEnd>> endOfEpoch(PartitionRef partition, int leaderEpoch) {
+        public Future<Outcome<EpochEnd>> endOffsetForEpoch(PartitionRef partition, int leaderEpoch) {
             throw new UnsupportedOperationException();
         }
 
@@ -41,7 +41,7 @@ class PartitionPurgeTest {
     @Test
     void countsWhatIsGoneAlthoughNotAllConfirmedIt() {
         JsonObject emptied =
-                new PartitionPurge(new SlowFollowers()).empty(PLACE, false).result();
+                new PartitionPurge(new SlowFollowers()).purge(PLACE, false).result();
 
         assertThat(emptied.getLong("records")).isEqualTo(5_000);
         assertThat(emptied.getString("message")).contains("not on every replica");
@@ -51,7 +51,7 @@ class PartitionPurgeTest {
     void deletesNothingInAPlan() {
         SlowFollowers offsets = new SlowFollowers();
 
-        JsonObject plan = new PartitionPurge(offsets).empty(PLACE, true).result();
+        JsonObject plan = new PartitionPurge(offsets).purge(PLACE, true).result();
 
         assertThat(plan.getLong("records")).isEqualTo(5_000);
         assertThat(offsets.start).isEqualTo(100);

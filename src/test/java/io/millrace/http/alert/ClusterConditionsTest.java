@@ -2,6 +2,7 @@ package io.millrace.http.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.TopicId;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.BrokerRegistration.State;
 import io.millrace.metadata.ClusterState;
@@ -11,7 +12,6 @@ import io.millrace.metadata.MetadataChange.PartitionChanged;
 import io.millrace.metadata.MetadataChange.TopicCreated;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.TopicId;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +35,7 @@ class ClusterConditionsTest {
     }
 
     private static BrokerRegistration node(int id, State state) {
-        return new BrokerRegistration(id, List.of(), Optional.empty()).in(state);
+        return new BrokerRegistration(id, List.of(), Optional.empty()).withState(state);
     }
 
     private static PartitionRegistration partition(List<Integer> isr) {
@@ -48,13 +48,13 @@ class ClusterConditionsTest {
 
     private List<JsonObject> after(long ms) {
         nowMs += ms;
-        conditions.look(cluster.image(), nowMs * 1_000_000, nowMs);
+        conditions.check(cluster.image(), nowMs * 1_000_000, nowMs);
         return standing();
     }
 
     private List<JsonObject> standing() {
         return conditions.found().stream()
-                .filter(alert -> !Alerts.isYoung(alert))
+                .filter(alert -> !Alerts.isPending(alert))
                 .toList();
     }
 

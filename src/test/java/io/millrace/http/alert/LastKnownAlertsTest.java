@@ -18,8 +18,8 @@ class LastKnownAlertsTest {
     private final LastKnownAlerts lastKnownAlerts = new LastKnownAlerts();
 
     private List<JsonObject> over(List<Integer> silent, int minute) {
-        Map<String, JsonObject> standing = lastKnownAlerts.added(TOLD, Map.of(), silent, minute * MINUTE_NANOS);
-        return AlertNotification.since(TOLD, standing).over();
+        Map<String, JsonObject> standing = lastKnownAlerts.withLastKnown(TOLD, Map.of(), silent, minute * MINUTE_NANOS);
+        return AlertNotification.diff(TOLD, standing).resolved();
     }
 
     @Test

@@ -28,9 +28,9 @@ class MutedAlertsTest {
         String odd = "a,b:c@d \u00e9%";
         Mute mute = new Mute("lag", odd, Optional.of(2_000L));
 
-        MutedAlerts muted = MutedAlerts.of(List.of(mute.write()));
+        MutedAlerts muted = MutedAlerts.of(List.of(mute.format()));
 
-        assertThat(mute.write()).doesNotContain(",");
+        assertThat(mute.format()).doesNotContain(",");
         assertThat(muted.of(lagOf(odd), 1_999)).contains(mute);
         assertThat(muted.of(lagOf(odd), 2_000)).as("its time is over").isEmpty();
         assertThat(muted.of(lagOf("other"), 1_000)).isEmpty();

@@ -11,8 +11,6 @@ import static io.millrace.security.access.Operation.WRITE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.security.audit.AuditLog;
-import io.millrace.security.audit.AuditedCaller;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
@@ -23,6 +21,8 @@ import io.millrace.http.RequiredPermissions;
 import io.millrace.http.Route;
 import io.millrace.http.RouteTable;
 import io.millrace.security.access.Caller;
+import io.millrace.security.audit.AuditLog;
+import io.millrace.security.audit.AuditedCaller;
 import io.millrace.testkit.ManualClock;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -75,7 +75,8 @@ class HttpAuditTest {
             String body,
             Future<ApiReply> reply) {
         Route asked = route(method, route, requiredPermissions, reply);
-        audit.watch(ANN, asked, new ApiRequest(method, route, path, query, NOTHING, Buffer.buffer(body)), reply);
+        audit.recordOutcome(
+                ANN, asked, new ApiRequest(method, route, path, query, NOTHING, Buffer.buffer(body)), reply);
     }
 
     private static Route route(
@@ -95,7 +96,7 @@ class HttpAuditTest {
 
     /** Kind, activity and what it was about, of each event so far. */
     private List<String> events() {
-        return trail.toFile().orElseThrow().next().lines().stream()
+        return trail.fileQueue().orElseThrow().peekBatch().lines().stream()
                 .map(line -> new JsonObject(new String(line, UTF_8)))
                 .peek(event -> assertThat(event.encode()).doesNotContain("marked"))
                 .map(event -> event.getInteger("type_uid") + " "
@@ -192,7 +193,7 @@ class HttpAuditTest {
 
     private JsonObject event() {
         return new JsonObject(
-                new String(trail.toFile().orElseThrow().next().lines().get(0), UTF_8));
+                new String(trail.fileQueue().orElseThrow().peekBatch().lines().get(0), UTF_8));
     }
 
     @Test
@@ -244,7 +245,7 @@ class HttpAuditTest {
                 NOTHING,
                 "",
                 refusal);
-        audit.refused(
+        audit.recordRejection(
                 ANN,
                 route(HttpMethod.GET, "/topics/{topic}", onTopic(DESCRIBE), refusal),
                 Map.of("topic", "hidden"),

@@ -1,23 +1,23 @@
 package io.millrace.http.consumers;
 
-import io.millrace.common.PartitionId;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.millrace.metadata.BrokerRegistration;
-import io.millrace.metadata.BrokerRegistration.State;
-import io.millrace.metadata.ClusterState;
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.MetadataChange;
-import io.millrace.metadata.MetadataChange.BrokerRegistered;
+import io.millrace.cluster.rpc.EventBusPeerCalls;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
+import io.millrace.common.PartitionId;
 import io.millrace.common.SystemClock;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.memory.HeapUse;
 import io.millrace.coordinator.group.command.GroupCommand;
 import io.millrace.coordinator.group.command.ListGroups;
+import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.feature.queues.partition.SessionlessShareRequest;
+import io.millrace.feature.queues.partition.SessionlessShareService;
+import io.millrace.feature.queues.partition.ShareFetchParams;
+import io.millrace.feature.queues.partition.SharePartitionStatus;
+import io.millrace.feature.queues.partition.ShareReply;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.HttpMemory;
@@ -26,14 +26,13 @@ import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.cluster.RoutedShares;
 import io.millrace.http.cluster.ScatterGather;
-import io.millrace.cluster.rpc.EventBusPeerCalls;
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.BrokerRegistration.State;
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.MetadataChange.BrokerRegistered;
 import io.millrace.security.access.AclAuthorizer;
-import io.millrace.coordinator.group.service.GroupService;
-import io.millrace.feature.queues.partition.SessionlessShareRequest;
-import io.millrace.feature.queues.partition.SessionlessShareService;
-import io.millrace.feature.queues.partition.ShareFetchParams;
-import io.millrace.feature.queues.partition.SharePartitionStatus;
-import io.millrace.feature.queues.partition.ShareReply;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.FakeDataServices;
 import io.millrace.testkit.NoSchemas;
@@ -76,12 +75,12 @@ class ConsumerHubTest {
 
     private static final class NobodyShares implements SessionlessShareService {
         @Override
-        public Future<ShareReply> visit(SessionlessShareRequest visit, ShareFetchParams wishes) {
+        public Future<ShareReply> fetchSessionless(SessionlessShareRequest fetchSessionless, ShareFetchParams wishes) {
             throw new UnsupportedOperationException("not asked here");
         }
 
         @Override
-        public Future<Outcome<Long>> reopen(String groupId, PartitionId place, List<Long> offsets, int times) {
+        public Future<Outcome<Long>> redrive(String groupId, PartitionId place, List<Long> offsets, int times) {
             throw new UnsupportedOperationException("not asked here");
         }
 
@@ -115,9 +114,9 @@ class ConsumerHubTest {
         ClusterView cluster = nodes::image;
         FakeDataServices data = new FakeDataServices();
         EventBusPeerCalls peers = new EventBusPeerCalls(vertx, nodeId);
-        ForwardedRequests forwarded = new ForwardedRequests(peers, nodeId, AclAuthorizer.OFF);
+        ForwardedRequests forwarded = new ForwardedRequests(peers, nodeId, AclAuthorizer.DISABLED);
         forwarded.serve().await();
-        ConsumerHub.Ports ports = new ConsumerHub.Ports(
+        ConsumerHub.Dependencies ports = new ConsumerHub.Dependencies(
                 vertx,
                 SystemClock.INSTANCE,
                 new Random(nodeId),
@@ -134,7 +133,8 @@ class ConsumerHubTest {
     }
 
     private static MetadataChange registered(int nodeId) {
-        return new BrokerRegistered(new BrokerRegistration(nodeId, List.of(), Optional.empty()).in(State.ACTIVE));
+        return new BrokerRegistered(
+                new BrokerRegistration(nodeId, List.of(), Optional.empty()).withState(State.ACTIVE));
     }
 
     private static Future<ApiReply> createAll(ConsumerHub hub) {
@@ -157,7 +157,7 @@ class ConsumerHubTest {
                 .hasMessageContaining("heap.http.max.bytes");
 
         hub.remove(first);
-        assertThat(memory.state().usedBytes()).isZero();
+        assertThat(memory.clientStateHeap().usedBytes()).isZero();
     }
 
     @Test
@@ -192,10 +192,10 @@ class ConsumerHubTest {
                 .await();
 
         ConsumerHub young = hub(2);
-        assertThat(young.remembers("g", "c0")).isFalse();
+        assertThat(young.hasSnapshot("g", "c0")).isFalse();
         young.start();
 
-        Await.until("it remembers what others do", () -> young.remembers("g", "c0") && young.remembers("g", "s"));
+        Await.until("it remembers what others do", () -> young.hasSnapshot("g", "c0") && young.hasSnapshot("g", "s"));
         assertThat(found(young, "c1")).isEqualTo("c1");
         assertThat(found(young, "s")).isEqualTo("shared");
         assertThatThrownBy(() -> found(young, "nobody")).hasMessageContaining("'nobody' does not exist");

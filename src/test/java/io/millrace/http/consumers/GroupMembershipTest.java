@@ -2,13 +2,13 @@ package io.millrace.http.consumers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.metadata.ClusterState;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.ConsumerGroupHeartbeat;
 import io.millrace.coordinator.group.command.GroupCommand;
 import io.millrace.coordinator.group.command.ListGroups;
 import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.metadata.ClusterState;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;

@@ -2,17 +2,17 @@ package io.millrace.http.consumers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.metadata.ClusterState;
+import io.millrace.cluster.rpc.EventBusPeerCalls;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.command.GroupCommand;
 import io.millrace.coordinator.group.command.ListGroups;
 import io.millrace.coordinator.group.command.OffsetFetch;
+import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.http.JsonFields;
 import io.millrace.http.cluster.RoutedOffsets;
-import io.millrace.cluster.rpc.EventBusPeerCalls;
-import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.metadata.ClusterState;
 import io.millrace.testkit.FakeDataServices;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -38,7 +38,7 @@ class InitialOffsetsTest {
         @Override
         @SuppressWarnings("unchecked") // The one command that is sent here has this reply.
         public <R> Future<Outcome<R>> submit(String groupId, GroupCommand<R> command) {
-            OffsetFetch.FetchedPosition none = new OffsetFetch.FetchedPosition(
+            OffsetFetch.FetchedOffset none = new OffsetFetch.FetchedOffset(
                     new TopicPartition("orders", 0), OffsetFetch.NO_OFFSET, -1, "", Optional.empty());
             return Future.succeededFuture(Outcome.done((R) new OffsetFetch.Reply(List.of(none))));
         }
@@ -64,12 +64,12 @@ class InitialOffsetsTest {
     @Test
     void theNextCoordinatorBeginsAtTheEndsThatTheFormerOneFound() {
         InitialOffsets former = latest();
-        boolean found = former.lookAtEnds(List.of(PLACE)).await();
-        JsonArray note = former.note();
+        boolean found = former.resolveEndOffsets(List.of(PLACE)).await();
+        JsonArray note = former.snapshot();
         data.queries.clear();
 
         InitialOffsets next = latest();
-        next.resume(note);
+        next.restore(note);
 
         assertThat(found).isTrue();
         assertThat(next.find(List.of(PLACE)).await()).isEqualTo(Map.of(PLACE, END));
@@ -79,11 +79,11 @@ class InitialOffsetsTest {
     @Test
     void whatIsAstrayIsLookedForAnew() {
         InitialOffsets initialOffsets = latest();
-        initialOffsets.lookAtEnds(List.of(PLACE)).await();
+        initialOffsets.resolveEndOffsets(List.of(PLACE)).await();
 
-        initialOffsets.lost(PLACE);
+        initialOffsets.markOutOfRange(PLACE);
 
-        assertThat(initialOffsets.ends()).isEmpty();
+        assertThat(initialOffsets.endOffsets()).isEmpty();
         assertThat(initialOffsets.find(List.of(PLACE)).await()).isEqualTo(Map.of(PLACE, END));
         assertThat(data.queries).hasSize(2);
     }

@@ -84,12 +84,12 @@ class HiddenFieldsTest {
     void knowsWhatFiltersMayNotAskFor() {
         HiddenFields hidden = hidden("value.person.email,key");
 
-        assertTrue(hidden.hide(List.of("value", "Person", "email")));
-        assertTrue(hidden.hide(List.of("value", "person", "email", "domain")));
-        assertTrue(hidden.hide(List.of("key", "id")));
-        assertFalse(hidden.hide(List.of("value", "person")));
-        assertFalse(hidden.hide(List.of("value", "person", "emails")));
-        assertFalse(hidden.hide(List.of("headers", "email")));
+        assertTrue(hidden.isHidden(List.of("value", "Person", "email")));
+        assertTrue(hidden.isHidden(List.of("value", "person", "email", "domain")));
+        assertTrue(hidden.isHidden(List.of("key", "id")));
+        assertFalse(hidden.isHidden(List.of("value", "person")));
+        assertFalse(hidden.isHidden(List.of("value", "person", "emails")));
+        assertFalse(hidden.isHidden(List.of("headers", "email")));
     }
 
     /** A secret is put somewhere into random JSON, and the way to it is hidden. */

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class QuotaRatesTest {
     private final ManualClock clock = new ManualClock(1_000_000);
     private final ClientQuotas quotas = ClientQuotas.NONE.with(
-            new QuotaChange(List.of(new QuotaChange.Name("user", Optional.of("ann"))), List.of()).entity(),
+            new QuotaChange(List.of(new QuotaChange.EntityComponent("user", Optional.of("ann"))), List.of()).entity(),
             Map.of(QuotaKind.PRODUCED_BYTES, 1_000.0));
     private final Limit limit =
             quotas.of(QuotaKind.PRODUCED_BYTES, "ann", "app").orElseThrow();
@@ -24,16 +24,16 @@ class QuotaRatesTest {
     private final QuotaRates rates = new QuotaRates(meters, clock);
 
     private Optional<Double> now() {
-        return rates.now().of(limit.share());
+        return rates.current().of(limit.key());
     }
 
     @Test
     void areKnownFromTheSecondLookOn() {
-        meters.use(limit, 4_000);
+        meters.record(limit, 4_000);
         assertThat(now()).isEmpty();
 
         clock.advanceMs(2_000);
-        meters.use(limit, 300);
+        meters.record(limit, 300);
 
         assertThat(now()).contains(150.0);
         clock.advanceMs(100);
@@ -44,7 +44,7 @@ class QuotaRatesTest {
     void areThoseOfBurstsTogether() {
         now();
         for (int burst = 0; burst < 20; burst++) {
-            meters.use(limit, 5_000);
+            meters.record(limit, 5_000);
             clock.advanceMs(1_000);
             now();
             for (int quiet = 0; quiet < 4; quiet++) {
@@ -59,7 +59,7 @@ class QuotaRatesTest {
     @Test
     void sayNothingOfLongAgo() {
         now();
-        meters.use(limit, 4_000);
+        meters.record(limit, 4_000);
         clock.advanceMs(3_600_000);
 
         assertThat(now()).isEmpty();

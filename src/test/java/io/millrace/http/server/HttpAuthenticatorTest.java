@@ -54,12 +54,12 @@ class HttpAuthenticatorTest {
         RouteTable routes = RouteTable.builder()
                 .get(
                         "/me",
-                        RequiredPermissions.NOTHING,
+                        RequiredPermissions.NONE,
                         request -> Future.succeededFuture(
                                 ApiReply.json(new JsonObject().put("principal", request.header("principal")))))
                 .post(
                         "/echo",
-                        RequiredPermissions.NOTHING,
+                        RequiredPermissions.NONE,
                         request -> Future.succeededFuture(ApiReply.json(
                                 new JsonObject().put("size", request.body().length()))))
                 .build();
@@ -70,7 +70,8 @@ class HttpAuthenticatorTest {
                         new ListenerUserDirectory(() -> users, Map.of("config", Secret.of("in config"))),
                         Optional.empty(),
                         (owner, endMs, nowMs) -> {
-                            users = users.withEnded(users.ended().with(owner, endMs, nowMs));
+                            users = users.withRevokedSessions(
+                                    users.revokedSessions().with(owner, endMs, nowMs));
                             return Future.succeededFuture();
                         },
                         clock));

@@ -54,7 +54,7 @@ class HttpTokenTest {
         RouteTable routes = RouteTable.builder()
                 .get(
                         "/me",
-                        RequiredPermissions.NOTHING,
+                        RequiredPermissions.NONE,
                         request -> Future.succeededFuture(ApiReply.json(new JsonObject()
                                 .put("principal", request.header("principal"))
                                 .put("groups", request.header("groups")))))

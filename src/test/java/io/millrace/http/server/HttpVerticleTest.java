@@ -79,17 +79,17 @@ class HttpVerticleTest {
 
     private void open() {
         RouteTable routes = RouteTable.builder()
-                .get("/things/{thing}", RequiredPermissions.NOTHING, request -> named(request), "depth")
-                .post("/things", RequiredPermissions.NOTHING, request -> sized(request))
+                .get("/things/{thing}", RequiredPermissions.NONE, request -> named(request), "depth")
+                .post("/things", RequiredPermissions.NONE, request -> sized(request))
                 .delete(
                         "/things/{thing}",
-                        RequiredPermissions.NOTHING,
+                        RequiredPermissions.NONE,
                         request -> Future.succeededFuture(ApiReply.noContent()))
-                .get("/broken", RequiredPermissions.NOTHING, request -> {
+                .get("/broken", RequiredPermissions.NONE, request -> {
                     throw new IllegalStateException("a bug");
                 })
                 .build();
-        gate.open(routes, () -> List.of(HealthCheck.good("disk", "is online")));
+        gate.open(routes, () -> List.of(HealthCheck.healthy("disk", "is online")));
     }
 
     private static Future<ApiReply> named(ApiRequest request) {
@@ -123,7 +123,7 @@ class HttpVerticleTest {
 
         assertThat(http.get("/health/ready").status()).isEqualTo(200);
 
-        gate.open(RouteTable.builder().build(), () -> List.of(HealthCheck.bad("disk", "is gone")));
+        gate.open(RouteTable.builder().build(), () -> List.of(HealthCheck.unhealthy("disk", "is gone")));
 
         Answer after = http.get("/health/ready");
         assertThat(after.status()).isEqualTo(503);
@@ -183,9 +183,9 @@ class HttpVerticleTest {
     @Test
     void refusesBodiesWhileTheMemoryIsTaken() {
         open();
-        memory.take(10 * MAX_BODY_BYTES);
+        memory.tryReserve(10 * MAX_BODY_BYTES);
         assertThat(http.post("/things", "{\"name\":\"small\"}").status()).isLessThan(300);
-        memory.hold(10 * MAX_BODY_BYTES / 8); // The headroom of small bodies.
+        memory.forceReserve(10 * MAX_BODY_BYTES / 8); // The headroom of small bodies.
 
         Answer answer = http.post("/things", "{\"name\":\"fits\"}");
 
@@ -297,7 +297,7 @@ class HttpVerticleTest {
     @Timeout(value = 30, threadMode = ThreadMode.SEPARATE_THREAD)
     void takesTheRestOfARequestThatWasAnsweredWhileItWasPaused() throws IOException {
         RouteTable routes = RouteTable.builder()
-                .streamOf("application/x-ndjson", HttpMethod.POST, "/lines", RequiredPermissions.NOTHING, context -> {
+                .streamOf("application/x-ndjson", HttpMethod.POST, "/lines", RequiredPermissions.NONE, context -> {
                     context.request().pause();
                     context.response().setStatusCode(404).end("no such topic");
                 })
@@ -324,7 +324,7 @@ class HttpVerticleTest {
                 RouteTable.builder()
                         .get(
                                 "/large",
-                                RequiredPermissions.NOTHING,
+                                RequiredPermissions.NONE,
                                 request -> Future.succeededFuture(
                                         ApiReply.of(200, "text/plain", Buffer.buffer(new byte[sizeBytes]))))
                         .build(),
@@ -336,7 +336,7 @@ class HttpVerticleTest {
                     .write("GET /large HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
 
             Await.until("the answer counts", () -> memory.usedBytes() == sizeBytes);
-            assertThat(memory.take(1)).isFalse();
+            assertThat(memory.tryReserve(1)).isFalse();
         }
 
         Await.until("the client is gone", () -> memory.usedBytes() == 0);
@@ -347,16 +347,16 @@ class HttpVerticleTest {
         ClientQuotas quotas = ClientQuotas.NONE.with(
                 new QuotaEntity(Map.of(QuotaEntityType.USER, Optional.empty())),
                 Map.of(QuotaKind.PRODUCED_BYTES, 10.0));
-        gate.limit(new QuotaMeters(() -> quotas, 1_000, SystemClock.INSTANCE));
+        gate.enableQuotas(new QuotaMeters(() -> quotas, 1_000, SystemClock.INSTANCE));
         gate.open(
                 RouteTable.builder()
                         .post(
                                 "/topics/{topic}",
-                                RequiredPermissions.NOTHING,
+                                RequiredPermissions.NONE,
                                 request -> Future.succeededFuture(ApiReply.json(new JsonObject())))
                         .get(
                                 "/topics/{topic}",
-                                RequiredPermissions.NOTHING,
+                                RequiredPermissions.NONE,
                                 request -> Future.succeededFuture(ApiReply.json(new JsonObject())))
                         .build(),
                 List::of);
@@ -379,10 +379,10 @@ class HttpVerticleTest {
     void countsAStreamThatHasItsEndForItself() {
         ClientQuotas quotas = ClientQuotas.NONE.with(
                 new QuotaEntity(Map.of(QuotaEntityType.USER, Optional.empty())), Map.of(QuotaKind.FETCHED_BYTES, 10.0));
-        gate.limit(new QuotaMeters(() -> quotas, 1_000, SystemClock.INSTANCE));
+        gate.enableQuotas(new QuotaMeters(() -> quotas, 1_000, SystemClock.INSTANCE));
         gate.open(
                 RouteTable.builder().stream(
-                                HttpMethod.GET, "/topics/{topic}/stream", RequiredPermissions.NOTHING, context -> {
+                                HttpMethod.GET, "/topics/{topic}/stream", RequiredPermissions.NONE, context -> {
                                     context.response().endHandler(end -> {});
                                     context.response().end("x".repeat(1_000)).onFailure(failure -> {
                                         throw new AssertionError(failure);
@@ -409,7 +409,7 @@ class HttpVerticleTest {
                 RouteTable.builder().stream(
                                 HttpMethod.GET,
                                 "/things/{thing}/stream",
-                                RequiredPermissions.NOTHING,
+                                RequiredPermissions.NONE,
                                 context -> context.response().end())
                         .build(),
                 () -> List.of());
@@ -467,7 +467,7 @@ class HttpVerticleTest {
                 RouteTable.builder()
                         .post(
                                 "/things",
-                                RequiredPermissions.NOTHING,
+                                RequiredPermissions.NONE,
                                 request -> Future.succeededFuture(ApiReply.noContent()),
                                 "dry_run")
                         .build(),
@@ -480,12 +480,12 @@ class HttpVerticleTest {
     @Test
     void movesNoGroupForPagesOfOtherSites() {
         RouteTable routes = RouteTable.builder()
-                .get("/polled", RequiredPermissions.NOTHING, request -> Future.succeededFuture(ApiReply.noContent()))
-                .as("poll")
+                .get("/polled", RequiredPermissions.NONE, request -> Future.succeededFuture(ApiReply.noContent()))
+                .operationId("poll")
                 .stream(
                         HttpMethod.GET,
                         "/live",
-                        RequiredPermissions.NOTHING,
+                        RequiredPermissions.NONE,
                         context -> context.response().end("open"),
                         "group")
                 .build();
@@ -523,7 +523,7 @@ class HttpVerticleTest {
                 RouteTable.builder().stream(
                                 HttpMethod.GET,
                                 "/live",
-                                RequiredPermissions.NOTHING,
+                                RequiredPermissions.NONE,
                                 context -> context.response().end("open"))
                         .build(),
                 () -> List.of());

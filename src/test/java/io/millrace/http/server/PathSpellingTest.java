@@ -57,8 +57,8 @@ class PathSpellingTest {
         "/Admin/Topics, /Admin/Topics"
     })
     void hasOnePlainForm(String path, String plain) {
-        assertThat(NormalizedRequest.plain(path)).isEqualTo(plain);
-        assertThat(NormalizedRequest.plain(plain)).isEqualTo(plain);
+        assertThat(NormalizedRequest.normalize(path)).isEqualTo(plain);
+        assertThat(NormalizedRequest.normalize(plain)).isEqualTo(plain);
     }
 
     @Test

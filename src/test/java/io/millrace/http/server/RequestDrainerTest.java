@@ -39,7 +39,7 @@ class RequestDrainerTest {
 
     private void refuse(HttpServerRequest request, long patienceMs) {
         RequestDrainer.after(vertx, request, new RequestDrainer.Bounds(REST_BYTES, patienceMs));
-        ClosingResponse.of(request.response()).setStatusCode(403).end("no");
+        ClosingResponse.mark(request.response()).setStatusCode(403).end("no");
     }
 
     private static void send(Socket socket, String head) throws IOException {

@@ -77,7 +77,7 @@ class SignInTest {
         RouteTable routes = RouteTable.builder()
                 .get(
                         "/me",
-                        RequiredPermissions.NOTHING,
+                        RequiredPermissions.NONE,
                         request -> Future.succeededFuture(ApiReply.json(new JsonObject()
                                 .put("principal", request.header("principal"))
                                 .put("groups", request.header("groups")))))
@@ -90,9 +90,9 @@ class SignInTest {
                                 Optional.of(known),
                                 (owner, endMs, nowMs) -> Future.succeededFuture(),
                                 clock)
-                        .with(
+                        .withSingleSignOn(
                                 OidcLoginConfig.of(settings, IdentityProviderConfig.of(settings))
-                                        .map(known::signIn),
+                                        .map(known::loginFlow),
                                 () -> {
                                     users = Users.NONE.withSecret("shared");
                                     return Future.succeededFuture();

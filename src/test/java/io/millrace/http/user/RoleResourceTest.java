@@ -8,6 +8,7 @@ import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.Route;
 import io.millrace.http.RouteTable;
+import io.millrace.metadata.access.AccessService;
 import io.millrace.security.access.AccessPolicy;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.access.AclEntry;
@@ -15,7 +16,6 @@ import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
 import io.millrace.security.access.ResourcePattern;
 import io.millrace.security.access.Roles;
-import io.millrace.metadata.access.AccessService;
 import io.millrace.testkit.FakeMetadata;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -35,7 +35,7 @@ class RoleResourceTest {
     private final FakeMetadata metadata = new FakeMetadata(BrokerConfig.defaults());
     private final AclAuthorizer control = new AclAuthorizer(
             Optional.of(new AccessPolicy(Set.of("User:root"), false)),
-            () -> metadata.image().security().rules());
+            () -> metadata.image().security().acls());
     private final AccessService access = new AccessService(metadata, metadata, control);
     private String caller = "User:root";
 
@@ -93,7 +93,7 @@ class RoleResourceTest {
         assertThat(gone.getJsonObject("effects").getJsonArray("losses").stream()
                         .map(loss -> ((JsonObject) loss).getString("principal")))
                 .containsExactlyInAnyOrder("User:bob", "Group:ops");
-        assertThat(access.rules()).isEmpty();
+        assertThat(access.acls()).isEmpty();
         assertThat(ask("GET", "", "", false).getInteger("total")).isZero();
     }
 
@@ -131,7 +131,7 @@ class RoleResourceTest {
                         Buffer.buffer()))
                 .await();
 
-        assertThat(access.rules()).isEmpty();
+        assertThat(access.acls()).isEmpty();
         assertThat(members()).containsExactly("User:ann");
     }
 

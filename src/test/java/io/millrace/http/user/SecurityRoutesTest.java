@@ -8,11 +8,11 @@ import io.millrace.http.ApiRequest;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.Route;
 import io.millrace.http.RouteTable;
+import io.millrace.metadata.access.AccessService;
+import io.millrace.metadata.service.UserService;
 import io.millrace.security.access.AccessPolicy;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.login.ScramMechanism;
-import io.millrace.metadata.access.AccessService;
-import io.millrace.metadata.service.UserService;
 import io.millrace.testkit.FakeMetadata;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -39,7 +39,7 @@ class SecurityRoutesTest {
     private final FakeMetadata metadata = new FakeMetadata(BrokerConfig.defaults());
     private final AclAuthorizer control = new AclAuthorizer(
             Optional.of(new AccessPolicy(Set.of("User:root"), false)),
-            () -> metadata.image().security().rules());
+            () -> metadata.image().security().acls());
     private List<Route> routes = routes(control);
     private String caller = "User:root";
 
@@ -248,7 +248,7 @@ class SecurityRoutesTest {
         assertThat(last.getBoolean("you")).isTrue();
         assertThat(other.getBoolean("nobody_left")).isFalse();
         assertThat(other.getJsonArray("roles")).containsExactly("analyst");
-        assertThat(metadata.image().security().rules().roles().members()).isEmpty();
+        assertThat(metadata.image().security().acls().roles().members()).isEmpty();
         assertThat(metadata.image().security().users().credentials()).containsOnlyKeys("root");
         assertThat(get("/admin/acls").getInteger("total")).isZero();
     }
@@ -298,7 +298,7 @@ class SecurityRoutesTest {
 
     @Test
     void saysWhatToSetWhereNothingIsControlled() {
-        routes = routes(AclAuthorizer.OFF);
+        routes = routes(AclAuthorizer.DISABLED);
 
         for (String target : List.of("/admin/acls", "/admin/acls/explain", "/admin/roles")) {
             assertThatThrownBy(() -> get(target))

@@ -13,15 +13,15 @@ class ConnectionAdmissionTest {
     @Test
     void goesByTheLimitsThatAreInForceWhenAClientComes() {
         settings.set(BrokerConfig.defaults().with("max.connections.per.ip", "1"));
-        assertThat(connectionAdmission.enter("a")).isEmpty();
-        assertThat(connectionAdmission.enter("a"))
+        assertThat(connectionAdmission.tryAdmit("a")).isEmpty();
+        assertThat(connectionAdmission.tryAdmit("a"))
                 .hasValueSatisfying(reason -> assertThat(reason).contains("per.ip=1"));
-        assertThat(connectionAdmission.enter("b")).isEmpty();
+        assertThat(connectionAdmission.tryAdmit("b")).isEmpty();
 
         settings.set(BrokerConfig.defaults().with("max.connections", "3"));
 
-        assertThat(connectionAdmission.enter("a")).isEmpty();
-        assertThat(connectionAdmission.enter("c"))
+        assertThat(connectionAdmission.tryAdmit("a")).isEmpty();
+        assertThat(connectionAdmission.tryAdmit("c"))
                 .hasValueSatisfying(reason -> assertThat(reason).contains("max.connections=3"));
         assertThat(connectionAdmission.count()).isEqualTo(3);
     }

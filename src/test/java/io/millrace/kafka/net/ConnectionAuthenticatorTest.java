@@ -32,15 +32,15 @@ class ConnectionAuthenticatorTest {
     @Test
     void groupsCountAsTheLatestLoginBroughtThem() {
         assertThat(mayRead()).isFalse();
-        connectionAuthenticator.is("ann", Set.of("ops"));
+        connectionAuthenticator.setAuthenticated("ann", Set.of("ops"));
         assertThat(mayRead()).isTrue();
-        connectionAuthenticator.is("ann", Set.of("dev"));
+        connectionAuthenticator.setAuthenticated("ann", Set.of("dev"));
         assertThat(mayRead()).isFalse();
     }
 
     @Test
     void worksOutWhoAsksOnceUntilTheRulesChange() {
-        connectionAuthenticator.is("ann", Set.of("ops"));
+        connectionAuthenticator.setAuthenticated("ann", Set.of("ops"));
         Access first = connectionAuthenticator.access(control);
         assertThat(connectionAuthenticator.access(control)).isSameAs(first);
 

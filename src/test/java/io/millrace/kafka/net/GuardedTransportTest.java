@@ -72,7 +72,7 @@ class GuardedTransportTest {
                             .connectHandler(NetSocket::close)
                             .listen(taken, "127.0.0.1")
                             .await())
-                    .extracting(SocketErrorMessages::of)
+                    .extracting(SocketErrorMessages::describe)
                     .isEqualTo("Address already in use");
         } finally {
             another.close().await();

@@ -2,12 +2,12 @@ package io.millrace.kafka.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.kafka.api.ApiHandler;
-import io.millrace.kafka.api.ApiTable;
 import io.millrace.common.SystemClock;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.Listener;
 import io.millrace.common.metrics.RequestMeters;
+import io.millrace.kafka.api.ApiHandler;
+import io.millrace.kafka.api.ApiTable;
 import io.millrace.kafka.net.memory.FrameSpool;
 import io.millrace.kafka.net.memory.NetworkMemory;
 import io.millrace.kafka.net.memory.RequestMemory;

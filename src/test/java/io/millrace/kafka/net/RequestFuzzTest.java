@@ -7,14 +7,14 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.sun.management.ThreadMXBean;
-import io.millrace.kafka.api.ApiTable;
-import io.millrace.metadata.controller.CreateTopic;
 import io.millrace.common.SystemClock;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.metrics.RequestMeters;
+import io.millrace.kafka.api.ApiTable;
 import io.millrace.kafka.protocol.DecodedRequest;
 import io.millrace.kafka.protocol.EncodedResponse;
 import io.millrace.kafka.protocol.ResponseEncoder;
+import io.millrace.metadata.controller.CreateTopic;
 import io.millrace.security.access.AccessPolicy;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.access.AclEntry;
@@ -210,7 +210,7 @@ class RequestFuzzTest {
     void manyNamesOfSomebodyWithoutRightsHoldNobodyUp() {
         AclSet rules =
                 AclSet.NONE.with(List.of(mayRead("User:other", "orders", false), mayRead("User:other", "some", true)));
-        ApiTable guarded = apis.controlledBy(
+        ApiTable guarded = apis.withAuthorizer(
                 new AclAuthorizer(Optional.of(new AccessPolicy(Set.of("User:root"), false)), () -> rules));
         RequestDispatch strict = new RequestDispatch(
                 guarded, new ResponseEncoder(allocator), new RequestMeters(List.of()), SystemClock.INSTANCE);
@@ -293,7 +293,7 @@ class RequestFuzzTest {
     private Optional<byte[]> exchange(RequestDispatch dispatch, byte[] frame) {
         ByteBuf bytes = allocator.directBuffer(frame.length).writeBytes(frame, 4, frame.length - 4);
         DecodedRequest decoded = dispatch.decode(bytes);
-        if (decoded instanceof DecodedRequest.Refused) {
+        if (decoded instanceof DecodedRequest.Rejected) {
             bytes.release();
             return Optional.empty();
         }

@@ -6,21 +6,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.millrace.kafka.api.ApiHandler;
-import io.millrace.kafka.api.ApiTable;
 import io.millrace.common.Secret;
 import io.millrace.common.SystemClock;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.Listener;
 import io.millrace.common.metrics.RequestMeters;
+import io.millrace.kafka.api.ApiHandler;
+import io.millrace.kafka.api.ApiTable;
 import io.millrace.kafka.protocol.SliceRecords;
-import io.millrace.security.quota.ClientQuotas;
-import io.millrace.security.quota.QuotaMeters;
 import io.millrace.security.keys.CertificateAuthority;
 import io.millrace.security.keys.Identity;
 import io.millrace.security.keys.KeySource;
 import io.millrace.security.keys.KeyStores;
 import io.millrace.security.keys.PrincipalMapping;
+import io.millrace.security.quota.ClientQuotas;
+import io.millrace.security.quota.QuotaMeters;
 import io.millrace.security.tls.ClientAuthMode;
 import io.millrace.security.tls.LoadedKeys;
 import io.millrace.security.tls.TlsSettings;
@@ -180,7 +180,7 @@ class TlsListenerTest {
         try (WireClient early = connect(client(), port)) {
             who(early);
 
-            tls.renew(settings(ClientAuthMode.NONE), keys("after"));
+            tls.reloadKeys(settings(ClientAuthMode.NONE), keys("after"));
 
             assertThat(who(early)).isEqualTo("User:ANONYMOUS");
             try (SSLSocket late = (SSLSocket) client().getSocketFactory().createSocket("127.0.0.1", port)) {

@@ -3,20 +3,20 @@ package io.millrace.kafka.net;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.kafka.api.ApiHandler;
-import io.millrace.kafka.api.ApiTable;
-import io.millrace.kafka.api.connection.ConnectionApis;
-import io.millrace.metadata.ClusterState;
 import io.millrace.common.Secret;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.Listener;
 import io.millrace.common.config.PortConfig;
 import io.millrace.common.metrics.RequestMeters;
-import io.millrace.security.quota.ClientQuotas;
-import io.millrace.security.quota.QuotaMeters;
+import io.millrace.kafka.api.ApiHandler;
+import io.millrace.kafka.api.ApiTable;
+import io.millrace.kafka.api.connection.ConnectionApis;
+import io.millrace.metadata.ClusterState;
 import io.millrace.security.issuer.IdentityProviders;
 import io.millrace.security.login.TokenDirectory;
 import io.millrace.security.login.Users;
+import io.millrace.security.quota.ClientQuotas;
+import io.millrace.security.quota.QuotaMeters;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ManualClock;
 import io.millrace.testkit.Mint;
@@ -158,13 +158,13 @@ class TokenListenerTest {
         Mint rotated = Mint.named("k2");
         Await.until(
                 "the issuer is missed",
-                () -> identityProviders.troubles().toString().contains("does not exist"));
+                () -> identityProviders.errors().toString().contains("does not exist"));
         tell(MINT);
         try (WireClient client = new WireClient(port);
                 WireClient later = new WireClient(port)) {
             assertThat(new String(logIn(client, MINT.sign(Mint.good())).authBytes(), UTF_8))
                     .isEmpty();
-            assertThat(identityProviders.troubles()).isEmpty();
+            assertThat(identityProviders.errors()).isEmpty();
 
             tell(rotated);
             clock.advanceMs(10_000);

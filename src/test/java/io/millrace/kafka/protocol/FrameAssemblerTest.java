@@ -113,12 +113,12 @@ class FrameAssemblerTest {
     @Test
     void refusesNegativeAndOversizedLengths() {
         deliver(ByteBuffer.allocate(4).putInt(-1).array());
-        assertThat(assembler.violation())
+        assertThat(assembler.lengthViolation())
                 .hasValueSatisfying(reason -> assertThat(reason).contains("-1 is negative"));
 
         assembler.release();
         deliver(ByteBuffer.allocate(4).putInt(MAX_FRAME_BYTES + 1).array());
-        assertThat(assembler.violation())
+        assertThat(assembler.lengthViolation())
                 .hasValueSatisfying(reason ->
                         assertThat(reason).contains("larger than socket.request.max.bytes=" + MAX_FRAME_BYTES));
     }
@@ -126,12 +126,12 @@ class FrameAssemblerTest {
     @Test
     void acceptsAnEmptyFrameAndOneOfExactlyTheLimit() {
         deliver(new byte[4]);
-        assertThat(assembler.violation()).isEmpty();
+        assertThat(assembler.lengthViolation()).isEmpty();
         assertThat(assembler.hasFrame()).isTrue();
         assembler.takeFrame().release();
 
         deliver(ByteBuffer.allocate(4).putInt(MAX_FRAME_BYTES).array());
-        assertThat(assembler.violation()).isEmpty();
+        assertThat(assembler.lengthViolation()).isEmpty();
     }
 
     private void deliver(byte[] bytes) {

@@ -61,7 +61,7 @@ class HashCollisionGuardTest {
     void concernsEveryServedRequestWithATable() {
         for (ApiKeys key : KafkaApis.servedByUs().keySet()) {
             if (hasTable(key.messageType.newRequest())) {
-                assertThat(HashCollisionGuard.concern(key)).as("%s", key).isTrue();
+                assertThat(HashCollisionGuard.appliesTo(key)).as("%s", key).isTrue();
             }
         }
     }

@@ -8,17 +8,17 @@ import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.TopicConfig;
-import io.millrace.log.record.ControlRecord;
-import io.millrace.log.record.RecordBatch;
-import io.millrace.log.record.RecordBatchBuilder;
-import io.millrace.log.record.RecordReader;
-import io.millrace.log.record.RecordSlice;
 import io.millrace.log.AppendOutcome;
 import io.millrace.log.FlushTicket;
 import io.millrace.log.LogPosition;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.directory.LogManager;
 import io.millrace.log.producer.AppendOrigin;
+import io.millrace.log.record.ControlRecord;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.record.RecordBatchBuilder;
+import io.millrace.log.record.RecordReader;
+import io.millrace.log.record.RecordSlice;
 import io.millrace.testkit.ManualClock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -74,7 +74,7 @@ final class CompactedLog implements AutoCloseable {
     /** Appends one batch; null values are tombstones. Returns the first offset. */
     long put(long producerId, boolean transactional, String[] keys, @Nullable String[] values) throws IOException {
         int sequence = nextSequences.getOrDefault(producerId, 0);
-        RecordBatchBuilder builder = RecordBatchBuilder.plain();
+        RecordBatchBuilder builder = RecordBatchBuilder.uncompressed();
         if (producerId >= 0) {
             builder.producer(producerId, (short) 0, sequence);
             nextSequences.put(producerId, sequence + keys.length);
@@ -94,7 +94,7 @@ final class CompactedLog implements AutoCloseable {
 
     long end(long producerId, ControlRecord.Type type) throws IOException {
         return append(
-                RecordBatchBuilder.plain()
+                RecordBatchBuilder.uncompressed()
                         .producer(producerId, (short) 0, RecordBatch.NO_SEQUENCE)
                         .transactional()
                         .control()
@@ -119,10 +119,10 @@ final class CompactedLog implements AutoCloseable {
     /** Plans a round as a cleaner does; empty when nothing is to be done. */
     Optional<CleaningPlan> plan() throws Exception {
         FlushTicket ticket = log.prepareFlush();
-        ticket.force();
+        ticket.fsync();
         log.onFlushed(ticket);
         log.onHighWatermark(log.logEnd().offset());
-        log.noteHeldByAll(heldByAll.orElse(log.logEnd().offset()));
+        log.setFullyReplicatedOffset(heldByAll.orElse(log.logEnd().offset()));
         LogPosition stable = log.firstUnstable().orElse(log.logEnd());
         return CleaningPolicy.plan(log, checkpoint, stable, clock.nowMs());
     }

@@ -297,7 +297,7 @@ class LogCleanerTest {
 
             Throwable end = catchThrowable(() -> cleaner.clean(plan));
 
-            assertThat(end).isInstanceOf(LogCleaner.Stopped.class);
+            assertThat(end).isInstanceOf(LogCleaner.AbortedException.class);
             assertThat(files(".cleaned")).isEmpty();
             assertThat(log.committed()).isEqualTo(before);
         }

@@ -30,7 +30,7 @@ class KafkaRollbackRepairTest {
         Files.createDirectory(home.resolve("orders-0"));
 
         List<Path> back =
-                KafkaRollbackRepair.bringBack(List.of(home, home.resolve("missing")), Map.of(ORDERS, "orders"));
+                KafkaRollbackRepair.restoreStrays(List.of(home, home.resolve("missing")), Map.of(ORDERS, "orders"));
 
         assertThat(back).containsExactly(home.resolve("orders-11"));
         assertThat(home.resolve("orders-11")).isNotEmptyDirectory();
@@ -49,7 +49,7 @@ class KafkaRollbackRepairTest {
         Files.writeString(elsewhere, "");
         Files.writeString(home.resolve("backup-1"), "a file of somebody");
 
-        KafkaRollbackRepair.forgetEpochs(List.of(home));
+        KafkaRollbackRepair.deleteEpochCheckpoints(List.of(home));
 
         assertThat(epochs).doesNotExist();
         assertThat(elsewhere).exists();

@@ -6,17 +6,17 @@ import io.millrace.common.EpochEnd;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
-import io.millrace.common.memory.HeapBudget;
-import io.millrace.common.memory.HeapUse;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.TopicConfig;
-import io.millrace.log.record.RecordBatchBuilder;
-import io.millrace.log.record.RecordSlice;
+import io.millrace.common.memory.HeapBudget;
+import io.millrace.common.memory.HeapUse;
 import io.millrace.log.AppendOutcome;
 import io.millrace.log.FlushTicket;
 import io.millrace.log.LogFixture;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.producer.AppendOrigin;
+import io.millrace.log.record.RecordBatchBuilder;
+import io.millrace.log.record.RecordSlice;
 import io.millrace.testkit.ManualClock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -69,7 +69,7 @@ class LogMovesTest {
             assertThat(log.append(batch, 4, AppendOrigin.CLIENT)).isInstanceOf(AppendOutcome.Appended.class);
         }
         FlushTicket ticket = log.prepareFlush();
-        ticket.force();
+        ticket.fsync();
         log.onFlushed(ticket);
     }
 
@@ -86,13 +86,13 @@ class LogMovesTest {
         long rounds = 0;
         while (copy.sizeBytes() < whole) {
             long before = copy.sizeBytes();
-            copy.follow(700);
+            copy.catchUp(700);
             assertThat(copy.sizeBytes() - before).isBetween(1L, 700L);
             rounds++;
         }
 
         assertThat(rounds).isEqualTo((whole + 699) / 700);
-        copy.follow(1);
+        copy.catchUp(1);
         assertThat(copy.endOffset()).isEqualTo(log.logEnd().offset());
     }
 
@@ -117,12 +117,12 @@ class LogMovesTest {
     @Test
     void recordsAppendedWhileTheCopyFollowsAreMovedToo() throws IOException {
         FutureReplica copy = manager.moves().begin(log, target());
-        copy.follow(Long.MAX_VALUE);
+        copy.catchUp(Long.MAX_VALUE);
         append(BATCHES);
         assertThat(copy.endOffset()).isEqualTo(BATCHES * 2L);
 
         boolean tooEarly = manager.moves().finish(copy);
-        copy.follow(Long.MAX_VALUE);
+        copy.catchUp(Long.MAX_VALUE);
         append(3);
         boolean finished = manager.moves().finish(copy);
 
@@ -146,7 +146,7 @@ class LogMovesTest {
     @Test
     void segmentsDeletedMeanwhileAreNotInTheCopy() throws IOException {
         FutureReplica copy = manager.moves().begin(log, target());
-        copy.follow(Long.MAX_VALUE);
+        copy.catchUp(Long.MAX_VALUE);
         long start = log.advanceLogStart(BATCHES);
 
         manager.moves().finish(copy);
@@ -166,7 +166,7 @@ class LogMovesTest {
         log.append(LogFixture.batch(1, 10, clock.nowMs()), 4, AppendOrigin.CLIENT);
         log.onFlushed(ticket);
 
-        assertThat(log.concerns(ticket)).isFalse();
+        assertThat(log.isCurrent(ticket)).isFalse();
         assertThat(log.flushedEnd().offset()).isEqualTo(log.logEnd().offset() - 1);
     }
 
@@ -223,7 +223,7 @@ class LogMovesTest {
     }
 
     private ByteBuffer producerBatch(long producerId, int sequence) {
-        ByteBuffer built = RecordBatchBuilder.plain()
+        ByteBuffer built = RecordBatchBuilder.uncompressed()
                 .baseOffset(0)
                 .producer(producerId, (short) 0, sequence)
                 .append(clock.nowMs(), LogFixture.bytes("k"), LogFixture.bytes("v"))
@@ -234,12 +234,12 @@ class LogMovesTest {
     @Test
     void theCopyOfAnEarlierMoveDoesNotDecideWhereALaterOneGoes() throws IOException {
         Path first = target();
-        manager.moves().begin(log, first).follow(Long.MAX_VALUE);
+        manager.moves().begin(log, first).catchUp(Long.MAX_VALUE);
         restart();
         clock.advanceMs(1);
         move(first);
         Path second = target();
-        manager.moves().begin(log, second).follow(Long.MAX_VALUE);
+        manager.moves().begin(log, second).catchUp(Long.MAX_VALUE);
 
         restart();
 
@@ -249,8 +249,8 @@ class LogMovesTest {
     @Test
     void aMoveThatIsGivenUpIsForgotten() throws IOException {
         FutureReplica copy = manager.moves().begin(log, target());
-        copy.follow(Long.MAX_VALUE);
-        manager.moves().abandon(copy);
+        copy.catchUp(Long.MAX_VALUE);
+        manager.moves().abort(copy);
 
         restart();
 
@@ -260,10 +260,10 @@ class LogMovesTest {
     @Test
     void aCancelledMoveLeavesTheLogAndNoCopy() throws IOException {
         FutureReplica copy = manager.moves().begin(log, target());
-        copy.follow(Long.MAX_VALUE);
+        copy.catchUp(Long.MAX_VALUE);
 
         copy.cancel();
-        manager.moves().abandon(copy);
+        manager.moves().abort(copy);
 
         assertThat(copy.directory()).doesNotExist();
         assertThat(readAll()).hasSize(BATCHES);
@@ -274,7 +274,7 @@ class LogMovesTest {
     void aCrashWhileTheCopyFollowsLeavesTheLogWhereItIsAndTellsOfTheMove() throws IOException {
         Path from = log.directory();
         Path target = target();
-        manager.moves().begin(log, target).follow(Long.MAX_VALUE);
+        manager.moves().begin(log, target).catchUp(Long.MAX_VALUE);
 
         crash((current, copy) -> {});
 
@@ -288,9 +288,9 @@ class LogMovesTest {
     @Test
     void aMoveThatIsOffDoesNotBeginAgainAfterACrashBeforeItsCopyIsRemoved() throws IOException {
         FutureReplica move = manager.moves().begin(log, target());
-        move.follow(Long.MAX_VALUE);
+        move.catchUp(Long.MAX_VALUE);
         move.cancel();
-        manager.moves().forget(move);
+        manager.moves().unmark(move);
 
         crash((current, copy) -> {});
 
@@ -345,7 +345,7 @@ class LogMovesTest {
 
     private void move(Path target) throws IOException {
         FutureReplica copy = manager.moves().begin(log, target);
-        copy.follow(Long.MAX_VALUE);
+        copy.catchUp(Long.MAX_VALUE);
         assertThat(manager.moves().finish(copy)).isTrue();
     }
 

@@ -63,7 +63,7 @@ class LogStartCheckpointTest {
         log.advanceLogStart(12);
         long before = log.durableLogStart();
 
-        log.recordLogStarts();
+        log.checkpointLogStarts();
 
         assertThat(before).isZero();
         assertThat(log.durableLogStart()).isEqualTo(12);
@@ -90,7 +90,7 @@ class LogStartCheckpointTest {
     @Test
     void whatIsWrittenBelowAFormerLogStartOutlivesACrash() throws IOException {
         log.advanceLogStart(12);
-        log.recordLogStarts();
+        log.checkpointLogStarts();
 
         log.truncateTo(5);
         append(2);

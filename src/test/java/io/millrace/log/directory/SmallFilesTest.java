@@ -48,7 +48,7 @@ class SmallFilesTest {
             Files.write(file, Arrays.copyOf(sound, size));
             assertThatThrownBy(() -> CheckpointFile.readOffsets(file))
                     .as("cut at " + size)
-                    .isInstanceOf(CheckpointFile.Damaged.class);
+                    .isInstanceOf(CheckpointFile.MalformedException.class);
         }
     }
 
@@ -76,7 +76,7 @@ class SmallFilesTest {
             Files.writeString(file, text.substring(0, size));
             assertThatThrownBy(() -> PartitionMetadataFile.read(directory))
                     .as("cut at " + size)
-                    .isInstanceOf(CheckpointFile.Damaged.class);
+                    .isInstanceOf(CheckpointFile.MalformedException.class);
         }
     }
 
@@ -92,7 +92,7 @@ class SmallFilesTest {
             Files.writeString(file, text.substring(0, size));
             assertThatThrownBy(() -> MetaProperties.read(directory))
                     .as("cut at " + size)
-                    .isInstanceOf(CheckpointFile.Damaged.class);
+                    .isInstanceOf(CheckpointFile.MalformedException.class);
         }
     }
 }

@@ -20,11 +20,11 @@ class DiskSpaceReserveTest {
 
     @Test
     void writesAgainWithTheRoomOfOneFile(@TempDir Path directory) throws IOException {
-        DiskSpaceReserve.keepSpare(directory);
+        DiskSpaceReserve.replenish(directory);
         long before = files(directory);
         AtomicInteger attempts = new AtomicInteger();
 
-        DiskSpaceReserve.orWithSpare(directory, () -> {
+        DiskSpaceReserve.runWithReserve(directory, () -> {
             if (attempts.incrementAndGet() == 1) {
                 throw new IOException("No space left on device");
             }
@@ -32,13 +32,13 @@ class DiskSpaceReserveTest {
 
         assertThat(attempts).hasValue(2);
         assertThat(files(directory)).isEqualTo(before - 1);
-        DiskSpaceReserve.keepSpare(directory);
+        DiskSpaceReserve.replenish(directory);
         assertThat(files(directory)).isEqualTo(before);
     }
 
     @Test
     void failsWhenNothingIsSpare(@TempDir Path directory) {
-        assertThatThrownBy(() -> DiskSpaceReserve.orWithSpare(directory, () -> {
+        assertThatThrownBy(() -> DiskSpaceReserve.runWithReserve(directory, () -> {
                     throw new IOException("No space left on device");
                 }))
                 .hasMessage("No space left on device");

@@ -199,7 +199,7 @@ class ProducerSpillTest {
 
     private RecordBatch batch(long producerId, int sequence, long timestampMs, boolean transactional) {
         RecordBatchBuilder builder =
-                RecordBatchBuilder.plain().baseOffset(nextOffset).producer(producerId, (short) 0, sequence);
+                RecordBatchBuilder.uncompressed().baseOffset(nextOffset).producer(producerId, (short) 0, sequence);
         if (transactional) {
             builder.transactional();
         }
@@ -207,7 +207,7 @@ class ProducerSpillTest {
     }
 
     private RecordBatch marker(long producerId, long timestampMs) {
-        ByteBuffer bytes = RecordBatchBuilder.plain()
+        ByteBuffer bytes = RecordBatchBuilder.uncompressed()
                 .baseOffset(nextOffset)
                 .producer(producerId, (short) 0, RecordBatch.NO_SEQUENCE)
                 .transactional()

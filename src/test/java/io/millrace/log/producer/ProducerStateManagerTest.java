@@ -50,7 +50,7 @@ class ProducerStateManagerTest {
             append(0, sequence, 10);
         }
 
-        assertThat(check(0, 0, 10)).isEqualTo(new ProducerVerdict.Forgotten(10));
+        assertThat(check(0, 0, 10)).isEqualTo(new ProducerVerdict.OldDuplicate(10));
         for (int sequence = 10; sequence < 60; sequence += 10) {
             assertThat(check(0, sequence, 10)).isEqualTo(new ProducerVerdict.Duplicate(sequence, sequence + 9, 500));
         }
@@ -64,8 +64,8 @@ class ProducerStateManagerTest {
             append(0, sequence, 10);
         }
 
-        assertThat(check(0, 100, 10)).isEqualTo(new ProducerVerdict.Forgotten(50));
-        assertThat(check(0, 130, 20)).isEqualTo(new ProducerVerdict.Forgotten(50));
+        assertThat(check(0, 100, 10)).isEqualTo(new ProducerVerdict.OldDuplicate(50));
+        assertThat(check(0, 130, 20)).isEqualTo(new ProducerVerdict.OldDuplicate(50));
         assertThat(reason(check(0, 90, 10))).isEqualTo(OperationError.Reason.OUT_OF_ORDER_SEQUENCE);
         assertThat(reason(check(0, 95, 10))).isEqualTo(OperationError.Reason.OUT_OF_ORDER_SEQUENCE);
         assertThat(reason(check(0, 145, 10))).isEqualTo(OperationError.Reason.OUT_OF_ORDER_SEQUENCE);
@@ -79,7 +79,7 @@ class ProducerStateManagerTest {
             append(0, sequence, 1);
         }
 
-        assertThat(check(0, Integer.MAX_VALUE - 4, 5)).isEqualTo(new ProducerVerdict.Forgotten(6));
+        assertThat(check(0, Integer.MAX_VALUE - 4, 5)).isEqualTo(new ProducerVerdict.OldDuplicate(6));
         assertThat(reason(check(0, Integer.MAX_VALUE - 9, 5))).isEqualTo(OperationError.Reason.OUT_OF_ORDER_SEQUENCE);
     }
 
@@ -281,7 +281,7 @@ class ProducerStateManagerTest {
 
     private RecordBatch batch(int epoch, int sequence, int count, boolean transactional) {
         RecordBatchBuilder builder =
-                RecordBatchBuilder.plain().baseOffset(nextOffset).producer(PRODUCER, (short) epoch, sequence);
+                RecordBatchBuilder.uncompressed().baseOffset(nextOffset).producer(PRODUCER, (short) epoch, sequence);
         if (transactional) {
             builder.transactional();
         }
@@ -303,7 +303,7 @@ class ProducerStateManagerTest {
     private void appendTransactional(long producerId, int sequence) throws Exception {
         RecordBatch batch = new RecordBatch()
                 .wrap(
-                        RecordBatchBuilder.plain()
+                        RecordBatchBuilder.uncompressed()
                                 .baseOffset(nextOffset++)
                                 .producer(producerId, (short) 0, sequence)
                                 .transactional()
@@ -316,7 +316,7 @@ class ProducerStateManagerTest {
     private RecordBatch marker(long producerId, ControlRecord.Type type, int coordinatorEpoch) {
         return new RecordBatch()
                 .wrap(
-                        RecordBatchBuilder.plain()
+                        RecordBatchBuilder.uncompressed()
                                 .baseOffset(nextOffset)
                                 .producer(producerId, (short) 0, RecordBatch.NO_SEQUENCE)
                                 .transactional()
@@ -334,8 +334,8 @@ class ProducerStateManagerTest {
     }
 
     private static OperationError.@Nullable Reason reason(ProducerVerdict verdict) {
-        return verdict instanceof ProducerVerdict.Refused refused
-                ? refused.refusal().reason()
+        return verdict instanceof ProducerVerdict.Rejected refused
+                ? refused.error().reason()
                 : null;
     }
 }

@@ -102,7 +102,7 @@ class RecordBatchInteropTest {
     @RepeatedTest(5)
     void viewsTheSameHeaderAsKafkaInDirectMemory(RepetitionInfo repetition) {
         Random random = Seeds.random("viewsTheSameHeader", repetition.getCurrentRepetition());
-        ByteBuffer heap = RecordBatchBuilder.plain()
+        ByteBuffer heap = RecordBatchBuilder.uncompressed()
                 .baseOffset(random.nextInt(1_000_000))
                 .deleteHorizon(random.nextLong(1L << 40))
                 .producer(random.nextLong(1L << 40), (short) random.nextInt(1_000), Integer.MAX_VALUE - 1)
@@ -116,7 +116,7 @@ class RecordBatchInteropTest {
         RecordBatch ours = new RecordBatch().wrap(direct, 13);
         ours.baseOffset(77);
         ours.leaderEpoch(5);
-        ours.stampMaxTimestamp(true, 123_456);
+        ours.setMaxTimestamp(true, 123_456);
 
         ByteBuffer copy = ByteBuffer.allocate(heap.limit()).put(0, direct, 13, heap.limit());
         MutableRecordBatch kafka =
@@ -134,7 +134,7 @@ class RecordBatchInteropTest {
 
     @Test
     void kafkaReadsOurTransactionMarker() {
-        ByteBuffer written = RecordBatchBuilder.plain()
+        ByteBuffer written = RecordBatchBuilder.uncompressed()
                 .baseOffset(9)
                 .producer(42, (short) 3, RecordBatch.NO_SEQUENCE)
                 .transactional()

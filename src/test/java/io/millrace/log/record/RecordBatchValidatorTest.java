@@ -169,8 +169,8 @@ class RecordBatchValidatorTest {
 
         Outcome<ByteBuffer> outcome = validator.validateClient(batch(Compression.NONE, keys), compacted, NOW_MS);
 
-        OperationError operationError = ((Outcome.Refused<ByteBuffer>) outcome).refusal();
-        assertThat(operationError.faults()).hasSize(1_000);
+        OperationError operationError = ((Outcome.Refused<ByteBuffer>) outcome).error();
+        assertThat(operationError.recordErrors()).hasSize(1_000);
         assertThat(operationError.message())
                 .startsWith("record 0 of the batch has no key")
                 .endsWith("and 1497 more invalid records");
@@ -229,7 +229,7 @@ class RecordBatchValidatorTest {
 
         Outcome<ByteBuffer> outcome = validator.validateClient(builder.build(), rules, NOW_MS);
 
-        assertThat(((Outcome.Refused<ByteBuffer>) outcome).refusal())
+        assertThat(((Outcome.Refused<ByteBuffer>) outcome).error())
                 .satisfies(operationError ->
                         assertThat(operationError.reason()).isEqualTo(OperationError.Reason.INVALID_RECORD))
                 .satisfies(operationError ->
@@ -292,10 +292,14 @@ class RecordBatchValidatorTest {
 
     @Test
     void acceptsRisingBatchesFromLeaderOnly() {
-        ByteBuffer first =
-                RecordBatchBuilder.plain().baseOffset(10).append(1, null, null).build();
-        ByteBuffer second =
-                RecordBatchBuilder.plain().baseOffset(15).append(1, null, null).build();
+        ByteBuffer first = RecordBatchBuilder.uncompressed()
+                .baseOffset(10)
+                .append(1, null, null)
+                .build();
+        ByteBuffer second = RecordBatchBuilder.uncompressed()
+                .baseOffset(15)
+                .append(1, null, null)
+                .build();
 
         assertThat(validator.validateReplicated(joined(first, second))).isInstanceOf(Outcome.Done.class);
         assertThat(validator.validateReplicated(joined(second, first))).isInstanceOf(Outcome.Refused.class);
@@ -305,15 +309,15 @@ class RecordBatchValidatorTest {
     private OperationError.@Nullable Reason reason(ByteBuffer batch, Rules rules) {
         Outcome<ByteBuffer> outcome = validator.validateClient(batch, rules, NOW_MS);
         return outcome instanceof Outcome.Refused<ByteBuffer> refused
-                ? refused.refusal().reason()
+                ? refused.error().reason()
                 : null;
     }
 
     private List<Integer> blamed(ByteBuffer batch, Rules rules) {
         Outcome<ByteBuffer> outcome = validator.validateClient(batch, rules, NOW_MS);
         return ((Outcome.Refused<ByteBuffer>) outcome)
-                .refusal().faults().stream()
-                        .map(OperationError.RecordFault::index)
+                .error().recordErrors().stream()
+                        .map(OperationError.RecordError::index)
                         .toList();
     }
 
@@ -327,7 +331,7 @@ class RecordBatchValidatorTest {
     }
 
     private static ByteBuffer at(long... timestampsMs) {
-        RecordBatchBuilder builder = RecordBatchBuilder.plain();
+        RecordBatchBuilder builder = RecordBatchBuilder.uncompressed();
         for (long timestampMs : timestampsMs) {
             builder.append(timestampMs, null, null);
         }
@@ -335,7 +339,8 @@ class RecordBatchValidatorTest {
     }
 
     private static ByteBuffer changed(Consumer<ByteBuffer> change) {
-        ByteBuffer batch = RecordBatchBuilder.plain().append(NOW_MS, null, null).build();
+        ByteBuffer batch =
+                RecordBatchBuilder.uncompressed().append(NOW_MS, null, null).build();
         change.accept(batch);
         batch.putInt(RecordBatch.CRC_AT, new RecordBatch().wrap(batch, 0).computeCrc());
         return batch;

@@ -3,10 +3,10 @@ package io.millrace.log.remote;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.millrace.log.record.RecordBatchBuilder;
-import io.millrace.log.record.RecordSlice;
 import io.millrace.log.file.FileOpener;
 import io.millrace.log.file.OpenFiles;
+import io.millrace.log.record.RecordBatchBuilder;
+import io.millrace.log.record.RecordSlice;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ class CachedRemoteChunkTest {
     private static ByteBuffer batches(int count) {
         ByteBuffer all = ByteBuffer.allocate((count + 2) * (VALUE_BYTES + 200)).position(100);
         for (int offset = 0; offset < count; offset++) {
-            all.put(RecordBatchBuilder.plain()
+            all.put(RecordBatchBuilder.uncompressed()
                     .baseOffset(offset)
                     .append(offset, null, ByteBuffer.allocate(VALUE_BYTES))
                     .build());

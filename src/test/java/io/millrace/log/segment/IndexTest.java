@@ -51,7 +51,7 @@ class IndexTest {
                 case 1 -> {
                     index.seal();
                     index = OffsetIndex.open(file, BASE, MAX_BYTES);
-                    assertThat(index.damage()).isEmpty();
+                    assertThat(index.corruption()).isEmpty();
                     assertThat(index.lookup(offset))
                             .isEqualTo(twin.isEmpty() ? 0 : twin.lastEntry().getValue());
                     index.activate();
@@ -149,7 +149,7 @@ class IndexTest {
 
         OffsetIndex index = OffsetIndex.open(file, BASE, MAX_BYTES);
 
-        assertThat(index.damage()).isEmpty();
+        assertThat(index.corruption()).isEmpty();
         assertThat(index.lookup(BASE + 100)).isEqualTo(9_000);
         index.activate();
         index.append(BASE + 20, 10_000);
@@ -170,7 +170,7 @@ class IndexTest {
             assertThat(Files.readAllBytes(file)).isEqualTo(entries);
 
             Files.write(file, Arrays.copyOf(entries, MAX_BYTES / 12 * 12));
-            TimeIndex.open(file, BASE, MAX_BYTES).dropZeros(MAX_BYTES);
+            TimeIndex.open(file, BASE, MAX_BYTES).trimPreallocated(MAX_BYTES);
             assertThat(Files.readAllBytes(file)).isEqualTo(entries);
         }
     }
@@ -183,7 +183,7 @@ class IndexTest {
             damaged[at] = 1;
             Files.write(file, damaged);
 
-            assertThat(OffsetIndex.open(file, BASE, MAX_BYTES).damage())
+            assertThat(OffsetIndex.open(file, BASE, MAX_BYTES).corruption())
                     .as("at " + at)
                     .contains("has entry 20 out of order");
         }
@@ -195,7 +195,7 @@ class IndexTest {
 
         for (int size = 0; size <= sound.length; size++) {
             Files.write(file, Arrays.copyOf(sound, size));
-            assertThat(OffsetIndex.open(file, BASE, MAX_BYTES).damage().isPresent())
+            assertThat(OffsetIndex.open(file, BASE, MAX_BYTES).corruption().isPresent())
                     .as("cut at " + size)
                     .isEqualTo(size % 8 != 0);
         }
@@ -212,7 +212,7 @@ class IndexTest {
             OffsetIndex index = OffsetIndex.open(file, BASE, MAX_BYTES);
             // A flipped bit may leave entries rising; what is looked up then is checked by the scan. All others fall
             // back.
-            int looked = index.damage().isPresent() ? index.lookup(BASE + 1_000_000) : 0;
+            int looked = index.corruption().isPresent() ? index.lookup(BASE + 1_000_000) : 0;
             assertThat(looked).as("flipped at " + at).isZero();
         }
     }

@@ -32,7 +32,8 @@ class PreallocatedSpaceTest {
         while (expected.remaining() > 200_000) {
             if (preparing.isDone()) {
                 preparing.get();
-                SegmentFile.Preparation next = file.prepare(expected.position() + random.nextInt(300_000));
+                SegmentFile.PreallocationTask next =
+                        file.preallocationTask(expected.position() + random.nextInt(300_000));
                 preparing = worker.submit(() -> {
                     next.run();
                     return null;
@@ -54,10 +55,10 @@ class PreallocatedSpaceTest {
         Random random = Seeds.random("PreparedSpaceTest", 0);
         SegmentFile file = create(directory);
         ByteBuffer expected = ByteBuffer.allocate(20 * PAGE_BYTES);
-        file.prepare(expected.capacity()).run();
+        file.preallocationTask(expected.capacity()).run();
         while (expected.remaining() > 2 * PAGE_BYTES) {
             append(file, random, 1 + random.nextInt(2 * PAGE_BYTES), expected);
-            assertThat(file.preparedBytes()).isEqualTo(expected.remaining());
+            assertThat(file.preallocatedBytes()).isEqualTo(expected.remaining());
         }
 
         assertThat(Files.readAllBytes(file.path())).isEqualTo(expected.array());
@@ -68,7 +69,7 @@ class PreallocatedSpaceTest {
     void addsNothingToAFileThatWasCut(@TempDir Path directory) throws IOException {
         SegmentFile file = create(directory);
         append(file, new Random(1), 100, ByteBuffer.allocate(100));
-        SegmentFile.Preparation late = file.prepare(10 * PAGE_BYTES);
+        SegmentFile.PreallocationTask late = file.preallocationTask(10 * PAGE_BYTES);
         file.truncateTo(50);
 
         late.run();
@@ -87,7 +88,7 @@ class PreallocatedSpaceTest {
         byte[] bytes = new byte[sizeBytes];
         random.nextBytes(bytes);
         file.write(ByteBuffer.wrap(bytes));
-        file.accept(sizeBytes);
+        file.commitWrite(sizeBytes);
         expected.put(bytes);
     }
 }

@@ -30,7 +30,7 @@ class TransactionIndexTest {
         TransactionIndex index = open();
 
         assertThat(index.search(0, 100).transactions()).isEmpty();
-        assertThat(index.damage()).isEmpty();
+        assertThat(index.corruption()).isEmpty();
         assertThat(file()).doesNotExist();
     }
 
@@ -51,8 +51,8 @@ class TransactionIndexTest {
             } else if (action == 1) {
                 index = open();
             } else if (action < 5) {
-                index.force(FileChannel::open);
-                assertThat(index.heldCount()).isLessThanOrEqualTo(64);
+                index.fsync(FileChannel::open);
+                assertThat(index.onHeapCount()).isLessThanOrEqualTo(64);
             } else {
                 end += 1 + random.nextInt(5);
                 expected.add(new AbortedTransaction(step, end - random.nextInt(10), end, end - 9));
@@ -131,7 +131,7 @@ class TransactionIndexTest {
 
         for (int size = 0; size <= sound.length; size++) {
             Files.write(file(), Arrays.copyOf(sound, size));
-            assertThat(open().damage().isPresent()).as("cut at " + size).isEqualTo(size % 34 != 0);
+            assertThat(open().corruption().isPresent()).as("cut at " + size).isEqualTo(size % 34 != 0);
         }
     }
 
@@ -145,7 +145,7 @@ class TransactionIndexTest {
             byte[] damaged = sound.clone();
             damaged[at] ^= (byte) 0x80;
             Files.write(file(), damaged);
-            assertThat(open().damage()).as("flipped at " + at).isPresent();
+            assertThat(open().corruption()).as("flipped at " + at).isPresent();
         }
     }
 

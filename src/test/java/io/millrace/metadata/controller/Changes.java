@@ -1,5 +1,6 @@
 package io.millrace.metadata.controller;
 
+import io.millrace.common.TopicId;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.BrokerRegistration.Endpoint;
 import io.millrace.metadata.ChangeKind;
@@ -13,7 +14,6 @@ import io.millrace.metadata.NameFilter;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.TopicId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,10 +57,11 @@ public final class Changes {
             return mirror();
         }
         if (kind == -3) {
-            return new MetadataChange.LevelRaised(random.nextInt(ChangeKind.LEVEL.number(), ChangeKind.HIGHEST + 1));
+            return new MetadataChange.FeatureLevelRaised(
+                    random.nextInt(ChangeKind.LEVEL.number(), ChangeKind.HIGHEST + 1));
         }
         if (kind == -2) {
-            return new MetadataChange.KafkaTakenOver(
+            return new MetadataChange.KafkaImported(
                     new ImportedKafkaMetadata("state", List.of(new KafkaRecord("ConfigRecord", configs()))));
         }
         if (kind < 0) {
@@ -76,7 +77,7 @@ public final class Changes {
             return new MetadataChange.BrokerRegistered(broker());
         }
         if (kind == 4) {
-            return new MetadataChange.ProducerIdsClaimed(state.nextProducerId() + 1_000);
+            return new MetadataChange.ProducerIdsAllocated(state.nextProducerId() + 1_000);
         }
         if (kind == 5) {
             return new MetadataChange.ControllerElected(random.nextInt(3), state.controllerEpoch() + 1);

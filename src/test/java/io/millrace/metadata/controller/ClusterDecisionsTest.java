@@ -2,6 +2,9 @@ package io.millrace.metadata.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.BrokerRegistration.State;
 import io.millrace.metadata.ClusterState;
@@ -9,10 +12,7 @@ import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.metadata.controller.RegisterBroker.PreviousStop;
-import io.millrace.common.OperationError.Reason;
-import io.millrace.common.Outcome;
-import io.millrace.common.config.BrokerConfig;
+import io.millrace.metadata.controller.RegisterBroker.PreviousShutdown;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,7 +28,7 @@ class ClusterDecisionsTest {
 
     @Test
     void aStartingNodeBecomesActiveWhenItIsReadyAndTheControllerSeesIt() {
-        cluster.start(4, PreviousStop.CLEAN, Optional.empty());
+        cluster.start(4, PreviousShutdown.CLEAN, Optional.empty());
         cluster.settle();
         State before = broker(4).state();
 
@@ -42,7 +42,7 @@ class ClusterDecisionsTest {
     @Test
     void everyStartRaisesTheBrokerEpoch() {
         cluster.kill(2);
-        cluster.start(2, PreviousStop.CRASHED, Optional.empty());
+        cluster.start(2, PreviousShutdown.CRASHED, Optional.empty());
 
         assertThat(broker(2).brokerEpoch()).isEqualTo(2);
     }
@@ -50,7 +50,7 @@ class ClusterDecisionsTest {
     @Test
     void aNodeWithDirectoriesOfAnotherClusterIsRefused() {
         RegisterBroker stranger =
-                new RegisterBroker(9, new UUID(1, 1), "elsewhere", List.of(), Optional.empty(), PreviousStop.CLEAN);
+                new RegisterBroker(9, new UUID(1, 1), "elsewhere", List.of(), Optional.empty(), PreviousShutdown.CLEAN);
 
         Outcome<?> outcome = new BrokerDecisions(BrokerConfig.defaults())
                 .register(cluster.state, stranger)
@@ -82,7 +82,7 @@ class ClusterDecisionsTest {
 
     @Test
     void aDrainedNodeGivesItsReplicasAwayAndMayLeave() {
-        cluster.start(4, PreviousStop.CLEAN, Optional.empty());
+        cluster.start(4, PreviousShutdown.CLEAN, Optional.empty());
         cluster.ready(4);
         cluster.create("t", List.of(1, 2, 3));
 
@@ -107,9 +107,9 @@ class ClusterDecisionsTest {
         cluster.kill(1);
         cluster.kill(2);
         cluster.kill(3);
-        cluster.start(1, PreviousStop.CRASHED, Optional.empty());
+        cluster.start(1, PreviousShutdown.CRASHED, Optional.empty());
 
-        cluster.state = cluster.state.apply(IsrDecisions.withdraw(cluster.state, 1, (topic, partition) -> true)
+        cluster.state = cluster.state.apply(IsrDecisions.removeFromIsr(cluster.state, 1, (topic, partition) -> true)
                 .changes());
         cluster.ready(1);
         cluster.settle();
@@ -123,7 +123,7 @@ class ClusterDecisionsTest {
         cluster.create("t", List.of(1, 2, 3));
         int epochBefore = cluster.partition("t").leaderEpoch();
 
-        cluster.state = cluster.state.apply(IsrDecisions.withdraw(cluster.state, 2, (topic, partition) -> true)
+        cluster.state = cluster.state.apply(IsrDecisions.removeFromIsr(cluster.state, 2, (topic, partition) -> true)
                 .changes());
 
         assertThat(cluster.partition("t").leader()).isEqualTo(1);
@@ -136,7 +136,7 @@ class ClusterDecisionsTest {
     void aLeaderThatLostRecordsIsFollowedAtOnce() {
         cluster.create("t", List.of(1, 2, 3));
 
-        cluster.state = cluster.state.apply(IsrDecisions.withdraw(cluster.state, 1, (topic, partition) -> true)
+        cluster.state = cluster.state.apply(IsrDecisions.removeFromIsr(cluster.state, 1, (topic, partition) -> true)
                 .changes());
 
         assertThat(cluster.partition("t").leader()).isEqualTo(2);
@@ -147,7 +147,7 @@ class ClusterDecisionsTest {
     void theLastReplicaInSyncStaysWhateverItLost() {
         cluster.create("t", List.of(1));
 
-        assertThat(IsrDecisions.withdraw(cluster.state, 1, (topic, partition) -> true)
+        assertThat(IsrDecisions.removeFromIsr(cluster.state, 1, (topic, partition) -> true)
                         .changes())
                 .isEmpty();
     }
@@ -196,7 +196,7 @@ class ClusterDecisionsTest {
         cluster.settle();
         PartitionRegistration away = cluster.partition("t");
 
-        cluster.start(1, PreviousStop.CRASHED, Optional.empty());
+        cluster.start(1, PreviousShutdown.CRASHED, Optional.empty());
         cluster.ready(1);
         cluster.settle();
 
@@ -211,7 +211,7 @@ class ClusterDecisionsTest {
         cluster.create("t", List.of(1, 2, 3));
         List.of(1, 2, 3).forEach(cluster::kill);
 
-        cluster.start(3, PreviousStop.CRASHED, Optional.empty());
+        cluster.start(3, PreviousShutdown.CRASHED, Optional.empty());
         cluster.ready(3);
         cluster.settle();
 
@@ -225,11 +225,11 @@ class ClusterDecisionsTest {
                 cluster.state.image().topic("t").orElseThrow().id(), Map.of("flush.before.ack", "false"))));
         List.of(1, 2, 3).forEach(cluster::kill);
 
-        cluster.start(3, PreviousStop.CRASHED, Optional.empty());
+        cluster.start(3, PreviousShutdown.CRASHED, Optional.empty());
         cluster.ready(3);
         cluster.settle();
         PartitionRegistration waiting = cluster.partition("t");
-        cluster.start(1, PreviousStop.CLEAN, Optional.empty());
+        cluster.start(1, PreviousShutdown.CLEAN, Optional.empty());
         cluster.ready(1);
         cluster.settle();
 
@@ -245,7 +245,7 @@ class ClusterDecisionsTest {
         cluster.kill(1);
         cluster.settle();
 
-        Outcome<?> outcome = cluster.start(1, PreviousStop.NONE, Optional.empty());
+        Outcome<?> outcome = cluster.start(1, PreviousShutdown.NONE, Optional.empty());
 
         assertThat(reason(outcome)).isEqualTo(Reason.INVALID_REQUEST);
     }
@@ -259,14 +259,19 @@ class ClusterDecisionsTest {
                 .toList());
         ClusterState restored = cluster.state;
 
-        Outcome<?> first = cluster.start(1, PreviousStop.NONE, Optional.empty());
-        Outcome<?> second = cluster.start(1, PreviousStop.NONE, Optional.empty());
+        Outcome<?> first = cluster.start(1, PreviousShutdown.NONE, Optional.empty());
+        Outcome<?> second = cluster.start(1, PreviousShutdown.NONE, Optional.empty());
 
         assertThat(first).isInstanceOf(Outcome.Done.class);
-        assertThat(BrokerDecisions.lostBy(
+        assertThat(BrokerDecisions.partitionsLostBy(
                         restored,
                         new RegisterBroker(
-                                1, BrokerRegistration.ALONE, "", List.of(), Optional.empty(), PreviousStop.NONE)))
+                                1,
+                                BrokerRegistration.STANDALONE,
+                                "",
+                                List.of(),
+                                Optional.empty(),
+                                PreviousShutdown.NONE)))
                 .containsExactly("t-0");
         assertThat(reason(second)).isEqualTo(Reason.INVALID_REQUEST);
     }
@@ -289,7 +294,7 @@ class ClusterDecisionsTest {
         cluster.stop(1);
         boolean ledWhileItStops = cluster.partition("t").hasLeader();
         cluster.kill(1);
-        cluster.start(1, PreviousStop.CLEAN, Optional.empty());
+        cluster.start(1, PreviousShutdown.CLEAN, Optional.empty());
         cluster.ready(1);
         cluster.settle();
 
@@ -320,7 +325,7 @@ class ClusterDecisionsTest {
         cluster.kill(1);
         cluster.settle();
         Outcome<?> tooEarly = cluster.elect("t", ElectLeader.Kind.PREFERRED);
-        cluster.start(1, PreviousStop.CLEAN, Optional.empty());
+        cluster.start(1, PreviousShutdown.CLEAN, Optional.empty());
         cluster.ready(1);
         cluster.settle();
         cluster.propose("t", List.of(2, 3, 1));
@@ -341,7 +346,7 @@ class ClusterDecisionsTest {
         ControllerTasks upkeep = new ControllerTasks();
         cluster.commit(List.of(new MetadataChange.PartitionChanged(
                 cluster.state.image().topic("a").orElseThrow().id(),
-                cluster.partition("a").ledBy(2, List.of(1, 2)))));
+                cluster.partition("a").withLeader(2, List.of(1, 2)))));
 
         List<MetadataChange> tolerant = upkeep.rebalance(cluster.state.image(), 50);
         List<MetadataChange> strict = upkeep.rebalance(cluster.state.image(), 10);
@@ -367,7 +372,7 @@ class ClusterDecisionsTest {
                 List.of(new IsrMember(1, -1), new IsrMember(2, broker(2).brokerEpoch())));
         cluster.kill(2);
         cluster.settle();
-        cluster.start(2, PreviousStop.CRASHED, Optional.empty());
+        cluster.start(2, PreviousShutdown.CRASHED, Optional.empty());
         cluster.ready(2);
         cluster.settle();
 
@@ -375,8 +380,8 @@ class ClusterDecisionsTest {
 
         assertThat(outcome)
                 .isInstanceOfSatisfying(
-                        IsrOutcome.Refused.class,
-                        refused -> assertThat(refused.refusal().reason()).isEqualTo(Reason.INELIGIBLE_REPLICA));
+                        IsrOutcome.Rejected.class,
+                        refused -> assertThat(refused.error().reason()).isEqualTo(Reason.INELIGIBLE_REPLICA));
     }
 
     @Test
@@ -401,7 +406,7 @@ class ClusterDecisionsTest {
         cluster.kill(3);
         cluster.settle();
 
-        assertThat(cluster.propose("t", List.of(1, 2, 3))).isInstanceOf(IsrOutcome.Refused.class);
+        assertThat(cluster.propose("t", List.of(1, 2, 3))).isInstanceOf(IsrOutcome.Rejected.class);
     }
 
     // ---- reassignments
@@ -472,7 +477,7 @@ class ClusterDecisionsTest {
     void replicasAreSpreadOverRacks() {
         ClusterModel racks = new ClusterModel(new Random(3));
         for (int node = 1; node <= 6; node++) {
-            racks.start(node, PreviousStop.CLEAN, Optional.of(node <= 3 ? "a" : node <= 5 ? "b" : "c"));
+            racks.start(node, PreviousShutdown.CLEAN, Optional.of(node <= 3 ? "a" : node <= 5 ? "b" : "c"));
             racks.ready(node);
         }
         racks.settle();
@@ -517,6 +522,6 @@ class ClusterDecisionsTest {
 
     private static Reason reason(Outcome<?> outcome) {
         assertThat(outcome).isInstanceOf(Outcome.Refused.class);
-        return ((Outcome.Refused<?>) outcome).refusal().reason();
+        return ((Outcome.Refused<?>) outcome).error().reason();
     }
 }

@@ -2,6 +2,9 @@ package io.millrace.metadata.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
@@ -9,10 +12,7 @@ import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
 import io.millrace.metadata.MetadataChange.TopicCreated;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.metadata.controller.RegisterBroker.PreviousStop;
-import io.millrace.common.Outcome;
-import io.millrace.common.TopicId;
-import io.millrace.common.config.BrokerConfig;
+import io.millrace.metadata.controller.RegisterBroker.PreviousShutdown;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -43,7 +43,7 @@ final class ClusterModel {
     static ClusterModel of(int nodes, Random random) {
         ClusterModel model = new ClusterModel(random);
         for (int node = 1; node <= nodes; node++) {
-            model.start(node, PreviousStop.CLEAN, Optional.empty());
+            model.start(node, PreviousShutdown.CLEAN, Optional.empty());
             model.ready(node);
         }
         model.settle();
@@ -63,7 +63,7 @@ final class ClusterModel {
         return decision.reply();
     }
 
-    Outcome<BrokerRegistration> start(int node, PreviousStop previousStop, Optional<String> rack) {
+    Outcome<BrokerRegistration> start(int node, PreviousShutdown previousStop, Optional<String> rack) {
         UUID incarnation = new UUID(random.nextLong(), random.nextLong());
         members.put(node, incarnation);
         return commit(brokers.register(
@@ -71,11 +71,12 @@ final class ClusterModel {
     }
 
     void ready(int node) {
-        commit(BrokerDecisions.ready(state, node, members.getOrDefault(node, BrokerRegistration.ALONE)));
+        commit(BrokerDecisions.markReady(state, node, members.getOrDefault(node, BrokerRegistration.STANDALONE)));
     }
 
     void stop(int node) {
-        commit(BrokerDecisions.stop(state, node, members.getOrDefault(node, BrokerRegistration.ALONE)));
+        commit(BrokerDecisions.controlledShutdown(
+                state, node, members.getOrDefault(node, BrokerRegistration.STANDALONE)));
     }
 
     void kill(int node) {

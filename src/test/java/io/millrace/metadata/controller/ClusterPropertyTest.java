@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.PartitionRegistration;
-import io.millrace.metadata.controller.RegisterBroker.PreviousStop;
+import io.millrace.metadata.controller.RegisterBroker.PreviousShutdown;
 import io.millrace.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,8 +37,8 @@ class ClusterPropertyTest {
         for (String topic : cluster.topics()) {
             PartitionRegistration partition = cluster.partition(topic);
             assertThat(partition.hasLeader()).as("%s %s", topic, partition).isTrue();
-            assertThat(ClusterState.empty(-1).apply(cluster.state.toChanges()).at(1))
-                    .isEqualTo(cluster.state.at(1));
+            assertThat(ClusterState.empty(-1).apply(cluster.state.toChanges()).withVersion(1))
+                    .isEqualTo(cluster.state.withVersion(1));
         }
     }
 
@@ -51,7 +51,7 @@ class ClusterPropertyTest {
             case 2, 3 -> {
                 if (!alive) {
                     boolean crashed = random.nextBoolean();
-                    cluster.start(node, crashed ? PreviousStop.CRASHED : PreviousStop.CLEAN, Optional.empty());
+                    cluster.start(node, crashed ? PreviousShutdown.CRASHED : PreviousShutdown.CLEAN, Optional.empty());
                 }
             }
             case 4, 5 -> cluster.ready(node);
@@ -87,7 +87,7 @@ class ClusterPropertyTest {
             cluster.kill(node);
         }
         for (int node = 1; node <= NODES; node++) {
-            cluster.start(node, PreviousStop.CLEAN, Optional.empty());
+            cluster.start(node, PreviousShutdown.CLEAN, Optional.empty());
             cluster.ready(node);
         }
         cluster.settle();

@@ -2,6 +2,10 @@ package io.millrace.metadata.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
@@ -14,10 +18,6 @@ import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.AlterConfig.BrokerTarget;
 import io.millrace.metadata.controller.AlterConfig.TopicTarget;
 import io.millrace.metadata.controller.ConfigOperation.Kind;
-import io.millrace.common.OperationError.Reason;
-import io.millrace.common.Outcome;
-import io.millrace.common.TopicId;
-import io.millrace.common.config.BrokerConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -307,11 +307,11 @@ class ControllerTest {
 
     @Test
     void producerIdBlocksDoNotOverlap() {
-        Decision<Long> first = controller.claimProducerIds(oneNode);
+        Decision<Long> first = controller.allocateProducerIds(oneNode);
         ClusterState after = oneNode.apply(first.changes());
 
         assertThat(first.reply()).isZero();
-        assertThat(controller.claimProducerIds(after).reply()).isEqualTo(1_000);
+        assertThat(controller.allocateProducerIds(after).reply()).isEqualTo(1_000);
     }
 
     private ClusterState create(ClusterState state, CreateTopic command) {
@@ -352,6 +352,6 @@ class ControllerTest {
 
     private static Reason reasonOf(Outcome<?> outcome) {
         assertThat(outcome).isInstanceOf(Outcome.Refused.class);
-        return ((Outcome.Refused<?>) outcome).refusal().reason();
+        return ((Outcome.Refused<?>) outcome).error().reason();
     }
 }

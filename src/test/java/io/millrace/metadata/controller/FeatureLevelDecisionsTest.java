@@ -2,18 +2,18 @@ package io.millrace.metadata.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.Secret;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
-import io.millrace.metadata.MetadataChange.LevelRaised;
-import io.millrace.metadata.MetadataChange.ProducerIdsClaimed;
+import io.millrace.metadata.MetadataChange.FeatureLevelRaised;
+import io.millrace.metadata.MetadataChange.ProducerIdsAllocated;
 import io.millrace.metadata.MetadataChange.RoleChanged;
-import io.millrace.metadata.MetadataChange.SecretShared;
-import io.millrace.common.OperationError.Reason;
-import io.millrace.common.Outcome;
-import io.millrace.common.Secret;
+import io.millrace.metadata.MetadataChange.SharedSecretSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,7 @@ class FeatureLevelDecisionsTest {
     private static final int OLDER = ChangeKind.FIRST.number();
     private static final int THIS = ChangeKind.HIGHEST;
     private static final MetadataChange ROLE = new RoleChanged("readers", Set.of("User:ann"));
-    private static final MetadataChange SECRET = new SecretShared(Secret.of("s"));
+    private static final MetadataChange SECRET = new SharedSecretSet(Secret.of("s"));
 
     private final ClusterState three = registered(1, 2, 3);
 
@@ -37,7 +37,7 @@ class FeatureLevelDecisionsTest {
 
         List<MetadataChange> raised = FeatureLevelDecisions.raise(three, Map.of(1, THIS, 2, THIS, 3, THIS + 1));
 
-        assertThat(raised).containsExactly(new LevelRaised(THIS));
+        assertThat(raised).containsExactly(new FeatureLevelRaised(THIS));
         assertThat(FeatureLevelDecisions.raise(three.apply(raised), Map.of(1, THIS, 2, THIS, 3, THIS)))
                 .isEmpty();
     }
@@ -67,7 +67,7 @@ class FeatureLevelDecisionsTest {
 
     @Test
     void letsThroughWhatAllHaveAlwaysFollowed() {
-        List<MetadataChange> changes = List.of(new ProducerIdsClaimed(5));
+        List<MetadataChange> changes = List.of(new ProducerIdsAllocated(5));
 
         assertThat(FeatureLevelDecisions.admit(three, changes, Map.of(1, THIS))).isEqualTo(Outcome.done(changes));
     }
@@ -84,7 +84,7 @@ class FeatureLevelDecisionsTest {
 
     @Test
     void nodesThatGoAwayHoldNothingBackOnceTheLevelIsReached() {
-        ClusterState raised = three.apply(List.of(new LevelRaised(THIS)));
+        ClusterState raised = three.apply(List.of(new FeatureLevelRaised(THIS)));
 
         assertThat(FeatureLevelDecisions.admit(raised, List.of(ROLE), Map.of(1, THIS)))
                 .isEqualTo(Outcome.done(List.of(ROLE)));
@@ -93,7 +93,7 @@ class FeatureLevelDecisionsTest {
     @Test
     void theFirstCommandThatNeedsTheLevelRaisesIt() {
         assertThat(FeatureLevelDecisions.admit(three, List.of(ROLE), Map.of(1, THIS, 2, THIS, 3, THIS)))
-                .isEqualTo(Outcome.done(List.of(new LevelRaised(THIS), ROLE)));
+                .isEqualTo(Outcome.done(List.of(new FeatureLevelRaised(THIS), ROLE)));
     }
 
     private static ClusterState registered(int... nodeIds) {
@@ -106,8 +106,8 @@ class FeatureLevelDecisionsTest {
 
     private static void assertUnsupported(Outcome<List<MetadataChange>> outcome, String... facts) {
         assertThat(outcome).isInstanceOfSatisfying(Outcome.Refused.class, refused -> {
-            assertThat(refused.refusal().reason()).isEqualTo(Reason.UNSUPPORTED_VERSION);
-            assertThat(refused.refusal().message()).contains(facts);
+            assertThat(refused.error().reason()).isEqualTo(Reason.UNSUPPORTED_VERSION);
+            assertThat(refused.error().message()).contains(facts);
         });
     }
 }

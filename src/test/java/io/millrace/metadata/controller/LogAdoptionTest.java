@@ -2,6 +2,7 @@ package io.millrace.metadata.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.TopicId;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange.DeletedTopicForgotten;
@@ -10,7 +11,6 @@ import io.millrace.metadata.MetadataChange.TopicDeleted;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.LogAdoption.FoundLog;
-import io.millrace.common.TopicId;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

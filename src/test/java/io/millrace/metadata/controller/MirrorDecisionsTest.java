@@ -2,6 +2,9 @@ package io.millrace.metadata.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.BrokerRegistration.Endpoint;
 import io.millrace.metadata.ClusterState;
@@ -11,9 +14,6 @@ import io.millrace.metadata.MirrorImage;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.NameFilter;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.Outcome;
-import io.millrace.common.TopicId;
-import io.millrace.common.config.BrokerConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,7 +48,7 @@ class MirrorDecisionsTest {
     private String refusal(ClusterState state, SourceTopic topic) {
         Outcome<String> outcome =
                 decisions.mirror(state, "west", List.of(topic), false).reply().get(0);
-        return ((Outcome.Refused<String>) outcome).refusal().message();
+        return ((Outcome.Refused<String>) outcome).error().message();
     }
 
     private static TopicRegistration topic(ClusterState state) {
@@ -87,7 +87,7 @@ class MirrorDecisionsTest {
 
         Outcome<MirrorLink> outcome = decisions.link(state, link(), random).reply();
 
-        assertThat(((Outcome.Refused<MirrorLink>) outcome).refusal().message())
+        assertThat(((Outcome.Refused<MirrorLink>) outcome).error().message())
                 .contains("west:9092 is a broker of this cluster");
     }
 
@@ -112,7 +112,7 @@ class MirrorDecisionsTest {
         ClusterState again = mirror(deleted, orders(ID, 1, Map.of()));
 
         assertThat(again.image().topic("orders")).isEmpty();
-        assertThat(MirrorDecisions.staysAway(deleted.image(), "west", orders(ID, 1, Map.of())))
+        assertThat(MirrorDecisions.skipReason(deleted.image(), "west", orders(ID, 1, Map.of())))
                 .hasValueSatisfying(why -> assertThat(why).contains("deleted in this cluster"));
     }
 
@@ -120,9 +120,10 @@ class MirrorDecisionsTest {
     void raisesTermsToThoseOfTheSourceAndNeverLowersThem() {
         ClusterState state = mirror(linked, orders(ID, 1, Map.of()));
 
-        ClusterState raised = state.apply(MirrorDecisions.raiseTerms(state, List.of(new SourceLeaderEpoch(ID, 0, 5)))
-                .changes());
-        Decision<Integer> older = MirrorDecisions.raiseTerms(raised, List.of(new SourceLeaderEpoch(ID, 0, 4)));
+        ClusterState raised =
+                state.apply(MirrorDecisions.raiseLeaderEpochs(state, List.of(new SourceLeaderEpoch(ID, 0, 5)))
+                        .changes());
+        Decision<Integer> older = MirrorDecisions.raiseLeaderEpochs(raised, List.of(new SourceLeaderEpoch(ID, 0, 4)));
 
         assertThat(topic(raised).partitions().get(0).leaderEpoch()).isEqualTo(5);
         assertThat(older.reply()).isZero();
@@ -136,7 +137,7 @@ class MirrorDecisionsTest {
         ClusterState after = state.apply(promoted.changes());
 
         assertThat(promoted.reply()).containsExactly("orders");
-        assertThat(topic(after).partitions().get(0).leaderEpoch()).isEqualTo(MirrorDecisions.TERMS_APART);
+        assertThat(topic(after).partitions().get(0).leaderEpoch()).isEqualTo(MirrorDecisions.PROMOTION_EPOCH_GAP);
         assertThat(after.image().mirrors().sourceOf(ID)).isEmpty();
         assertThat(mirror(after, orders(ID, 1, Map.of())).image().mirrors().sourceOf(ID))
                 .isEmpty();
@@ -157,9 +158,9 @@ class MirrorDecisionsTest {
 
     @Test
     void goesOnWithProducerIdsFarFromThoseOfOthers() {
-        long first = controller.claimProducerIds(linked).reply();
+        long first = controller.allocateProducerIds(linked).reply();
 
-        assertThat(first).isGreaterThanOrEqualTo(MirrorLink.OWN_PRODUCER_IDS);
+        assertThat(first).isGreaterThanOrEqualTo(MirrorLink.PRODUCER_ID_RANGE_SIZE);
         assertThat(first).isEqualTo(linked.image().mirrors().firstProducerId());
     }
 }

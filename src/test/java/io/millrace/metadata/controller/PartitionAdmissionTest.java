@@ -2,18 +2,18 @@ package io.millrace.metadata.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.memory.HeapBudget;
+import io.millrace.common.memory.HeapUse;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.NameFilter;
-import io.millrace.common.OperationError;
-import io.millrace.common.Outcome;
-import io.millrace.common.TopicId;
-import io.millrace.common.memory.HeapBudget;
-import io.millrace.common.memory.HeapUse;
-import io.millrace.common.config.BrokerConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -111,7 +111,7 @@ class PartitionAdmissionTest {
 
     private static void assertRejected(Outcome<?> outcome) {
         assertThat(outcome).isInstanceOf(Outcome.Refused.class);
-        OperationError operationError = ((Outcome.Refused<?>) outcome).refusal();
+        OperationError operationError = ((Outcome.Refused<?>) outcome).error();
         assertThat(operationError.reason()).isEqualTo(OperationError.Reason.POLICY_VIOLATION);
         assertThat(operationError.message()).contains("heap.partitions.max.bytes");
     }

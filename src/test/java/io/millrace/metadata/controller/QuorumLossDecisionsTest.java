@@ -21,7 +21,7 @@ class QuorumLossDecisionsTest {
         cluster.create("whole", List.of(2, 3));
         cluster.create("gone", List.of(1, 2));
 
-        Decision<Losses> decision = QuorumLossDecisions.goOnWithout(cluster.state, Set.of(1, 2));
+        Decision<Losses> decision = QuorumLossDecisions.removeLostBrokers(cluster.state, Set.of(1, 2));
 
         ClusterState after = cluster.state.apply(decision.changes());
         assertThat(decision.reply()).isEqualTo(new Losses(List.of("late-0"), List.of("gone-0")));

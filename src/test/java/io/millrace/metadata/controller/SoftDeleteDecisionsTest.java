@@ -1,9 +1,11 @@
 package io.millrace.metadata.controller;
 
-import io.millrace.common.PartitionId;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.Outcome;
+import io.millrace.common.PartitionId;
+import io.millrace.common.TopicId;
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
@@ -14,9 +16,6 @@ import io.millrace.metadata.MetadataChange.TopicCreated;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.Outcome;
-import io.millrace.common.TopicId;
-import io.millrace.common.config.BrokerConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,8 +59,8 @@ class SoftDeleteDecisionsTest {
         assertThat(topic.id()).isEqualTo(ID);
         assertThat(topic.overrides()).containsEntry("retention.ms", "-1");
         assertThat(topic.partitions().get(0).leaderEpoch()).isEqualTo(6);
-        assertThat(after.image().tier(ID, 0)).contains(MARK);
-        assertThat(after.shelved()).isEmpty();
+        assertThat(after.image().remoteLogRange(ID, 0)).contains(MARK);
+        assertThat(after.softDeleted()).isEmpty();
     }
 
     @ParameterizedTest
@@ -106,23 +105,23 @@ class SoftDeleteDecisionsTest {
         assertThat(SoftDeleteDecisions.restore(deleted(), BY_NAME).reply())
                 .isInstanceOfSatisfying(
                         Outcome.Refused.class,
-                        refused -> assertThat(refused.refusal().message())
-                                .contains("not yet been deleted on brokers [1]"));
+                        refused ->
+                                assertThat(refused.error().message()).contains("not yet been deleted on brokers [1]"));
     }
 
     @Test
     void objectsGoOnlyWhenTheTopicCannotComeBackAnyMore() {
-        Decision<List<PartitionId>> noted = SoftDeleteDecisions.sweep(deleted(), 1_000, DAY_MS);
+        Decision<List<PartitionId>> noted = SoftDeleteDecisions.expire(deleted(), 1_000, DAY_MS);
         ClusterState timed = deleted().apply(noted.changes());
-        Decision<List<PartitionId>> early = SoftDeleteDecisions.sweep(timed, DAY_MS, DAY_MS);
-        Decision<List<PartitionId>> due = SoftDeleteDecisions.sweep(timed, 1_000 + DAY_MS, DAY_MS);
+        Decision<List<PartitionId>> early = SoftDeleteDecisions.expire(timed, DAY_MS, DAY_MS);
+        Decision<List<PartitionId>> due = SoftDeleteDecisions.expire(timed, 1_000 + DAY_MS, DAY_MS);
         ClusterState over = timed.apply(due.changes());
 
         assertThat(noted.reply()).isEmpty();
         assertThat(early).isEqualTo(new Decision<>(List.of(), List.of()));
         assertThat(due.reply()).isEmpty();
         assertThat(SoftDeleteDecisions.restore(over, BY_NAME).reply()).isInstanceOf(Outcome.Refused.class);
-        assertThat(SoftDeleteDecisions.sweep(over, 1_000 + DAY_MS, DAY_MS).reply())
+        assertThat(SoftDeleteDecisions.expire(over, 1_000 + DAY_MS, DAY_MS).reply())
                 .containsExactly(new PartitionId(ID, 0));
     }
 }

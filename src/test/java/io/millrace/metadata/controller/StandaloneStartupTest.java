@@ -2,19 +2,19 @@ package io.millrace.metadata.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
-import io.millrace.metadata.MetadataChange.ClusterNamed;
+import io.millrace.metadata.MetadataChange.ClusterIdSet;
 import io.millrace.metadata.MetadataChange.PartitionChanged;
-import io.millrace.metadata.MetadataChange.ProducerIdsClaimed;
+import io.millrace.metadata.MetadataChange.ProducerIdsAllocated;
 import io.millrace.metadata.MetadataChange.TopicCreated;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.LogAdoption.FoundLog;
-import io.millrace.common.Outcome;
-import io.millrace.common.TopicId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +27,7 @@ class StandaloneStartupTest {
 
     private final ClusterState state = ClusterState.empty(1)
             .apply(List.of(
-                    new ClusterNamed("here"),
+                    new ClusterIdSet("here"),
                     new BrokerRegistered(NODE),
                     new TopicCreated(new TopicRegistration(
                             ORDERS,
@@ -57,7 +57,7 @@ class StandaloneStartupTest {
         assertThat(changes(true, found))
                 .containsExactly(
                         new PartitionChanged(ORDERS, new PartitionRegistration(0, 1, 10, 8, List.of(1), List.of(1))),
-                        new ProducerIdsClaimed(42));
+                        new ProducerIdsAllocated(42));
     }
 
     @Test

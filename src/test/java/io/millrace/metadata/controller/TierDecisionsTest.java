@@ -1,9 +1,9 @@
 package io.millrace.metadata.controller;
 
-import io.millrace.common.PartitionId;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.PartitionId;
+import io.millrace.common.TopicId;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange.PartitionChanged;
 import io.millrace.metadata.MetadataChange.TopicCreated;
@@ -11,7 +11,6 @@ import io.millrace.metadata.MetadataChange.TopicDeleted;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.TopicId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,14 +32,14 @@ class TierDecisionsTest {
         Decision<Boolean> late = TierDecisions.change(after, proposal(5, Optional.empty(), mark(20)));
 
         assertThat(first.reply()).isTrue();
-        assertThat(after.image().tier(TOPIC, 0)).contains(mark(10));
+        assertThat(after.image().remoteLogRange(TOPIC, 0)).contains(mark(10));
         assertThat(again).isEqualTo(new Decision<>(List.of(), true));
         assertThat(late).isEqualTo(new Decision<>(List.of(), false));
     }
 
     @Test
     void passesOverLeadersThatWereReplaced() {
-        ClusterState next = STATE.apply(List.of(new PartitionChanged(TOPIC, PARTITION.ledBy(2, List.of(1, 2)))));
+        ClusterState next = STATE.apply(List.of(new PartitionChanged(TOPIC, PARTITION.withLeader(2, List.of(1, 2)))));
 
         assertThat(TierDecisions.change(next, proposal(5, Optional.empty(), mark(10))))
                 .isEqualTo(new Decision<>(List.of(), false));
@@ -52,10 +51,10 @@ class TierDecisionsTest {
                         .changes())
                 .apply(List.of(new TopicDeleted(TOPIC, List.of(1, 2))));
 
-        ClusterState swept = deleted.apply(TierDecisions.forget(deleted, List.of(new PartitionId(TOPIC, 0)))
+        ClusterState swept = deleted.apply(TierDecisions.clearDeleted(deleted, List.of(new PartitionId(TOPIC, 0)))
                 .changes());
 
-        assertThat(deleted.image().tier(TOPIC, 0)).isPresent();
+        assertThat(deleted.image().remoteLogRange(TOPIC, 0)).isPresent();
         assertThat(swept.image().tiers()).isEmpty();
     }
 

@@ -6,8 +6,8 @@ import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.ImportedKafkaMetadata;
 import io.millrace.metadata.KafkaRecord;
 import io.millrace.metadata.MetadataChange;
-import io.millrace.metadata.MetadataChange.AccessRuled;
-import io.millrace.metadata.MetadataChange.KafkaTakenOver;
+import io.millrace.metadata.MetadataChange.AclsChanged;
+import io.millrace.metadata.MetadataChange.KafkaImported;
 import io.millrace.metadata.controller.AclDecisions;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.Operation;
@@ -50,15 +50,15 @@ class AccessJournalTest {
     @Test
     void journalsWithoutRulesHaveNoKindThatOlderVersionsDoNotKnow() {
         ClusterState taken = ClusterState.empty(1)
-                .apply(List.of(new KafkaTakenOver(new ImportedKafkaMetadata("source", List.of(record("orders"))))));
+                .apply(List.of(new KafkaImported(new ImportedKafkaMetadata("source", List.of(record("orders"))))));
 
-        assertThat(taken.toChanges()).noneMatch(AccessRuled.class::isInstance);
+        assertThat(taken.toChanges()).noneMatch(AclsChanged.class::isInstance);
     }
 
     @Test
     void rulesOfAKafkaHoldUntilTheyAreRemoved() throws IOException {
         ImportedKafkaMetadata legacy = new ImportedKafkaMetadata("source", List.of(record("orders"), record("gone")));
-        ClusterState taken = ClusterState.empty(1).apply(List.of(new KafkaTakenOver(legacy)));
+        ClusterState taken = ClusterState.empty(1).apply(List.of(new KafkaImported(legacy)));
         ClusterState left = taken.apply(
                 AclDecisions.remove(taken, List.of(rule -> rule.pattern().name().equals("gone")))
                         .changes());
@@ -81,7 +81,7 @@ class AccessJournalTest {
     }
 
     private static List<AclEntry> rules(ClusterState state) {
-        return state.image().security().rules().all();
+        return state.image().security().acls().all();
     }
 
     private static ClusterState reopened(ClusterState state) throws IOException {

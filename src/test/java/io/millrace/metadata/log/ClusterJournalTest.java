@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.MetadataChange;
-import io.millrace.metadata.MetadataChange.LevelRaised;
-import io.millrace.metadata.MetadataChange.ProducerIdsClaimed;
+import io.millrace.metadata.MetadataChange.FeatureLevelRaised;
+import io.millrace.metadata.MetadataChange.ProducerIdsAllocated;
 import io.millrace.metadata.controller.Changes;
 import io.millrace.metadata.quorum.Entry;
 import io.millrace.metadata.quorum.EntryId;
@@ -39,26 +39,26 @@ class ClusterJournalTest {
         long seed = repetition.getCurrentRepetition();
         Random random = new Random(seed);
         Changes changes = new Changes(random);
-        FileMetadataLog journal = FileMetadataLog.open(dir, MetadataLogState.BLANK.state(), 1_000);
+        FileMetadataLog journal = FileMetadataLog.open(dir, MetadataLogState.EMPTY.state(), 1_000);
         int compactions = 0;
         long lastSize = 0;
 
         for (int step = 0; step < 200; step++) {
             MetadataLogState before = journal.tail();
             switch (random.nextInt(10)) {
-                case 0 -> journal.promise(journal.promisedTerm() + 1);
-                case 1 -> journal.install(before.with(entry(before, List.of(), 1)));
+                case 0 -> journal.recordVote(journal.votedTerm() + 1);
+                case 1 -> journal.installSnapshot(before.with(entry(before, List.of(), 1)));
                 default -> journal.append(entry(before, changes.nextCommit(before.state()), random.nextInt(2)));
             }
             compactions += Files.size(dir.resolve(FileMetadataLog.FILE_NAME)) < lastSize ? 1 : 0;
             lastSize = Files.size(dir.resolve(FileMetadataLog.FILE_NAME));
             if (random.nextInt(10) == 0) {
                 MetadataLogState live = journal.tail();
-                long promised = journal.promisedTerm();
+                long promised = journal.votedTerm();
                 journal.close();
-                journal = FileMetadataLog.open(dir, MetadataLogState.BLANK.state(), 1_000);
+                journal = FileMetadataLog.open(dir, MetadataLogState.EMPTY.state(), 1_000);
                 assertThat(journal.tail()).as("seed %d step %d", seed, step).isEqualTo(live);
-                assertThat(journal.promisedTerm()).isEqualTo(promised);
+                assertThat(journal.votedTerm()).isEqualTo(promised);
             }
         }
 
@@ -73,7 +73,7 @@ class ClusterJournalTest {
         }
 
         try (FileMetadataLog first = FileMetadataLog.open(dir)) {
-            assertThat(first.tail().isBlank()).isFalse();
+            assertThat(first.tail().isEmpty()).isFalse();
             assertThat(first.tail().state().nextProducerId()).isEqualTo(5);
             first.append(entry(first.tail(), claim(6), 1));
         }
@@ -85,14 +85,14 @@ class ClusterJournalTest {
     void aSecondProcessIsKeptAway() throws IOException {
         try (FileMetadataLog first = FileMetadataLog.open(dir)) {
             assertThatThrownBy(() -> FileMetadataLog.open(dir)).hasMessageContaining("in use by another process");
-            first.promise(1);
+            first.recordVote(1);
         }
     }
 
     @Test
     void aVersionThatTheClusterHasLeftBehindIsTold() throws IOException {
         try (FileMetadataLog journal = FileMetadataLog.open(dir)) {
-            journal.append(entry(journal.tail(), List.of(new LevelRaised(ChangeKind.HIGHEST + 1)), 1));
+            journal.append(entry(journal.tail(), List.of(new FeatureLevelRaised(ChangeKind.HIGHEST + 1)), 1));
         }
 
         assertThatThrownBy(() -> FileMetadataLog.open(dir))
@@ -104,29 +104,29 @@ class ClusterJournalTest {
     void messagesAndRegisterValuesComeBackAsTheyWere(RepetitionInfo repetition) throws IOException {
         Random random = new Random(repetition.getCurrentRepetition());
         Changes changes = new Changes(random);
-        MetadataLogState journal = MetadataLogState.BLANK;
+        MetadataLogState journal = MetadataLogState.EMPTY;
         for (int commit = 0; commit < 30; commit++) {
             journal = journal.with(entry(journal, changes.nextCommit(journal.state()), 1));
         }
         Entry last = entry(journal, changes.nextCommit(journal.state()), 1);
         List<Message> messages = List.of(
-                new Message.Append(last, false),
-                new Message.Append(last, true),
-                new Message.Appended(last.stamp()),
-                new Message.Refused(7),
-                new Message.Prepare(8, false),
-                new Message.Prepare(8, true),
-                new Message.Promised(8, last.base(), VOTERS, "cluster", true),
-                new Message.Fetch(),
-                new Message.History(journal, journal.last(), List.of(journal.last(), last.stamp())),
-                new Message.Effective(last.stamp(), 9, false),
-                new Message.Effective(last.stamp(), 9, true),
-                new Message.Canvass(),
-                new Message.Polled(9, new Message.Promised(0, last.base(), VOTERS, "cluster", true)),
-                new Message.Beat(8, 3, last.stamp()),
-                new Message.Follows(8, 3, last.stamp()),
-                new Message.Ask(11),
-                new Message.Vouched(11, new Message.History(journal, journal.last(), List.of())),
+                new Message.AppendRequest(last, false),
+                new Message.AppendRequest(last, true),
+                new Message.AppendResponse(last.id()),
+                new Message.Rejected(7),
+                new Message.VoteRequest(8, false),
+                new Message.VoteRequest(8, true),
+                new Message.VoteResponse(8, last.base(), VOTERS, "cluster", true),
+                new Message.FetchSnapshot(),
+                new Message.Snapshot(journal, journal.last(), List.of(journal.last(), last.id())),
+                new Message.CommitNotice(last.id(), 9, false),
+                new Message.CommitNotice(last.id(), 9, true),
+                new Message.PreVoteRequest(),
+                new Message.PreVoteResponse(9, new Message.VoteResponse(0, last.base(), VOTERS, "cluster", true)),
+                new Message.Heartbeat(8, 3, last.id()),
+                new Message.HeartbeatResponse(8, 3, last.id()),
+                new Message.BootstrapRequest(11),
+                new Message.BootstrapResponse(11, new Message.Snapshot(journal, journal.last(), List.of())),
                 new Message.Propose(last, true),
                 new Message.Resigned(9));
 
@@ -144,6 +144,6 @@ class ClusterJournalTest {
     }
 
     private static List<MetadataChange> claim(long next) {
-        return List.of(new ProducerIdsClaimed(next));
+        return List.of(new ProducerIdsAllocated(next));
     }
 }

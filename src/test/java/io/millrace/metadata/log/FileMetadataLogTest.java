@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.CommitOutcome;
 import io.millrace.metadata.MetadataChange;
-import io.millrace.metadata.MetadataChange.ProducerIdsClaimed;
+import io.millrace.metadata.MetadataChange.ProducerIdsAllocated;
 import io.millrace.metadata.controller.Changes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -81,7 +81,7 @@ class FileMetadataLogTest {
                         .as("cut at %d", length)
                         .isEqualTo(2);
                 assertThat(Files.size(file)).isEqualTo(before);
-                journal.append(List.of(new ProducerIdsClaimed(77)));
+                journal.append(List.of(new ProducerIdsAllocated(77)));
             }
             try (FileMetadataLog journal = FileMetadataLog.open(dir, EMPTY)) {
                 assertThat(journal.state().nextProducerId()).isEqualTo(77);
@@ -157,6 +157,6 @@ class FileMetadataLogTest {
     }
 
     private static List<MetadataChange> claim(long next) {
-        return List.of(new ProducerIdsClaimed(next));
+        return List.of(new ProducerIdsAllocated(next));
     }
 }

@@ -3,14 +3,14 @@ package io.millrace.metadata.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.millrace.common.TopicId;
 import io.millrace.metadata.ClusterState;
-import io.millrace.metadata.MetadataChange.ClusterNamed;
+import io.millrace.metadata.MetadataChange.ClusterIdSet;
 import io.millrace.metadata.MetadataChange.TierChanged;
 import io.millrace.metadata.MetadataChange.TopicCreated;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.TopicId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -25,20 +25,20 @@ class MetadataBackupCodecTest {
     private static final TopicId ID = TopicId.random(new Random(1));
     private static final ClusterState STATE = ClusterState.empty(1)
             .apply(List.of(
-                    new ClusterNamed("cluster"),
+                    new ClusterIdSet("cluster"),
                     new TopicCreated(new TopicRegistration(
                             ID,
                             "orders",
                             Map.of("remote.storage.enable", "true"),
                             List.of(new PartitionRegistration(0, 1, 4, 0, List.of(1), List.of(1))))),
                     new TierChanged(ID, 0, Optional.of(new RemoteLogRange(4, 1, 2, 0, 10, 4, 100, 1)))))
-            .at(77);
+            .withVersion(77);
 
     @Test
     void aNodeGoesOnFromTheCopy(@TempDir Path directory) throws IOException {
         ClusterState copy = MetadataBackupCodec.of(MetadataBackupCodec.toBytes(STATE));
 
-        MetadataBackupCodec.begin(directory, copy);
+        MetadataBackupCodec.initializeLog(directory, copy);
 
         try (StandaloneClusterStore store = StandaloneClusterStore.open(directory, 1)) {
             assertThat(store.state()).isEqualTo(STATE);

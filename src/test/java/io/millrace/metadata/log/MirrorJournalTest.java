@@ -2,6 +2,7 @@ package io.millrace.metadata.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.TopicId;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.MirrorLinked;
@@ -11,7 +12,6 @@ import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.MirrorOptions;
 import io.millrace.metadata.MirrorTopic;
 import io.millrace.metadata.NameFilter;
-import io.millrace.common.TopicId;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
@@ -45,7 +45,7 @@ class MirrorJournalTest {
                 Map.of("bootstrap.servers", "west:9092"),
                 new NameFilter(List.of("orders*"), List.of("*.old")),
                 NameFilter.ALL,
-                3 * MirrorLink.OWN_PRODUCER_IDS);
+                3 * MirrorLink.PRODUCER_ID_RANGE_SIZE);
         MirrorLink other = new MirrorLink("east", Map.of(), NameFilter.ALL, NameFilter.ALL, 0);
         List<MetadataChange> changes = List.of(
                 new MirrorLinked(link),
@@ -78,6 +78,6 @@ class MirrorJournalTest {
 
         assertThat(read).isEqualTo(state);
         assertThat(fromSnapshot.image().mirrors()).isEqualTo(state.image().mirrors());
-        assertThat(fromSnapshot.nextProducerId()).isEqualTo(3 * MirrorLink.OWN_PRODUCER_IDS);
+        assertThat(fromSnapshot.nextProducerId()).isEqualTo(3 * MirrorLink.PRODUCER_ID_RANGE_SIZE);
     }
 }

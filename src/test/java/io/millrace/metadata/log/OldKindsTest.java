@@ -2,6 +2,7 @@ package io.millrace.metadata.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.TopicId;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.BrokerRegistration.Endpoint;
 import io.millrace.metadata.MetadataChange;
@@ -11,7 +12,6 @@ import io.millrace.metadata.MetadataChange.TopicCreated;
 import io.millrace.metadata.MetadataChange.TopicDeleted;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.TopicId;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;

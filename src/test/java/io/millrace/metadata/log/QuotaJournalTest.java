@@ -6,7 +6,7 @@ import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.ImportedKafkaMetadata;
 import io.millrace.metadata.KafkaRecord;
 import io.millrace.metadata.MetadataChange;
-import io.millrace.metadata.MetadataChange.KafkaTakenOver;
+import io.millrace.metadata.MetadataChange.KafkaImported;
 import io.millrace.metadata.MetadataChange.QuotaChanged;
 import io.millrace.metadata.controller.QuotaDecisions;
 import io.millrace.security.quota.QuotaChange;
@@ -27,15 +27,16 @@ import org.junit.jupiter.api.Test;
 class QuotaJournalTest {
     private static final QuotaEntity ANN = new QuotaEntity(Map.of(QuotaEntityType.USER, Optional.of("ann")));
 
-    private static QuotaChange set(Optional<Double> rate, QuotaChange.Name... names) {
-        return new QuotaChange(List.of(names), List.of(new QuotaChange.Wish("producer_byte_rate", rate)));
+    private static QuotaChange set(Optional<Double> rate, QuotaChange.EntityComponent... names) {
+        return new QuotaChange(List.of(names), List.of(new QuotaChange.Op("producer_byte_rate", rate)));
     }
 
-    private static QuotaChange.Name user(String name) {
-        return new QuotaChange.Name("user", Optional.of(name));
+    private static QuotaChange.EntityComponent user(String name) {
+        return new QuotaChange.EntityComponent("user", Optional.of(name));
     }
 
-    private static final QuotaChange.Name EVERY_CLIENT = new QuotaChange.Name("client-id", Optional.empty());
+    private static final QuotaChange.EntityComponent EVERY_CLIENT =
+            new QuotaChange.EntityComponent("client-id", Optional.empty());
 
     private static List<MetadataChange> copy(List<MetadataChange> changes) throws IOException {
         List<MetadataChange> read = new ArrayList<>();
@@ -85,7 +86,7 @@ class QuotaJournalTest {
                         "Remove", "false",
                         "Value", "1000000.0"));
         ClusterState taken = ClusterState.empty(1)
-                .apply(List.of(new KafkaTakenOver(new ImportedKafkaMetadata("source", List.of(record)))));
+                .apply(List.of(new KafkaImported(new ImportedKafkaMetadata("source", List.of(record)))));
         assertThat(taken.image().security().quotas().limits())
                 .isEqualTo(Map.of(ANN, Map.of(QuotaKind.PRODUCED_BYTES, 1_000_000.0)));
 

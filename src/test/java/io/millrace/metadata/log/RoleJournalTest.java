@@ -44,7 +44,7 @@ class RoleJournalTest {
     }
 
     private static AclEntry has(String role, String member) {
-        return new RoleMember(role, member).asRule();
+        return new RoleMember(role, member).toAcl();
     }
 
     @Test
@@ -53,11 +53,11 @@ class RoleJournalTest {
 
         ClusterState read = ClusterState.empty(1).apply(copy(state.toChanges()));
 
-        assertThat(read.image().security().rules())
-                .isEqualTo(state.image().security().rules());
-        assertThat(read.image().security().rules().roles().members())
+        assertThat(read.image().security().acls())
+                .isEqualTo(state.image().security().acls());
+        assertThat(read.image().security().acls().roles().members())
                 .isEqualTo(Map.of("analyst", Set.of("User:ann", "Group:ops")));
-        assertThat(read.image().security().rules().all()).containsExactly(ANALYSTS_READ);
+        assertThat(read.image().security().acls().all()).containsExactly(ANALYSTS_READ);
     }
 
     @Test
@@ -94,7 +94,7 @@ class RoleJournalTest {
 
         assertThat(removal.reply().get(0)).containsExactlyInAnyOrder(annWrites, has("analyst", "User:ann"));
         ClusterState after = state.apply(removal.changes());
-        assertThat(after.image().security().rules().roles().of("analyst")).containsExactly("User:bob");
-        assertThat(after.image().security().rules().all()).containsExactly(ANALYSTS_READ);
+        assertThat(after.image().security().acls().roles().of("analyst")).containsExactly("User:bob");
+        assertThat(after.image().security().acls().all()).containsExactly(ANALYSTS_READ);
     }
 }

@@ -2,18 +2,18 @@ package io.millrace.metadata.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.Secret;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.ImportedKafkaMetadata;
 import io.millrace.metadata.KafkaRecord;
 import io.millrace.metadata.MetadataChange;
-import io.millrace.metadata.MetadataChange.KafkaTakenOver;
+import io.millrace.metadata.MetadataChange.KafkaImported;
 import io.millrace.metadata.MetadataChange.TokenChanged;
 import io.millrace.metadata.controller.TokenDecisions;
 import io.millrace.metadata.controller.UserChange;
 import io.millrace.metadata.controller.UserDecisions;
-import io.millrace.common.OperationError.Reason;
-import io.millrace.common.Outcome;
-import io.millrace.common.Secret;
 import io.millrace.security.delegation.DelegationToken;
 import io.millrace.security.login.ScramCredential;
 import io.millrace.security.login.ScramMechanism;
@@ -53,7 +53,7 @@ class TokenJournalTest {
     }
 
     private static Reason reason(Outcome<Long> outcome) {
-        return ((Outcome.Refused<Long>) outcome).refusal().reason();
+        return ((Outcome.Refused<Long>) outcome).error().reason();
     }
 
     @Test
@@ -64,24 +64,24 @@ class TokenJournalTest {
 
     @Test
     void ownersAndRenewersExtendATokenAndNobodyElse() {
-        var extended = TokenDecisions.extend(one, "t1", "User:bob", Optional.of(20_000L), 2_000);
+        var extended = TokenDecisions.changeExpiry(one, "t1", "User:bob", Optional.of(20_000L), 2_000);
         assertThat(extended.reply()).isEqualTo(Outcome.done(9_000L));
-        assertThat(tokens(one.apply(extended.changes())).get("t1")).isEqualTo(TOKEN.until(9_000));
+        assertThat(tokens(one.apply(extended.changes())).get("t1")).isEqualTo(TOKEN.withExpiry(9_000));
 
-        assertThat(reason(TokenDecisions.extend(one, "t1", "User:app", Optional.of(1L), 2_000)
+        assertThat(reason(TokenDecisions.changeExpiry(one, "t1", "User:app", Optional.of(1L), 2_000)
                         .reply()))
                 .isEqualTo(Reason.TOKEN_OWNER_MISMATCH);
-        assertThat(reason(TokenDecisions.extend(one, "t2", "User:ann", Optional.of(1L), 2_000)
+        assertThat(reason(TokenDecisions.changeExpiry(one, "t2", "User:ann", Optional.of(1L), 2_000)
                         .reply()))
                 .isEqualTo(Reason.TOKEN_NOT_FOUND);
-        assertThat(reason(TokenDecisions.extend(one, "t1", "User:ann", Optional.of(1L), 5_001)
+        assertThat(reason(TokenDecisions.changeExpiry(one, "t1", "User:ann", Optional.of(1L), 5_001)
                         .reply()))
                 .isEqualTo(Reason.TOKEN_EXPIRED);
     }
 
     @Test
     void tokensEndWhenTheyAreToldToOrHaveExpired() {
-        assertThat(tokens(one.apply(TokenDecisions.extend(one, "t1", "User:ann", Optional.empty(), 2_000)
+        assertThat(tokens(one.apply(TokenDecisions.changeExpiry(one, "t1", "User:ann", Optional.empty(), 2_000)
                         .changes())))
                 .isEmpty();
         assertThat(TokenDecisions.removeExpired(one, 5_000).changes()).isEmpty();
@@ -91,8 +91,8 @@ class TokenJournalTest {
 
     @Test
     void tokensEndWithTheirUser() {
-        ScramCredential password =
-                ScramCredential.of(ScramMechanism.SHA_256, Secret.of("pw"), new byte[9], ScramCredential.MIN_ROUNDS);
+        ScramCredential password = ScramCredential.of(
+                ScramMechanism.SHA_256, Secret.of("pw"), new byte[9], ScramCredential.MIN_ITERATIONS);
         ClusterState withUser = one.apply(alter(one, "ann", Optional.of(password)));
 
         assertThat(tokens(withUser)).isNotEmpty();
@@ -119,7 +119,7 @@ class TokenJournalTest {
                         "MaxTimestamp", "9000",
                         "ExpirationTimestamp", "5000"));
         ClusterState taken =
-                empty.apply(List.of(new KafkaTakenOver(new ImportedKafkaMetadata("source", List.of(record)))));
+                empty.apply(List.of(new KafkaImported(new ImportedKafkaMetadata("source", List.of(record)))));
         assertThat(tokens(taken)).isEqualTo(Map.of("t1", TOKEN));
 
         ClusterState state =

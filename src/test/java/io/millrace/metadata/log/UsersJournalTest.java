@@ -2,17 +2,17 @@ package io.millrace.metadata.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.Secret;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.ImportedKafkaMetadata;
 import io.millrace.metadata.KafkaRecord;
 import io.millrace.metadata.MetadataChange;
-import io.millrace.metadata.MetadataChange.KafkaTakenOver;
-import io.millrace.metadata.MetadataChange.SecretShared;
-import io.millrace.metadata.MetadataChange.SessionsEnded;
+import io.millrace.metadata.MetadataChange.KafkaImported;
+import io.millrace.metadata.MetadataChange.SessionsRevoked;
+import io.millrace.metadata.MetadataChange.SharedSecretSet;
 import io.millrace.metadata.MetadataChange.UserChanged;
 import io.millrace.metadata.controller.UserChange;
 import io.millrace.metadata.controller.UserDecisions;
-import io.millrace.common.Secret;
 import io.millrace.security.login.ScramCredential;
 import io.millrace.security.login.ScramMechanism;
 import io.millrace.security.login.Users;
@@ -64,16 +64,18 @@ class UsersJournalTest {
     @Test
     void endedLoginsComeBackAndStopNoOlderVersion() throws IOException {
         ClusterState state = ClusterState.empty(1);
-        state = state.apply(UserDecisions.endSessions(state, "user ann", 100, 0).changes());
-        state = state.apply(UserDecisions.endSessions(state, "user bob", 200, 0).changes());
+        state = state.apply(
+                UserDecisions.revokeSessions(state, "user ann", 100, 0).changes());
+        state = state.apply(
+                UserDecisions.revokeSessions(state, "user bob", 200, 0).changes());
 
         ClusterState read = ClusterState.empty(1).apply(copy(state.toChanges()));
 
-        assertThat(users(read).ended().lastMs("user ann")).isEqualTo(100);
+        assertThat(users(read).revokedSessions().revokedUntilMs("user ann")).isEqualTo(100);
         assertThat(read.image().security()).isEqualTo(state.image().security());
         ByteArrayOutputStream written = new ByteArrayOutputStream();
         MetadataChangeCodec.write(
-                new DataOutputStream(written), new SessionsEnded(users(state).ended()));
+                new DataOutputStream(written), new SessionsRevoked(users(state).revokedSessions()));
         assertThat(written.toByteArray()).as("settings of node -2").startsWith(8, -1, -1, -1, -2);
     }
 
@@ -90,13 +92,13 @@ class UsersJournalTest {
     @Test
     void journalsWithoutUsersHaveNoKindThatOlderVersionsDoNotKnow() {
         assertThat(ClusterState.empty(1).toChanges())
-                .noneMatch(change -> change instanceof UserChanged || change instanceof SecretShared);
+                .noneMatch(change -> change instanceof UserChanged || change instanceof SharedSecretSet);
     }
 
     @Test
     void usersOfAKafkaLogInUntilTheyAreDeleted() throws IOException {
         ImportedKafkaMetadata legacy = new ImportedKafkaMetadata("source", List.of(record("old"), record("gone")));
-        ClusterState taken = ClusterState.empty(1).apply(List.of(new KafkaTakenOver(legacy)));
+        ClusterState taken = ClusterState.empty(1).apply(List.of(new KafkaImported(legacy)));
         assertThat(users(taken).credential("old", ScramMechanism.SHA_256)).contains(CREDENTIAL);
 
         ClusterState state = taken.apply(UserDecisions.alter(taken, List.of(delete("gone")), new Random(1))

@@ -85,10 +85,10 @@ final class QuorumFaults {
     private boolean wipe(int node, int backWithinMs) {
         Set<Integer> voters = world.history.voters();
         Set<Integer> written = new TreeSet<>(voters);
-        written.removeIf(voter -> world.journal(voter).tail().isBlank());
+        written.removeIf(voter -> world.journal(voter).tail().isEmpty());
         boolean allWritten = written.size() == voters.size();
         written.remove(node);
-        boolean enough = Majority.of(voters, written) || (allWritten && 2 * written.size() == voters.size());
+        boolean enough = Majority.isReached(voters, written) || (allWritten && 2 * written.size() == voters.size());
         if (!world.faults.wipes() || !voters.contains(node) || !enough) {
             return false;
         }

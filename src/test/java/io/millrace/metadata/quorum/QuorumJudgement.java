@@ -41,7 +41,7 @@ final class QuorumJudgement {
         world.letNobodyPropose();
         time.run(8_000);
         Set<EntryId> ends = new HashSet<>();
-        world.lives.values().forEach(life -> ends.add(life.node.effective()));
+        world.lives.values().forEach(life -> ends.add(life.node.committed()));
         check(ends.size() == 1, "they do not agree");
         world.history.judgeAnswers();
     }
@@ -49,7 +49,7 @@ final class QuorumJudgement {
     /** Those with metadata, as few as are a majority; all where a cluster is still to be founded. */
     private Set<Integer> smallestMajority() {
         List<Integer> written = new ArrayList<>(world.nodes().stream()
-                .filter(node -> !world.journal(node).tail().isBlank())
+                .filter(node -> !world.journal(node).tail().isEmpty())
                 .toList());
         Collections.shuffle(written, time.random);
         Set<Integer> some = new TreeSet<>();
@@ -59,7 +59,7 @@ final class QuorumJudgement {
                     .map(one -> world.journal(one).tail())
                     .reduce((one, other) -> other.last().isAfter(one.last()) ? other : one)
                     .orElseThrow();
-            if (Majority.of(longest.voters(), some)) {
+            if (Majority.isReached(longest.voters(), some)) {
                 return some;
             }
         }
@@ -94,7 +94,7 @@ final class QuorumJudgement {
         EntryId last = world.history.last();
         world.letPropose(Optional.of(other));
         time.run(3_000);
-        check(!last.isAfter(lifeOf(other).node.effective()), "no news reach node " + other);
+        check(!last.isAfter(lifeOf(other).node.committed()), "no news reach node " + other);
         check(world.history.hasOf(other, last), "nothing is committed by node " + other);
         world.cut.clear();
         world.letPropose(Optional.empty());

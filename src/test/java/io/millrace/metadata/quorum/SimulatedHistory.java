@@ -21,7 +21,7 @@ final class SimulatedHistory {
 
     /** Notes a commit that somebody wants. */
     void propose(Entry entry) {
-        entries.putIfAbsent(entry.stamp(), entry);
+        entries.putIfAbsent(entry.id(), entry);
     }
 
     /** A commit is effective on a node, and with it all before it. */
@@ -77,8 +77,8 @@ final class SimulatedHistory {
     /** Whether a node committed something behind another commit. */
     boolean hasOf(int writer, EntryId behind) {
         return effective.tailMap(behind.version(), false).values().stream()
-                .anyMatch(
-                        entryId -> entryId.writer() == writer && !entry(entryId).startsTerm());
+                .anyMatch(entryId ->
+                        entryId.proposer() == writer && !entry(entryId).startsTerm());
     }
 
     /** What was answered is there, and what was refused is not. */

@@ -9,8 +9,8 @@ final class SimulatedJournal implements MetadataLog {
     private final Random random;
     private final Consumer<Entry> onEntry;
     private double breakOff;
-    private MetadataLogState tail = MetadataLogState.BLANK;
-    private long promisedTerm;
+    private MetadataLogState tail = MetadataLogState.EMPTY;
+    private long votedTerm;
 
     /** @param onEntry told of every commit that is to be written */
     SimulatedJournal(Random random, double breakOff, Consumer<Entry> onEntry) {
@@ -25,7 +25,7 @@ final class SimulatedJournal implements MetadataLog {
     }
 
     boolean isOfElections() {
-        return tail.state().journalsElect();
+        return tail.state().quorumElections();
     }
 
     @Override
@@ -34,13 +34,13 @@ final class SimulatedJournal implements MetadataLog {
     }
 
     @Override
-    public long promisedTerm() {
-        return promisedTerm;
+    public long votedTerm() {
+        return votedTerm;
     }
 
     @Override
-    public void promise(long term) throws IOException {
-        write(() -> promisedTerm = term, 20 * breakOff); // so that words are given that nobody hears of
+    public void recordVote(long term) throws IOException {
+        write(() -> votedTerm = term, 20 * breakOff); // so that words are given that nobody hears of
     }
 
     @Override
@@ -51,7 +51,7 @@ final class SimulatedJournal implements MetadataLog {
     }
 
     @Override
-    public void install(MetadataLogState history) throws IOException {
+    public void installSnapshot(MetadataLogState history) throws IOException {
         write(() -> tail = history, breakOff);
     }
 

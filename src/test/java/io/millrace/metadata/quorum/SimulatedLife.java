@@ -1,5 +1,8 @@
 package io.millrace.metadata.quorum;
 
+import io.millrace.cluster.register.HeadPort;
+import io.millrace.cluster.register.HeadRegisterResult;
+import io.millrace.cluster.register.RegisterOrdering;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
@@ -8,14 +11,11 @@ import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
 import io.millrace.metadata.MetadataChange.BrokerUnregistered;
-import io.millrace.metadata.MetadataChange.JournalsElect;
-import io.millrace.metadata.quorum.Message.Append;
-import io.millrace.metadata.quorum.Message.History;
+import io.millrace.metadata.MetadataChange.QuorumElectionsEnabled;
+import io.millrace.metadata.quorum.Message.AppendRequest;
 import io.millrace.metadata.quorum.Message.Propose;
+import io.millrace.metadata.quorum.Message.Snapshot;
 import io.millrace.metadata.quorum.Proposal.Decided;
-import io.millrace.cluster.register.HeadPort;
-import io.millrace.cluster.register.HeadRegisterResult;
-import io.millrace.cluster.register.RegisterOrdering;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** One process of a simulated node, from its start to its crash, with a clock of its own speed. Confined to one test. */
-final class SimulatedLife implements QuorumNode.Outside, HeadPort {
+final class SimulatedLife implements QuorumNode.Environment, HeadPort {
     private static final int PATIENCE_MS = 4_000;
     private static final int GRACE_MS = 300;
     private static final long SETTLED_MS = 3_000;
@@ -62,7 +62,7 @@ final class SimulatedLife implements QuorumNode.Outside, HeadPort {
         this.speed = 0.7 + 0.7 * world.time.random.nextDouble();
         this.offsetMs = world.time.random.nextInt(1_000_000);
         SimulatedJournal journal = world.journal(id);
-        Optional<LegacyCpOrdering.Maker> earlier =
+        Optional<LegacyCpOrdering.Factory> earlier =
                 world.hasRegister && !journal.isOfElections() ? Optional.of(this::registerWay) : Optional.empty();
         this.node = new QuorumNode(id, world::missingFounders, journal, this, world.time.random, earlier);
         world.time.after(world.time.random.nextInt(100), this::tick);
@@ -157,7 +157,7 @@ final class SimulatedLife implements QuorumNode.Outside, HeadPort {
 
     @Override
     public void send(int to, Message message) {
-        if (message instanceof Append append) {
+        if (message instanceof AppendRequest append) {
             world.history.propose(append.entry());
         } else if (message instanceof Propose propose) {
             world.history.propose(propose.entry());
@@ -167,10 +167,11 @@ final class SimulatedLife implements QuorumNode.Outside, HeadPort {
 
     /** A version without elections cannot read what is of them. */
     boolean understands(Message message) {
-        boolean unreadable = message.isOfElections()
-                || (message instanceof History history
-                        && history.journal().state().journalsElect())
-                || (message instanceof Append append && append.entry().changes().contains(new JournalsElect()));
+        boolean unreadable = message.requiresElections()
+                || (message instanceof Snapshot history
+                        && history.logState().state().quorumElections())
+                || (message instanceof AppendRequest append
+                        && append.entry().changes().contains(new QuorumElectionsEnabled()));
         return isModern || !unreadable;
     }
 
@@ -197,9 +198,9 @@ final class SimulatedLife implements QuorumNode.Outside, HeadPort {
     }
 
     @Override
-    public void effective(ClusterState state) {
+    public void onCommit(ClusterState state) {
         latest = Optional.of(state);
-        world.history.effective(id, node.effective());
+        world.history.effective(id, node.committed());
     }
 
     @Override
@@ -207,11 +208,11 @@ final class SimulatedLife implements QuorumNode.Outside, HeadPort {
         return "%n%d: %s%s, journal %s promised %d, sees %s; %s"
                 .formatted(
                         id,
-                        node.isLeading() ? "leads, " : "",
-                        node.effective(),
+                        node.isLeader() ? "leads, " : "",
+                        node.committed(),
                         world.journal(id).tail().last(),
-                        world.journal(id).promisedTerm(),
+                        world.journal(id).votedTerm(),
                         members,
-                        node.obstacle());
+                        node.waitReason());
     }
 }

@@ -192,7 +192,7 @@ final class SimulatedQuorum {
 
     Optional<Integer> leader() {
         return lives.values().stream()
-                .filter(life -> life.node.isLeading())
+                .filter(life -> life.node.isLeader())
                 .map(life -> life.id)
                 .findFirst();
     }

@@ -55,7 +55,7 @@ final class SimulatedRegister {
     }
 
     private boolean swap(int begun, Optional<EntryId> expected, Entry update) {
-        boolean matches = begun == lineage && head.map(Entry::stamp).equals(expected);
+        boolean matches = begun == lineage && head.map(Entry::id).equals(expected);
         if (matches) {
             head = Optional.of(update);
         }

@@ -2,6 +2,10 @@ package io.millrace.metadata.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.cluster.rpc.EventBusPeerCalls;
+import io.millrace.common.Outcome;
+import io.millrace.common.SystemClock;
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.PartitionRegistration;
@@ -15,12 +19,8 @@ import io.millrace.metadata.controller.IsrMember;
 import io.millrace.metadata.controller.IsrOutcome;
 import io.millrace.metadata.controller.IsrProposal;
 import io.millrace.metadata.controller.RegisterBroker;
-import io.millrace.metadata.controller.RegisterBroker.PreviousStop;
+import io.millrace.metadata.controller.RegisterBroker.PreviousShutdown;
 import io.millrace.metadata.controller.TopicSelector;
-import io.millrace.common.Outcome;
-import io.millrace.common.SystemClock;
-import io.millrace.common.config.BrokerConfig;
-import io.millrace.cluster.rpc.EventBusPeerCalls;
 import io.millrace.metadata.service.ClusterWideMetadata;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.FakeCluster;
@@ -108,7 +108,7 @@ class ClusteredControllerTest {
     void theControllerNotesByItselfHowFarAllNodesFollow() {
         for (int nodeId = 1; nodeId <= 3; nodeId++) {
             ControllerVerticle metadata = node(nodeId).metadata();
-            until("node " + nodeId + " knows the level", () -> metadata.level() == ChangeKind.HIGHEST);
+            until("node " + nodeId + " knows the level", () -> metadata.featureLevel() == ChangeKind.HIGHEST);
         }
     }
 
@@ -118,7 +118,7 @@ class ClusteredControllerTest {
 
         for (int round = 0; round < 30; round++) {
             for (int nodeId = 1; nodeId <= 3; nodeId++) {
-                claims.add(node(nodeId).metadata().submit(node(nodeId).decisions()::claimProducerIds));
+                claims.add(node(nodeId).metadata().submit(node(nodeId).decisions()::allocateProducerIds));
             }
         }
 
@@ -250,7 +250,7 @@ class ClusteredControllerTest {
                 new ControllerBackgroundTasks(config, cluster, new ControllerTasks(), SystemClock.INSTANCE);
         ControllerVerticle metadata = new ControllerVerticle(nodeId, store, duties);
         Opening opening = new Opening();
-        metadata.tell(opening);
+        metadata.subscribe(opening);
         EventBusPeerCalls peers = new EventBusPeerCalls(vertx, nodeId);
         await(ClusterWideMetadata.serve(peers, metadata));
         await(vertx.deployVerticle(metadata, new DeploymentOptions().setThreadingModel(ThreadingModel.WORKER)));
@@ -263,9 +263,9 @@ class ClusteredControllerTest {
                         new Controller(config, new Random(nodeId)),
                         opening));
         RegisterBroker start = new RegisterBroker(
-                nodeId, incarnation, "fake-cluster", List.of(), Optional.empty(), PreviousStop.CLEAN);
+                nodeId, incarnation, "fake-cluster", List.of(), Optional.empty(), PreviousShutdown.CLEAN);
         await(metadata.submit(state -> new BrokerDecisions(config).register(state, start)));
-        await(metadata.submit(state -> BrokerDecisions.ready(state, nodeId, incarnation)));
+        await(metadata.submit(state -> BrokerDecisions.markReady(state, nodeId, incarnation)));
     }
 
     private void kill(int nodeId) throws Exception {
@@ -278,7 +278,7 @@ class ClusteredControllerTest {
                 await(node(nodeId).metadata().submit(creation(nodeId, name, replicationFactor)));
         return outcome instanceof Outcome.Done<List<Outcome<TopicRegistration>>> done
                 ? done.value().get(0)
-                : new Outcome.Refused<>(((Outcome.Refused<?>) outcome).refusal());
+                : new Outcome.Refused<>(((Outcome.Refused<?>) outcome).error());
     }
 
     private MetadataCommands.Command<List<Outcome<TopicRegistration>>> creation(

@@ -2,6 +2,12 @@ package io.millrace.metadata.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.coordinator.transaction.service.BlockProducerIds;
+import io.millrace.coordinator.transaction.service.ProducerIdService;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
@@ -17,13 +23,7 @@ import io.millrace.metadata.controller.Controller;
 import io.millrace.metadata.controller.CreateTopic;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.TopicSelector;
-import io.millrace.common.OperationError;
-import io.millrace.common.OperationError.Reason;
-import io.millrace.common.Outcome;
-import io.millrace.common.config.BrokerConfig;
 import io.millrace.metadata.service.TopicService;
-import io.millrace.coordinator.transaction.service.BlockProducerIds;
-import io.millrace.coordinator.transaction.service.ProducerIdService;
 import io.millrace.testkit.Await;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -98,7 +98,7 @@ class ControllerVerticleTest {
         Await.until("the commit is under way", store.hold::hasQueuedThreads);
         Future<Outcome<Boolean>> waiting = verticle.submit(state -> register(3));
 
-        verticle.refuseCommands();
+        verticle.rejectCommands();
         Future<Void> stopped = vertx.undeploy(verticle.deploymentID());
         store.hold.release();
 
@@ -189,7 +189,7 @@ class ControllerVerticleTest {
         ControllerVerticle verticle = deploy(this::record);
         store.conflicts.set(2);
 
-        Outcome<Long> claimed = await(verticle.submit(controller::claimProducerIds));
+        Outcome<Long> claimed = await(verticle.submit(controller::allocateProducerIds));
 
         assertThat(claimed).isEqualTo(Outcome.done(2_000L));
     }
@@ -216,7 +216,7 @@ class ControllerVerticleTest {
                 previous.topic("a").isPresent() && current.topic("a").isEmpty()
                         ? Future.failedFuture("the disk fails")
                         : Future.succeededFuture());
-        verticle.tell(this::record);
+        verticle.subscribe(this::record);
         TopicService topics = new TopicService(verticle, controller);
         await(topics.create(List.of(CreateTopic.withDefaults("a")), false));
 
@@ -275,7 +275,7 @@ class ControllerVerticleTest {
     }
 
     private static Reason reason(Outcome<?> outcome) {
-        return ((Outcome.Refused<?>) outcome).refusal().reason();
+        return ((Outcome.Refused<?>) outcome).error().reason();
     }
 
     /** A store without a disk that can fail, and in whose way somebody else can come. */
@@ -299,7 +299,7 @@ class ControllerVerticleTest {
                 throw failure.get();
             }
             if (conflicts.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
-                state = state.apply(List.of(new MetadataChange.ProducerIdsClaimed(state.nextProducerId() + 1_000)));
+                state = state.apply(List.of(new MetadataChange.ProducerIdsAllocated(state.nextProducerId() + 1_000)));
             }
             if (expectedVersion != state.image().version()) {
                 return new CommitOutcome.Conflict(state);

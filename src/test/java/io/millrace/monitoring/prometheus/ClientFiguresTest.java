@@ -28,7 +28,7 @@ class ClientFiguresTest {
         List<Figure> figures = List.of(names).stream()
                 .map(name -> new Figure(name, Map.of("client_id", "x", "node id", "1", "", "é"), -1.5))
                 .toList();
-        assertThat(clients.take(new UUID(1, names.length), "till \"7\"\n", "127.0.0.1", figures, 100))
+        assertThat(clients.put(new UUID(1, names.length), "till \"7\"\n", "127.0.0.1", figures, 100))
                 .isTrue();
     }
 
@@ -36,10 +36,10 @@ class ClientFiguresTest {
     void theMetricsOfAllClientsAreLimitedInBytes() {
         ClientMetricsStore limited = new ClientMetricsStore(100_000, clock);
         List<Figure> large = List.of(new Figure("a", Map.of("topic", "x".repeat(60_000)), 1));
-        assertThat(limited.take(new UUID(0, 1), "first", "host", large, 100)).isTrue();
+        assertThat(limited.put(new UUID(0, 1), "first", "host", large, 100)).isTrue();
 
-        assertThat(limited.take(new UUID(0, 2), "second", "host", large, 100)).isFalse();
-        assertThat(limited.take(new UUID(0, 1), "first", "host", large, 100)).isTrue();
+        assertThat(limited.put(new UUID(0, 2), "second", "host", large, 100)).isFalse();
+        assertThat(limited.put(new UUID(0, 1), "first", "host", large, 100)).isTrue();
     }
 
     @Test
@@ -72,10 +72,10 @@ class ClientFiguresTest {
     @Test
     void thereIsRoomForAThousandClients() {
         for (int client = 0; client < 1_000; client++) {
-            assertThat(clients.take(new UUID(2, client), "c", "h", List.of(), 100))
+            assertThat(clients.put(new UUID(2, client), "c", "h", List.of(), 100))
                     .isTrue();
         }
-        assertThat(clients.take(new UUID(3, 3), "c", "h", List.of(), 100)).isFalse();
-        assertThat(clients.take(new UUID(2, 3), "c", "h", List.of(), 100)).isTrue();
+        assertThat(clients.put(new UUID(3, 3), "c", "h", List.of(), 100)).isFalse();
+        assertThat(clients.put(new UUID(2, 3), "c", "h", List.of(), 100)).isTrue();
     }
 }

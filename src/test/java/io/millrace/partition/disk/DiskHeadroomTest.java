@@ -9,9 +9,9 @@ class DiskHeadroomTest {
 
     @Test
     void slowsDownFromTwiceWhatIsKeptFree() {
-        assertThat(DiskHeadroom.isLittle(20 * GB, 10 * GB)).isFalse();
-        assertThat(DiskHeadroom.isLittle(20 * GB - 2, 10 * GB)).isTrue();
-        assertThat(DiskHeadroom.isLittle(0, 0)).isFalse();
+        assertThat(DiskHeadroom.isLow(20 * GB, 10 * GB)).isFalse();
+        assertThat(DiskHeadroom.isLow(20 * GB - 2, 10 * GB)).isTrue();
+        assertThat(DiskHeadroom.isLow(0, 0)).isFalse();
     }
 
     @Test
@@ -19,9 +19,9 @@ class DiskHeadroomTest {
         long before = 0;
         for (long left = 19 * GB; left >= 10 * GB; left -= GB) {
             DiskHeadroom room = new DiskHeadroom("/data", left, 10 * GB);
-            assertThat(room.refuses()).isFalse();
-            assertThat(room.pauseMs()).isGreaterThan(before).isLessThanOrEqualTo(1_000);
-            before = room.pauseMs();
+            assertThat(room.rejectsWrites()).isFalse();
+            assertThat(room.throttleTimeMs()).isGreaterThan(before).isLessThanOrEqualTo(1_000);
+            before = room.throttleTimeMs();
         }
         assertThat(before).isEqualTo(1_000);
     }
@@ -30,8 +30,8 @@ class DiskHeadroomTest {
     void refusesBelowAndSaysWhatToDo() {
         DiskHeadroom room = new DiskHeadroom("/data on broker 2", 10 * GB - 1, 10 * GB);
 
-        assertThat(room.refuses()).isTrue();
-        assertThat(room.pauseMs()).isEqualTo(1_000);
+        assertThat(room.rejectsWrites()).isTrue();
+        assertThat(room.throttleTimeMs()).isEqualTo(1_000);
         assertThat(room.describe())
                 .startsWith("/data on broker 2 has 10,239 MB free")
                 .contains("disk.min.free.bytes reserves 10,240 MB", "are rejected", "reduce retention");
@@ -39,7 +39,8 @@ class DiskHeadroomTest {
 
     @Test
     void saysAPauseForTheLargestLimitToo() {
-        assertThat(new DiskHeadroom("/data", 5, Long.MAX_VALUE).pauseMs()).isEqualTo(1_000);
-        assertThat(DiskHeadroom.isLittle(Long.MAX_VALUE, Long.MAX_VALUE)).isTrue();
+        assertThat(new DiskHeadroom("/data", 5, Long.MAX_VALUE).throttleTimeMs())
+                .isEqualTo(1_000);
+        assertThat(DiskHeadroom.isLow(Long.MAX_VALUE, Long.MAX_VALUE)).isTrue();
     }
 }

@@ -14,21 +14,21 @@ class DiskSpaceMonitorTest {
     @Test
     void leaderRefusesWhatAFollowerInSyncHasNoRoomFor(@TempDir Path dir) throws Exception {
         try (ReplicatedNodes nodes = new ReplicatedNodes(dir, 2, 1, Map.of(), Map.of())) {
-            LowDiskSpaceState leader = nodes.node(1).disks.reserve();
+            LowDiskSpaceState leader = nodes.node(1).disks.lowSpaceState();
             Runnable endOfLeader = nodes.node(1).disks.start(nodes.vertx);
             Runnable endOfFollower = nodes.node(2).disks.start(nodes.vertx);
-            assertThat(leader.isScarce()).isFalse();
+            assertThat(leader.isAnyLow()).isFalse();
 
             nodes.node(2).minFreeBytes.set(Long.MAX_VALUE);
 
-            Await.until("the leader knows", leader::isScarce);
+            Await.until("the leader knows", leader::isAnyLow);
             Optional<DiskHeadroom> room = leader.of(nodes.node(1).partition(nodes.topicId, 0));
-            assertThat(room.map(DiskHeadroom::refuses)).contains(true);
-            assertThat(room.map(DiskHeadroom::place).orElseThrow()).endsWith("on broker 2");
+            assertThat(room.map(DiskHeadroom::rejectsWrites)).contains(true);
+            assertThat(room.map(DiskHeadroom::location).orElseThrow()).endsWith("on broker 2");
 
             nodes.node(2).minFreeBytes.set(0);
 
-            Await.until("what was told is forgotten", () -> !leader.isScarce());
+            Await.until("what was told is forgotten", () -> !leader.isAnyLow());
             endOfFollower.run();
             endOfLeader.run();
         }

@@ -2,13 +2,13 @@ package io.millrace.partition.epoch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.cluster.rpc.EventBusPeerCalls;
+import io.millrace.common.OperationError;
+import io.millrace.common.SystemClock;
 import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.common.OperationError;
-import io.millrace.common.SystemClock;
-import io.millrace.cluster.rpc.EventBusPeerCalls;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ReplicatedNode;
 import io.millrace.testkit.ReplicatedNodes;
@@ -67,7 +67,7 @@ class LeaderEpochConfirmationTest {
                     () -> nodes.node(2)
                             .partition(nodes.topicId, 0)
                             .snapshot()
-                            .closed()
+                            .clientError()
                             .isEmpty());
 
             assertThat(doubt(nodes)).isPresent();
@@ -107,7 +107,7 @@ class LeaderEpochConfirmationTest {
         long deadlineNanos = System.nanoTime() + Await.PATIENCE.toNanos();
         Promise<Optional<OperationError>> doubt = Promise.promise();
         caller.runOnContext(ignored -> checkOf(leader, metadata)
-                .doubt(caller, leader.partition(nodes.topicId, 0), 0, deadlineNanos)
+                .verify(caller, leader.partition(nodes.topicId, 0), 0, deadlineNanos)
                 .onComplete(doubt));
         return doubt.future().await();
     }
@@ -120,7 +120,7 @@ class LeaderEpochConfirmationTest {
             }
 
             @Override
-            public int level() {
+            public int featureLevel() {
                 return level;
             }
         };

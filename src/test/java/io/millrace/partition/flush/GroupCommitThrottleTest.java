@@ -17,14 +17,14 @@ class GroupCommitThrottleTest {
 
     @Test
     void letsASmallGroupBeFollowedAtOnce() {
-        pace.began(5 * MS, 1_000);
+        pace.onGroupStart(5 * MS, 1_000);
 
         assertThat(pace.waitNanos(5 * MS + 1)).isNotPositive();
     }
 
     @Test
     void gathersBehindALargeGroup() {
-        pace.began(5 * MS, 1 << 20);
+        pace.onGroupStart(5 * MS, 1 << 20);
 
         assertThat(pace.waitNanos(6 * MS)).isEqualTo(3 * MS);
         assertThat(pace.waitNanos(9 * MS)).isNotPositive();

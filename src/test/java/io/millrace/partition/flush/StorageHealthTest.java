@@ -35,12 +35,12 @@ class StorageHealthTest {
 
             for (long nowMs = 0; nowMs < 60_000; nowMs += 5_000) {
                 health.writeFailed(new IOException("No space left on device"));
-                assertThat(health.failing()).isPresent();
-                assertThat(health.healed(nowMs)).isTrue();
-                assertThat(health.failing()).isEmpty();
+                assertThat(health.diskError()).isPresent();
+                assertThat(health.probeRecovery(nowMs)).isTrue();
+                assertThat(health.diskError()).isEmpty();
             }
-            health.written();
-            health.written();
+            health.onWriteSuccess();
+            health.onWriteSuccess();
         } finally {
             logger.detachAppender(lines);
         }
@@ -65,7 +65,7 @@ class StorageHealthTest {
                     .message();
 
             assertThat(message).contains("ulimit -n").doesNotContain("repair");
-            assertThat(health.failing().orElseThrow()).contains("ulimit -n").doesNotContain("are failing");
+            assertThat(health.diskError().orElseThrow()).contains("ulimit -n").doesNotContain("are failing");
         }
     }
 }

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.SystemClock;
 import io.millrace.common.TopicId;
-import io.millrace.partition.waiting.BlockingPool;
-import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.log.file.FileOpener;
+import io.millrace.log.record.RecordBatchBuilder;
+import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.testkit.HostedNode;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -115,7 +115,7 @@ class CompactionTest {
     }
 
     private static ByteBuffer batch(String key) {
-        return RecordBatchBuilder.plain()
+        return RecordBatchBuilder.uncompressed()
                 .append(SystemClock.INSTANCE.nowMs(), ByteBuffer.wrap(key.getBytes(UTF_8)), ByteBuffer.allocate(10))
                 .build();
     }

@@ -13,9 +13,10 @@ class FollowerStateTest {
     void dropsAnswersAboutAnotherTermOrAnotherEnd() {
         FollowerState follower = new FollowerState(EPOCH, 0, 100);
 
-        assertThat(follower.admits(new FetchPoint(EPOCH, 100, 3), 3)).isTrue();
-        assertThat(follower.admits(new FetchPoint(EPOCH - 1, 100, 3), 3)).isFalse();
-        assertThat(follower.admits(new FetchPoint(EPOCH, 99, 3), 3)).isFalse();
+        assertThat(follower.acceptsResponse(new FetchPoint(EPOCH, 100, 3), 3)).isTrue();
+        assertThat(follower.acceptsResponse(new FetchPoint(EPOCH - 1, 100, 3), 3))
+                .isFalse();
+        assertThat(follower.acceptsResponse(new FetchPoint(EPOCH, 99, 3), 3)).isFalse();
     }
 
     /** Found by the simulation: a doubled word to cut came when the log, cut already, had grown to the same end again. */
@@ -26,7 +27,7 @@ class FollowerStateTest {
         follower.onTruncated(90);
         follower.onAppended(100);
 
-        assertThat(follower.admits(before, EPOCH)).isFalse();
+        assertThat(follower.acceptsResponse(before, EPOCH)).isFalse();
     }
 
     @Test

@@ -3,13 +3,13 @@ package io.millrace.partition.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.millrace.common.InvariantViolation;
+import io.millrace.common.OperationError;
+import io.millrace.common.TopicId;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.controller.IsrMember;
 import io.millrace.metadata.controller.IsrOutcome;
 import io.millrace.metadata.controller.IsrProposal;
-import io.millrace.common.InvariantViolation;
-import io.millrace.common.OperationError;
-import io.millrace.common.TopicId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -112,11 +112,11 @@ class LeaderStateTest {
     void refusesAcksAllBelowMinInSyncReplicas() {
         LeaderState leader = leader(List.of(LEADER), 0, 0);
 
-        var refusal = leader.admit(LeaderState.ACKS_ALL, 2);
+        var refusal = leader.checkAppend(LeaderState.ACKS_ALL, 2);
 
         assertThat(refusal).map(OperationError::reason).contains(OperationError.Reason.NOT_ENOUGH_REPLICAS);
-        assertThat(leader.admit(LeaderState.ACKS_LEADER, 2)).isEmpty();
-        assertThat(leader.admit(LeaderState.ACKS_ALL, 1)).isEmpty();
+        assertThat(leader.checkAppend(LeaderState.ACKS_LEADER, 2)).isEmpty();
+        assertThat(leader.checkAppend(LeaderState.ACKS_ALL, 1)).isEmpty();
     }
 
     @Test
@@ -124,8 +124,8 @@ class LeaderStateTest {
         PartitionRegistration single = new PartitionRegistration(0, LEADER, EPOCH, 0, List.of(LEADER), List.of(LEADER));
         LeaderState leader = new LeaderState(new TopicId(1, 2), single, 0, 0, 0);
 
-        assertThat(leader.admit(LeaderState.ACKS_ALL, 2)).isEmpty();
-        assertThat(leader.admitAcknowledgement(2)).isEmpty();
+        assertThat(leader.checkAppend(LeaderState.ACKS_ALL, 2)).isEmpty();
+        assertThat(leader.checkMinIsrAfterAppend(2)).isEmpty();
     }
 
     @Test
@@ -133,10 +133,10 @@ class LeaderStateTest {
         LeaderState leader = leader(List.of(LEADER, 2), 0, 0);
         leader.onLocalProgress(10, 10, 0);
 
-        boolean moved = leader.adopt(registration(1, List.of(LEADER)), 0);
+        boolean moved = leader.updateRegistration(registration(1, List.of(LEADER)), 0);
 
         assertThat(moved).isTrue();
-        assertThat(leader.admitAcknowledgement(2))
+        assertThat(leader.checkMinIsrAfterAppend(2))
                 .map(OperationError::reason)
                 .contains(OperationError.Reason.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
     }
@@ -192,7 +192,7 @@ class LeaderStateTest {
         leader.onLocalProgress(10, 10, 0);
         IsrProposal proposal = leader.propose(LAG_MAX_MS + 1, LAG_MAX_MS).orElseThrow();
 
-        boolean movedEarly = leader.onTime(LAG_MAX_MS + 2);
+        boolean movedEarly = leader.onTick(LAG_MAX_MS + 2);
         boolean moved = leader.onOutcome(proposal, accepted(1, List.of(LEADER)), LAG_MAX_MS + 3);
 
         assertThat(movedEarly).isFalse();
@@ -244,7 +244,7 @@ class LeaderStateTest {
         leader.onFollowerFetch(2, BROKER_EPOCH, 10, 100); // What the leader had at its fetch before: near.
 
         boolean movedAtOnce = leader.onLocalProgress(30, 30, 200);
-        boolean movedLater = leader.onTime(1_500);
+        boolean movedLater = leader.onTick(1_500);
 
         assertThat(movedAtOnce).isFalse();
         assertThat(movedLater).isTrue();
@@ -357,7 +357,7 @@ class LeaderStateTest {
         LeaderState leader = leader(List.of(LEADER), 0, 0);
         leader.onFollowerFetch(3, BROKER_EPOCH, 0, 0);
         IsrProposal earlier = leader.propose(0, LAG_MAX_MS).orElseThrow();
-        leader.adopt(registration(1, List.of(LEADER)), 0); // Something else was changed in between.
+        leader.updateRegistration(registration(1, List.of(LEADER)), 0); // Something else was changed in between.
         leader.onFollowerFetch(2, BROKER_EPOCH, 0, 0);
         leader.propose(0, LAG_MAX_MS);
 
@@ -397,7 +397,7 @@ class LeaderStateTest {
         leader.onFollowerFetch(2, BROKER_EPOCH, 5, 0);
         leader.onFollowerFetch(3, BROKER_EPOCH, 5, 0);
 
-        leader.adopt(registration(1, List.of(LEADER, 3)), 0);
+        leader.updateRegistration(registration(1, List.of(LEADER, 3)), 0);
 
         assertThat(leader.propose(0, LAG_MAX_MS)).isEmpty();
         leader.onFollowerFetch(2, BROKER_EPOCH, 5, 0);
@@ -426,7 +426,7 @@ class LeaderStateTest {
         leader.onFollowerFetch(2, BROKER_EPOCH, 10, 0);
         leader.onFollowerLost(2, 1);
 
-        leader.adopt(registration(1, List.of(LEADER)), 2);
+        leader.updateRegistration(registration(1, List.of(LEADER)), 2);
 
         assertThat(leader.propose(3, LAG_MAX_MS)).isEmpty();
     }
@@ -434,9 +434,9 @@ class LeaderStateTest {
     @Test
     void anOlderRegistrationChangesNothing() {
         LeaderState leader = leader(List.of(LEADER, 2), 0, 0);
-        leader.adopt(registration(3, List.of(LEADER, 2, 3)), 0);
+        leader.updateRegistration(registration(3, List.of(LEADER, 2, 3)), 0);
 
-        boolean moved = leader.adopt(registration(2, List.of(LEADER)), 0);
+        boolean moved = leader.updateRegistration(registration(2, List.of(LEADER)), 0);
 
         assertThat(moved).isFalse();
         assertThat(leader.registration().isr()).containsExactly(LEADER, 2, 3);
@@ -497,6 +497,6 @@ class LeaderStateTest {
 
     private static Optional<IsrOutcome> refused() {
         return Optional.of(
-                new IsrOutcome.Refused(new OperationError(OperationError.Reason.INVALID_REQUEST, "node 2 is fenced")));
+                new IsrOutcome.Rejected(new OperationError(OperationError.Reason.INVALID_REQUEST, "node 2 is fenced")));
     }
 }

@@ -11,37 +11,37 @@ class ReplicationTokenBucketTest {
 
     @Test
     void holdsNothingBackWithoutARate() {
-        budget.spend(Long.MAX_VALUE / 2, 0);
+        budget.consume(Long.MAX_VALUE / 2, 0);
 
-        assertThat(budget.isSpent(0)).isFalse();
+        assertThat(budget.isExhausted(0)).isFalse();
     }
 
     @Test
     void whatExceedsTheRateIsADebtToBeWaitedFor() {
-        budget.rate(100, 0);
-        budget.spend(250, 0);
+        budget.setRate(100, 0);
+        budget.consume(250, 0);
 
-        assertThat(budget.isSpent(2 * SECOND)).isTrue();
-        assertThat(budget.isSpent(3 * SECOND)).isFalse();
+        assertThat(budget.isExhausted(2 * SECOND)).isTrue();
+        assertThat(budget.isExhausted(3 * SECOND)).isFalse();
     }
 
     @Test
     void savesForOneSecondAtMost() {
-        budget.rate(100, 0);
+        budget.setRate(100, 0);
 
-        budget.spend(150, 60 * SECOND);
+        budget.consume(150, 60 * SECOND);
 
-        assertThat(budget.isSpent(60 * SECOND)).isTrue();
-        assertThat(budget.isSpent(61 * SECOND)).isFalse();
+        assertThat(budget.isExhausted(60 * SECOND)).isTrue();
+        assertThat(budget.isExhausted(61 * SECOND)).isFalse();
     }
 
     @Test
     void keepsTheRateOverALongTime() {
-        budget.rate(1_000, 0);
+        budget.setRate(1_000, 0);
         long copied = 0;
         for (long nowNanos = 0; nowNanos < 100 * SECOND; nowNanos += SECOND / 50) {
-            if (!budget.isSpent(nowNanos)) {
-                budget.spend(300, nowNanos);
+            if (!budget.isExhausted(nowNanos)) {
+                budget.consume(300, nowNanos);
                 copied += 300;
             }
         }
@@ -51,14 +51,14 @@ class ReplicationTokenBucketTest {
 
     @Test
     void aNewRateCountsAtOnce() {
-        budget.rate(1_000, 0);
-        budget.rate(ReplicationTokenBucket.UNLIMITED, SECOND);
-        budget.spend(1_000_000, SECOND);
+        budget.setRate(1_000, 0);
+        budget.setRate(ReplicationTokenBucket.UNLIMITED, SECOND);
+        budget.consume(1_000_000, SECOND);
 
-        assertThat(budget.isSpent(SECOND)).isFalse();
+        assertThat(budget.isExhausted(SECOND)).isFalse();
 
-        budget.rate(10, 2 * SECOND);
-        budget.spend(20, 2 * SECOND);
-        assertThat(budget.isSpent(3 * SECOND)).isTrue();
+        budget.setRate(10, 2 * SECOND);
+        budget.consume(20, 2 * SECOND);
+        assertThat(budget.isExhausted(3 * SECOND)).isTrue();
     }
 }

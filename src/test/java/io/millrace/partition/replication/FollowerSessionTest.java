@@ -1,17 +1,16 @@
 package io.millrace.partition.replication;
 
-import io.millrace.common.PartitionId;
-
 import static io.millrace.testkit.HostedNode.await;
 import static io.millrace.testkit.HostedNode.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.metadata.ClusterState;
+import io.millrace.common.PartitionId;
 import io.millrace.common.SystemClock;
 import io.millrace.common.config.BrokerConfig;
-import io.millrace.partition.waiting.BlockingPool;
+import io.millrace.metadata.ClusterState;
 import io.millrace.partition.replica.FetchPoint;
 import io.millrace.partition.replication.ReplicationThrottle.Side;
+import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.testkit.ReplicatedNodes;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -81,12 +80,12 @@ class FollowerSessionTest {
 
         OutgoingMessage reply = await(take(request(64_000)));
 
-        assertThat(reply.sizeBytes()).isGreaterThan(ReplicaMessages.REPLY_HEAD_BYTES);
+        assertThat(reply.sizeBytes()).isGreaterThan(ReplicaMessages.RESPONSE_HEADER_BYTES);
     }
 
     private Future<OutgoingMessage> take(ReplicaFetchRequest request) {
         return Future.future(
-                taken -> context.runOnContext(ignored -> session.take(request).onComplete(taken)));
+                taken -> context.runOnContext(ignored -> session.handle(request).onComplete(taken)));
     }
 
     private ReplicaFetchRequest request(int maxBytes, PartitionFetch... fetches) {

@@ -1,11 +1,10 @@
 package io.millrace.partition.replication;
 
-import io.millrace.common.PartitionId;
-
 import static io.millrace.testkit.HostedNode.await;
 import static io.millrace.testkit.HostedNode.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.PartitionId;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.replica.FetchPoint;
 import io.millrace.testkit.ReplicatedNodes;
@@ -37,13 +36,13 @@ class ParkedReplicaFetchTest {
 
     @Test
     void aFollowerThatAgreesHearsOfTheHighWatermark() {
-        assertThat(standingAt(END).hasNews(leader().snapshot())).isTrue();
+        assertThat(standingAt(END).hasOffsetUpdate(leader().snapshot())).isTrue();
     }
 
     /** It would take records for committed that no leader has. */
     @Test
     void aFollowerThatDivergesHearsNothingOfTheHighWatermark() {
-        assertThat(standingAt(END + 2).hasNews(leader().snapshot())).isFalse();
+        assertThat(standingAt(END + 2).hasOffsetUpdate(leader().snapshot())).isFalse();
     }
 
     private HostedPartition leader() {
@@ -55,7 +54,7 @@ class ParkedReplicaFetchTest {
                 new PartitionId(nodes.topicId, 0), new FetchPoint(1, fetchOffset, 0), fetchOffset, 0, 0, true);
         ParkedReplicaFetch standing =
                 new ParkedReplicaFetch(leader(), fetch, nodes.vertx.getOrCreateContext(), ready -> {});
-        standing.renew(fetch);
+        standing.update(fetch);
         return standing;
     }
 }

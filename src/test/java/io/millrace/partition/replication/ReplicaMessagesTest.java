@@ -1,14 +1,13 @@
 package io.millrace.partition.replication;
 
-import io.millrace.common.PartitionId;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.millrace.common.PartitionId;
 import io.millrace.common.TopicId;
-import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.partition.replica.FetchPoint;
-import io.millrace.partition.replication.ReplicaMessages.UnreadableMessage;
+import io.millrace.partition.replication.ReplicaMessages.MalformedMessageException;
+import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.testkit.Seeds;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -25,9 +24,9 @@ class ReplicaMessagesTest {
     private static final PartitionFetch FETCH = new PartitionFetch(KEY, POINT, 5, 4, 2, true);
 
     @Test
-    void requestsComeOutAsTheyWentIn() throws UnreadableMessage {
+    void requestsComeOutAsTheyWentIn() throws MalformedMessageException {
         ReplicaFetchRequest request =
-                new ReplicaFetchRequest(2, 9, 77, 1, 1 << 18, 250, List.of(FETCH, PartitionFetch.end(KEY)));
+                new ReplicaFetchRequest(2, 9, 77, 1, 1 << 18, 250, List.of(FETCH, PartitionFetch.removal(KEY)));
 
         ReplicaFetchRequest decoded = ReplicaMessages.decodeRequest(ReplicaMessages.encode(request));
 
@@ -36,50 +35,50 @@ class ReplicaMessagesTest {
 
     /** A follower of an older version does not say where its logs start, and a leader of one does not look for it. */
     @Test
-    void requestsOfOlderVersionsAreRead() throws UnreadableMessage {
+    void requestsOfOlderVersionsAreRead() throws MalformedMessageException {
         ReplicaFetchRequest request = new ReplicaFetchRequest(2, 9, 77, 1, 1 << 18, 250, List.of(FETCH, FETCH));
         ByteBuffer message = ReplicaMessages.encode(request);
 
         ReplicaFetchRequest decoded = ReplicaMessages.decodeRequest(message.limit(37 + 2 * 53));
 
-        PartitionFetch silent = new PartitionFetch(KEY, POINT, 5, 4, PartitionFetch.NOT_SAID, true);
+        PartitionFetch silent = new PartitionFetch(KEY, POINT, 5, 4, PartitionFetch.NOT_REPORTED, true);
         assertThat(decoded.fetches()).containsExactly(silent, silent);
         assertThat(message.hasRemaining()).isFalse();
     }
 
     @Test
-    void repliesComeOutAsTheyWentIn() throws UnreadableMessage {
+    void repliesComeOutAsTheyWentIn() throws MalformedMessageException {
         List<Optional<LeaderFetchResult>> answers = List.of(
                 Optional.of(new LeaderFetchResult.Records(POINT, 5, 1, ByteBuffer.wrap(new byte[] {1, 2, 3}))),
                 Optional.of(new LeaderFetchResult.Diverging(POINT, 2, 3)),
                 Optional.empty(),
                 Optional.of(new LeaderFetchResult.OutOfRange(POINT, 8, 9)));
 
-        Optional<List<PartitionFetchResponse>> decoded = ReplicaMessages.decodeReply(reply(answers));
+        Optional<List<PartitionFetchResponse>> decoded = ReplicaMessages.decodeResponse(reply(answers));
 
         assertThat(decoded.orElseThrow())
-                .extracting(PartitionFetchResponse::answer)
+                .extracting(PartitionFetchResponse::result)
                 .containsExactlyElementsOf(answers);
         assertThat(decoded.orElseThrow())
-                .extracting(PartitionFetchResponse::heldByAll)
+                .extracting(PartitionFetchResponse::fullyReplicatedOffset)
                 .containsExactly(0L, 1L, 2L, 3L);
     }
 
     @Test
-    void repliesOfOlderVersionsDoNotSayWhatAllHave() throws UnreadableMessage {
+    void repliesOfOlderVersionsDoNotSayWhatAllHave() throws MalformedMessageException {
         ByteBuffer reply = reply(List.of(Optional.empty(), Optional.empty()));
 
         Optional<List<PartitionFetchResponse>> decoded =
-                ReplicaMessages.decodeReply(reply.limit(reply.limit() - 2 * Long.BYTES));
+                ReplicaMessages.decodeResponse(reply.limit(reply.limit() - 2 * Long.BYTES));
 
         PartitionFetchResponse silent =
-                new PartitionFetchResponse(KEY, Optional.empty(), PartitionFetchResponse.NOT_SAID);
+                new PartitionFetchResponse(KEY, Optional.empty(), PartitionFetchResponse.NOT_REPORTED);
         assertThat(decoded.orElseThrow()).containsExactly(silent, silent);
     }
 
     @Test
-    void tellsThatASessionIsUnknown() throws UnreadableMessage {
-        assertThat(ReplicaMessages.decodeReply(ReplicaMessages.unknownSession()))
+    void tellsThatASessionIsUnknown() throws MalformedMessageException {
+        assertThat(ReplicaMessages.decodeResponse(ReplicaMessages.unknownSession()))
                 .isEmpty();
     }
 
@@ -87,8 +86,8 @@ class ReplicaMessagesTest {
     void refusesAnotherVersion() {
         ByteBuffer reply = ReplicaMessages.unknownSession().put(0, (byte) 9);
 
-        assertThatThrownBy(() -> ReplicaMessages.decodeReply(reply))
-                .isInstanceOf(UnreadableMessage.class)
+        assertThatThrownBy(() -> ReplicaMessages.decodeResponse(reply))
+                .isInstanceOf(MalformedMessageException.class)
                 .hasMessageContaining("version 9");
     }
 
@@ -106,8 +105,8 @@ class ReplicaMessagesTest {
 
         try {
             ReplicaMessages.decodeRequest(request);
-            ReplicaMessages.decodeReply(reply);
-        } catch (UnreadableMessage refused) {
+            ReplicaMessages.decodeResponse(reply);
+        } catch (MalformedMessageException refused) {
             assertThat(refused).hasMessageMatching("(?s).+");
         }
     }
@@ -121,11 +120,11 @@ class ReplicaMessagesTest {
     }
 
     private static ByteBuffer reply(List<Optional<LeaderFetchResult>> answers) {
-        ByteBuffer out = ReplicaMessages.beginReply(1_000);
+        ByteBuffer out = ReplicaMessages.beginResponse(1_000);
         for (Optional<LeaderFetchResult> answer : answers) {
             ReplicaMessages.put(out, FETCH, answer.map(ReplicaMessagesTest::copy));
         }
-        LongStream.range(0, answers.size()).forEach(held -> ReplicaMessages.putHeldByAll(out, held));
+        LongStream.range(0, answers.size()).forEach(held -> ReplicaMessages.putFullyReplicatedOffset(out, held));
         return ReplicaMessages.finish(out, answers.size());
     }
 

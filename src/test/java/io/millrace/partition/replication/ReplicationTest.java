@@ -8,10 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
-import io.millrace.partition.HostedPartition;
-import io.millrace.log.record.RecordBatchBuilder;
-import io.millrace.partition.service.AppendReply;
 import io.millrace.log.file.CheckpointFile;
+import io.millrace.log.record.RecordBatchBuilder;
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.service.AppendReply;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ReplicatedNodes;
 import io.vertx.core.Future;
@@ -150,7 +150,7 @@ class ReplicationTest {
 
         for (Outcome<AppendReply> outcome : List.of(await(parked), await(nodes.append(1, 0, 10, -1, TIMEOUT_MS)))) {
             assertThat(outcome).isInstanceOf(Outcome.Refused.class);
-            assertThat(((Outcome.Refused<AppendReply>) outcome).refusal().reason())
+            assertThat(((Outcome.Refused<AppendReply>) outcome).error().reason())
                     .isEqualTo(OperationError.Reason.NOT_LEADER);
         }
         value(await(nodes.append(1, 0, 10, 1, TIMEOUT_MS)));
@@ -163,12 +163,12 @@ class ReplicationTest {
         HostedPartition partition = nodes.node(1).partition(nodes.topicId, 0);
         int epoch = partition.snapshot().leaderEpoch();
         OperationError separated = new OperationError(OperationError.Reason.SEPARATED, "cut off");
-        assertThat(partition.doubtAbout(epoch + 1)).isEmpty();
+        assertThat(partition.unknownEpochError(epoch + 1)).isEmpty();
 
         nodes.node(1).separated(Optional.of(separated));
 
-        assertThat(partition.doubtAbout(epoch)).isEmpty();
-        assertThat(partition.doubtAbout(epoch + 1)).contains(separated);
+        assertThat(partition.unknownEpochError(epoch)).isEmpty();
+        assertThat(partition.unknownEpochError(epoch + 1)).contains(separated);
     }
 
     private static ByteBuffer numbered() {
@@ -176,7 +176,7 @@ class ReplicationTest {
     }
 
     private static ByteBuffer numbered(int sequence) {
-        return RecordBatchBuilder.plain()
+        return RecordBatchBuilder.uncompressed()
                 .producer(7, (short) 0, sequence)
                 .append(0, null, ByteBuffer.allocate(10))
                 .build();
@@ -235,7 +235,7 @@ class ReplicationTest {
         Await.until(
                 "node 1 is in sync again", PATIENCE, () -> nodes.registration(0).isr(), isr -> isr.contains(1));
 
-        assertThat(((Outcome.Refused<AppendReply>) refused).refusal().reason())
+        assertThat(((Outcome.Refused<AppendReply>) refused).error().reason())
                 .isEqualTo(OperationError.Reason.STORAGE_ERROR);
         assertThat(without).doesNotContain(1);
         nodes.awaitCommitted(0, 10);
@@ -253,7 +253,7 @@ class ReplicationTest {
         Outcome<AppendReply> behind = await(nodes.append(1, 0, numbered(2), -1, TIMEOUT_MS));
 
         for (Outcome<AppendReply> outcome : List.of(failed, behind)) {
-            assertThat(((Outcome.Refused<AppendReply>) outcome).refusal().reason())
+            assertThat(((Outcome.Refused<AppendReply>) outcome).error().reason())
                     .isEqualTo(OperationError.Reason.STORAGE_ERROR);
         }
         value(await(nodes.append(1, 0, numbered(1), -1, TIMEOUT_MS)));
@@ -294,7 +294,7 @@ class ReplicationTest {
         appendAll(nodes, 2, 0, 3);
 
         assertThat(refused).isInstanceOf(Outcome.Refused.class);
-        assertThat(((Outcome.Refused<AppendReply>) refused).refusal().reason())
+        assertThat(((Outcome.Refused<AppendReply>) refused).error().reason())
                 .isEqualTo(OperationError.Reason.NOT_LEADER);
         nodes.awaitCommitted(0, 15);
         for (int id = 1; id <= 3; id++) {
@@ -326,9 +326,9 @@ class ReplicationTest {
         Outcome<AppendReply> afterAppend = await(nodes.append(1, 0, 10, -1, TIMEOUT_MS));
         Outcome<AppendReply> before = await(nodes.append(1, 0, 10, -1, TIMEOUT_MS));
 
-        assertThat(((Outcome.Refused<AppendReply>) afterAppend).refusal().reason())
+        assertThat(((Outcome.Refused<AppendReply>) afterAppend).error().reason())
                 .isEqualTo(OperationError.Reason.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
-        assertThat(((Outcome.Refused<AppendReply>) before).refusal().reason())
+        assertThat(((Outcome.Refused<AppendReply>) before).error().reason())
                 .isEqualTo(OperationError.Reason.NOT_ENOUGH_REPLICAS);
         nodes.heal(2);
     }
@@ -443,7 +443,7 @@ class ReplicationTest {
         nodes.heal(3);
 
         assertThat(late).isInstanceOf(Outcome.Refused.class);
-        assertThat(((Outcome.Refused<Long>) late).refusal().reason()).isEqualTo(OperationError.Reason.TIMED_OUT);
+        assertThat(((Outcome.Refused<Long>) late).error().reason()).isEqualTo(OperationError.Reason.TIMED_OUT);
         assertThat(value(await(again))).isEqualTo(10);
     }
 
@@ -456,7 +456,7 @@ class ReplicationTest {
 
         nodes.elect(0, 2);
 
-        assertThat(((Outcome.Refused<Long>) await(waiting)).refusal().reason())
+        assertThat(((Outcome.Refused<Long>) await(waiting)).error().reason())
                 .isEqualTo(OperationError.Reason.NOT_LEADER);
     }
 

@@ -10,9 +10,9 @@ import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.TimestampOffset;
 import io.millrace.common.TopicId;
+import io.millrace.partition.logdir.LogDirService;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.OffsetService.OffsetQuery;
-import io.millrace.partition.logdir.LogDirService;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.GatedDisk;
 import io.millrace.testkit.HostedNode;
@@ -182,7 +182,7 @@ class HostedFetchServiceTest {
         assertThat(outcomes.get(0)).isInstanceOf(Outcome.Done.class);
         assertThat(outcomes.subList(1, 5))
                 .extracting(outcome ->
-                        ((Outcome.Refused<FetchedPartition>) outcome).refusal().reason())
+                        ((Outcome.Refused<FetchedPartition>) outcome).error().reason())
                 .containsExactly(
                         OperationError.Reason.OFFSET_OUT_OF_RANGE,
                         OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION,
@@ -202,7 +202,7 @@ class HostedFetchServiceTest {
         node.register("orders", topic, 4, 3, Map.of());
 
         assertThat(((Outcome.Refused<FetchedPartition>) await(parked).get(0))
-                        .refusal()
+                        .error()
                         .reason())
                 .isEqualTo(OperationError.Reason.FENCED_LEADER_EPOCH);
     }
@@ -221,7 +221,7 @@ class HostedFetchServiceTest {
 
         FetchedPartition fetched = only(await(node.fetch.fetch(command)));
 
-        assertThat(fetched.diverging()).hasValueSatisfying(end -> {
+        assertThat(fetched.divergingEpoch()).hasValueSatisfying(end -> {
             assertThat(end.leaderEpoch()).isZero();
             assertThat(end.endOffsetExclusive()).isEqualTo(1);
         });
@@ -254,7 +254,7 @@ class HostedFetchServiceTest {
     }
 
     private static OperationError refusal(Outcome<FetchedPartition> outcome) {
-        return ((Outcome.Refused<FetchedPartition>) outcome).refusal();
+        return ((Outcome.Refused<FetchedPartition>) outcome).error();
     }
 
     private static void flip(Path file, long position) throws IOException {
@@ -273,7 +273,7 @@ class HostedFetchServiceTest {
         node.deleteTopic("orders");
 
         assertThat(((Outcome.Refused<FetchedPartition>) await(parked).get(0))
-                        .refusal()
+                        .error()
                         .reason())
                 .isEqualTo(OperationError.Reason.UNKNOWN_TOPIC_ID);
     }
@@ -324,7 +324,7 @@ class HostedFetchServiceTest {
         assertThat(value(await(node.offsets.deleteRecords(ref(topic, 0), 1, 15_000))))
                 .isEqualTo(1);
         assertThat(((Outcome.Refused<Long>) await(node.offsets.deleteRecords(ref(topic, 0), 3, 15_000)))
-                        .refusal()
+                        .error()
                         .reason())
                 .isEqualTo(OperationError.Reason.OFFSET_OUT_OF_RANGE);
         assertThat(value(await(node.offsets.deleteRecords(ref(topic, 0), -1, 15_000))))
@@ -338,7 +338,7 @@ class HostedFetchServiceTest {
 
         Outcome<Long> deleted = await(node.offsets.deleteRecords(ref(compacted, 0), 0, 15_000));
 
-        assertThat(((Outcome.Refused<Long>) deleted).refusal().reason())
+        assertThat(((Outcome.Refused<Long>) deleted).error().reason())
                 .isEqualTo(OperationError.Reason.POLICY_VIOLATION);
     }
 
@@ -346,7 +346,7 @@ class HostedFetchServiceTest {
     void describesTheLogsOfEachDirectory() {
         node.appended(topic, 1);
 
-        List<LogDirService.LogDirFacts> facts = await(node.logDirs.describe());
+        List<LogDirService.LogDirDescription> facts = await(node.logDirs.describe());
 
         assertThat(facts).hasSize(1);
         assertThat(facts.get(0).replicas()).hasSize(4);

@@ -113,7 +113,7 @@ class HostedProduceServiceTest {
     }
 
     private static ByteBuffer ofProducer(int sequence) {
-        ByteBuffer built = RecordBatchBuilder.plain()
+        ByteBuffer built = RecordBatchBuilder.uncompressed()
                 .producer(7, (short) 0, sequence)
                 .append(500, null, null)
                 .build();
@@ -363,7 +363,7 @@ class HostedProduceServiceTest {
 
     private static OperationError.@Nullable Reason reason(Outcome<AppendReply> outcome) {
         return outcome instanceof Outcome.Refused<AppendReply> refused
-                ? refused.refusal().reason()
+                ? refused.error().reason()
                 : null;
     }
 }

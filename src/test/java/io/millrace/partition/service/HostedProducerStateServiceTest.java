@@ -4,10 +4,10 @@ import static io.millrace.testkit.HostedNode.await;
 import static io.millrace.testkit.HostedNode.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.metadata.ClusterState;
 import io.millrace.common.ActiveProducer;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
+import io.millrace.metadata.ClusterState;
 import io.millrace.testkit.ReplicatedNodes;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ class HostedProducerStateServiceTest {
         Outcome<List<ActiveProducer>> outcome = producersAtFollower(7);
 
         assertThat(outcome).isInstanceOf(Outcome.Refused.class);
-        assertThat(((Outcome.Refused<?>) outcome).refusal().reason())
+        assertThat(((Outcome.Refused<?>) outcome).error().reason())
                 .isEqualTo(OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION);
     }
 

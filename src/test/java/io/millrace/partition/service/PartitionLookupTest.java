@@ -35,7 +35,7 @@ class PartitionLookupTest {
             HostedPartition partition = node.directory.find(topic, 0).orElseThrow();
 
             Optional<OperationError> refusal =
-                    PartitionLookup.refusal(partition, closedFor(partition.snapshot(), closed), clientsEpoch);
+                    PartitionLookup.leaderError(partition, closedFor(partition.snapshot(), closed), clientsEpoch);
 
             assertThat(refusal.map(OperationError::reason)).contains(expected);
         }

@@ -2,13 +2,13 @@ package io.millrace.partition.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.TopicId;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.BrokerRegistration.State;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.DynamicConfigs;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.TopicId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,38 +36,38 @@ class ReplicaSelectorTest {
     }
 
     private static BrokerRegistration broker(int id, String rack, State state) {
-        return new BrokerRegistration(id, List.of(), Optional.of(rack)).in(state);
+        return new BrokerRegistration(id, List.of(), Optional.of(rack)).withState(state);
     }
 
     @Test
     void isTheFollowerInTheReadersRack() {
         ReplicaSelector nearer = replicas(true, State.ACTIVE, List.of(1, 2, 3));
 
-        assertThat(nearer.of(TOPIC, 0, "west")).isEqualTo(OptionalInt.of(2));
-        assertThat(nearer.of(TOPIC, 0, "north")).isEqualTo(OptionalInt.of(3));
+        assertThat(nearer.select(TOPIC, 0, "west")).isEqualTo(OptionalInt.of(2));
+        assertThat(nearer.select(TOPIC, 0, "north")).isEqualTo(OptionalInt.of(3));
     }
 
     @Test
     void readersStayAtTheLeaderInItsRackOrWhereNoReplicaIsNearer() {
         ReplicaSelector nearer = replicas(true, State.ACTIVE, List.of(1, 2, 3));
 
-        assertThat(nearer.of(TOPIC, 0, "east")).isEmpty();
-        assertThat(nearer.of(TOPIC, 0, "south")).isEmpty();
-        assertThat(nearer.of(TOPIC, 0, "")).isEmpty();
-        assertThat(nearer.of(TOPIC, 7, "west")).isEmpty();
+        assertThat(nearer.select(TOPIC, 0, "east")).isEmpty();
+        assertThat(nearer.select(TOPIC, 0, "south")).isEmpty();
+        assertThat(nearer.select(TOPIC, 0, "")).isEmpty();
+        assertThat(nearer.select(TOPIC, 7, "west")).isEmpty();
     }
 
     @Test
     void noReaderIsSentToAReplicaThatIsBehindOrGone() {
-        assertThat(replicas(true, State.ACTIVE, List.of(1, 3)).of(TOPIC, 0, "west"))
+        assertThat(replicas(true, State.ACTIVE, List.of(1, 3)).select(TOPIC, 0, "west"))
                 .isEmpty();
-        assertThat(replicas(true, State.FENCED, List.of(1, 2, 3)).of(TOPIC, 0, "north"))
+        assertThat(replicas(true, State.FENCED, List.of(1, 2, 3)).select(TOPIC, 0, "north"))
                 .isEmpty();
     }
 
     @Test
     void nobodyIsSentAnywhereUnlessTheNodeIsToldSo() {
-        assertThat(replicas(false, State.ACTIVE, List.of(1, 2, 3)).of(TOPIC, 0, "west"))
+        assertThat(replicas(false, State.ACTIVE, List.of(1, 2, 3)).select(TOPIC, 0, "west"))
                 .isEmpty();
     }
 }

@@ -43,7 +43,7 @@ class SeparatedFetchTest {
                 Optional.empty());
         assertThat(pass.readHot()).isTrue();
         return ((Outcome.Refused<FetchedPartition>) pass.outcomes().get(0))
-                .refusal()
+                .error()
                 .reason();
     }
 }

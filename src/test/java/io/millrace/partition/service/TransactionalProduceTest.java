@@ -8,11 +8,11 @@ import io.millrace.common.Outcome;
 import io.millrace.common.SystemClock;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
-import io.millrace.partition.waiting.PartitionSnapshot;
-import io.millrace.log.record.RecordBatchBuilder;
-import io.millrace.partition.service.OffsetService.OffsetQuery;
 import io.millrace.coordinator.transaction.service.TransactionCheck;
 import io.millrace.coordinator.transaction.service.TransactionMarker;
+import io.millrace.log.record.RecordBatchBuilder;
+import io.millrace.partition.service.OffsetService.OffsetQuery;
+import io.millrace.partition.waiting.PartitionSnapshot;
 import io.millrace.testkit.FakeVerification;
 import io.millrace.testkit.GatedDisk;
 import io.millrace.testkit.HostedNode;
@@ -95,7 +95,7 @@ class TransactionalProduceTest {
 
         FetchedPartition fetched = HostedNode.value(await(waiting).get(0));
         assertThat(fetched.lastStableOffset()).isEqualTo(2);
-        assertThat(fetched.aborted()).isEmpty();
+        assertThat(fetched.abortedTransactions()).isEmpty();
         assertThat(fetched.records().sizeBytes()).isPositive();
         fetched.records().close();
     }
@@ -108,7 +108,7 @@ class TransactionalProduceTest {
 
         FetchedPartition fetched =
                 HostedNode.value(await(node.fetchCommitted(orders, 0)).get(0));
-        assertThat(fetched.aborted()).singleElement().satisfies(aborted -> {
+        assertThat(fetched.abortedTransactions()).singleElement().satisfies(aborted -> {
             assertThat(aborted.producerId()).isEqualTo(PRODUCER);
             assertThat(aborted.firstOffset()).isZero();
         });
@@ -213,7 +213,7 @@ class TransactionalProduceTest {
     }
 
     private static ByteBuffer batch(int epoch, int sequence) {
-        return RecordBatchBuilder.plain()
+        return RecordBatchBuilder.uncompressed()
                 .baseOffset(0)
                 .producer(PRODUCER, (short) epoch, sequence)
                 .transactional()
@@ -223,7 +223,7 @@ class TransactionalProduceTest {
 
     private static OperationError.@Nullable Reason reason(Outcome<AppendReply> outcome) {
         return outcome instanceof Outcome.Refused<AppendReply> refused
-                ? refused.refusal().reason()
+                ? refused.error().reason()
                 : null;
     }
 }

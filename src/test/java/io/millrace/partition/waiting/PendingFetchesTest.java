@@ -30,7 +30,7 @@ class PendingFetchesTest {
         fetches.park(waiter);
 
         fetches.wake(snapshot(0), snapshot(1), completions);
-        completions.send();
+        completions.dispatch();
 
         assertThat(waiter.delivered.await(Await.PATIENCE.toSeconds(), TimeUnit.SECONDS))
                 .isTrue();
@@ -42,7 +42,7 @@ class PendingFetchesTest {
         fetches.park(waiter);
 
         fetches.wake(snapshot(0), snapshot(1), completions);
-        completions.send();
+        completions.dispatch();
 
         assertThat(waiter.calls).isEqualTo(1);
         assertThat(waiter.delivered.getCount()).isEqualTo(1);
@@ -55,7 +55,7 @@ class PendingFetchesTest {
         fetches.unpark(waiter);
 
         fetches.wake(snapshot(0), snapshot(1), completions);
-        fetches.disturb(completions);
+        fetches.wakeAll(completions);
 
         assertThat(waiter.calls).isZero();
     }
@@ -65,8 +65,8 @@ class PendingFetchesTest {
         CountingWaiter waiter = new CountingWaiter(100);
         fetches.park(waiter);
 
-        fetches.disturb(completions);
-        completions.send();
+        fetches.wakeAll(completions);
+        completions.dispatch();
 
         assertThat(waiter.delivered.await(Await.PATIENCE.toSeconds(), TimeUnit.SECONDS))
                 .isTrue();
@@ -88,12 +88,12 @@ class PendingFetchesTest {
         }
 
         @Override
-        public boolean advanced(PartitionSnapshot before, PartitionSnapshot after) {
+        public boolean onAdvanced(PartitionSnapshot before, PartitionSnapshot after) {
             return ++calls == enough;
         }
 
         @Override
-        public boolean disturbed() {
+        public boolean onStateChanged() {
             calls++;
             return true;
         }

@@ -48,7 +48,9 @@ class AccessTest {
             assertEquals(expected, access.allows(operation, kind, name), asked);
             assertEquals(expected, access.explain(operation, kind, name).allowed(), asked);
             assertEquals(
-                    kafka.allowsSomewhere(caller, operation, kind), access.allowsSomewhere(operation, kind), asked);
+                    kafka.allowsSomewhere(caller, operation, kind),
+                    access.allowsByResourceType(operation, kind),
+                    asked);
         }
     }
 
@@ -99,9 +101,9 @@ class AccessTest {
         AclAccess admin = new AclAccess(policy, rules, new Caller("User:ann", "10.0.0.1", Set.of("admins")));
 
         assertFalse(alone.allows(Operation.READ, ResourceKind.TOPIC, "orders"));
-        assertFalse(alone.allowsSomewhere(Operation.READ, ResourceKind.TOPIC));
+        assertFalse(alone.allowsByResourceType(Operation.READ, ResourceKind.TOPIC));
         assertTrue(ops.allows(Operation.READ, ResourceKind.TOPIC, "orders"));
-        assertTrue(ops.allowsSomewhere(Operation.READ, ResourceKind.TOPIC));
+        assertTrue(ops.allowsByResourceType(Operation.READ, ResourceKind.TOPIC));
         assertFalse(ops.allows(Operation.WRITE, ResourceKind.TOPIC, "orders"));
         assertTrue(admin.allows(Operation.WRITE, ResourceKind.TOPIC, "orders"));
     }

@@ -37,7 +37,7 @@ final class KafkasAuthorizer {
         authorizer.configure(Map.of(
                 "node.id", "1",
                 "super.users", String.join(";", policy.superUsers()),
-                "allow.everyone.if.no.acl.found", Boolean.toString(policy.openWithoutRules())));
+                "allow.everyone.if.no.acl.found", Boolean.toString(policy.allowIfNoAclFound())));
         ((Monitorable) authorizer).withPluginMetrics(new PluginMetricsImpl(new Metrics(), Map.of()));
         Method fromBinding = Class.forName("org.apache.kafka.metadata.authorizer.StandardAcl")
                 .getMethod("fromAclBinding", AclBinding.class);

@@ -49,7 +49,9 @@ class RolesTest {
                     assertEquals(expected, access.explain(operation, kind, name).allowed(), name + ": " + asked);
                 }
                 assertEquals(
-                        kafka.allowsSomewhere(ann, operation, kind), access.allowsSomewhere(operation, kind), asked);
+                        kafka.allowsSomewhere(ann, operation, kind),
+                        access.allowsByResourceType(operation, kind),
+                        asked);
             }
         }
     }
@@ -96,13 +98,13 @@ class RolesTest {
     void saysThroughWhomSomebodyHasARole() {
         Roles roles = new Roles(Map.of("analyst", Set.of("User:ann", "Group:ops")));
 
-        assertThat(roles.through("Role:analyst", new Caller("User:ann", "10.0.0.1")))
+        assertThat(roles.grantedVia("Role:analyst", new Caller("User:ann", "10.0.0.1")))
                 .contains("User:ann");
-        assertThat(roles.through("Role:analyst", new Caller("User:bob", "10.0.0.1", Set.of("dev", "ops"))))
+        assertThat(roles.grantedVia("Role:analyst", new Caller("User:bob", "10.0.0.1", Set.of("dev", "ops"))))
                 .contains("Group:ops");
-        assertThat(roles.through("Role:analyst", new Caller("User:bob", "10.0.0.1")))
+        assertThat(roles.grantedVia("Role:analyst", new Caller("User:bob", "10.0.0.1")))
                 .isEmpty();
-        assertThat(roles.through("User:ann", new Caller("User:ann", "10.0.0.1")))
+        assertThat(roles.grantedVia("User:ann", new Caller("User:ann", "10.0.0.1")))
                 .isEmpty();
     }
 
@@ -120,7 +122,7 @@ class RolesTest {
     void aMemberAndItsRuleAreTheSame() {
         Roles roles = new Roles(Map.of("a:b ü", Set.of("User:ann", "Group:cn=ops,dc=example")));
 
-        assertThat(roles.asRules().stream().map(RoleMember::of))
+        assertThat(roles.toAcls().stream().map(RoleMember::of))
                 .containsExactlyInAnyOrder(
                         Optional.of(new RoleMember("a:b ü", "User:ann")),
                         Optional.of(new RoleMember("a:b ü", "Group:cn=ops,dc=example")));
@@ -142,7 +144,7 @@ class RolesTest {
         AclEntry rule =
                 new AclEntry(new ResourcePattern(ResourceKind.USER, role, false), member, host, operation, allows);
 
-        assertThat(RoleMember.complaint(rule))
+        assertThat(RoleMember.validate(rule))
                 .hasValueSatisfying(why -> assertThat(why).contains(reason));
         assertThat(RoleMember.of(rule)).isEmpty();
     }

@@ -43,9 +43,11 @@ class AuditLogTest {
     }
 
     private static List<JsonNode> events(AuditLog trail) throws IOException {
-        AuditEventQueue auditEventQueue = trail.toFile().orElseThrow();
+        AuditEventQueue auditEventQueue = trail.fileQueue().orElseThrow();
         List<JsonNode> events = new ArrayList<>();
-        for (AuditEventQueue.Batch batch = auditEventQueue.next(); !batch.isEmpty(); batch = auditEventQueue.next()) {
+        for (AuditEventQueue.Batch batch = auditEventQueue.peekBatch();
+                !batch.isEmpty();
+                batch = auditEventQueue.peekBatch()) {
             for (byte[] line : batch.lines()) {
                 events.add(new JsonMapper().readTree(line));
             }
@@ -66,14 +68,14 @@ class AuditLogTest {
         for (int step = 0; step < 2_000; step++) {
             String user = "u" + random.nextInt(3);
             String topic = "t" + random.nextInt(3);
-            trail.note(who(user, "10.0.0.1"), new AuditAction(PRODUCE, topic, AuditOutcome.DONE), "");
+            trail.record(who(user, "10.0.0.1"), new AuditAction(PRODUCE, topic, AuditOutcome.SUCCESS), "");
             done.merge(user + topic, 1L, Long::sum);
             clock.advanceMs(random.nextInt(10) == 0 ? random.nextInt(20_000) : random.nextInt(50));
             if (random.nextInt(5) == 0) {
                 trail.tick();
             }
         }
-        trail.end();
+        trail.flushAggregates();
 
         for (JsonNode event : events(trail)) {
             String key = event.at("/actor/user/name").asText()
@@ -94,7 +96,7 @@ class AuditLogTest {
         AuditedCaller ann = who("ann", "10.0.0.1");
 
         for (int i = 0; i < 5; i++) {
-            trail.note(ann, new AuditAction(CREATE, "orders", AuditOutcome.failed("TOPIC_ALREADY_EXISTS")), "12");
+            trail.record(ann, new AuditAction(CREATE, "orders", AuditOutcome.failed("TOPIC_ALREADY_EXISTS")), "12");
             clock.advanceMs(1_000);
         }
         trail.tick();
@@ -123,12 +125,12 @@ class AuditLogTest {
         AuditLog trail = trail(CONFIG);
         for (int i = 0; i < 5_000; i++) {
             AuditAction refused =
-                    new AuditAction(FETCH, "guess-" + i, AuditOutcome.refused("TOPIC_AUTHORIZATION_FAILED"));
-            trail.note(who("eve", "10.0.0.66"), refused, "");
+                    new AuditAction(FETCH, "guess-" + i, AuditOutcome.denied("TOPIC_AUTHORIZATION_FAILED"));
+            trail.record(who("eve", "10.0.0.66"), refused, "");
         }
-        trail.note(
+        trail.record(
                 who("bob", "10.0.0.2"),
-                new AuditAction(FETCH, "x", AuditOutcome.refused("TOPIC_AUTHORIZATION_FAILED")),
+                new AuditAction(FETCH, "x", AuditOutcome.denied("TOPIC_AUTHORIZATION_FAILED")),
                 "");
         trail.tick();
 
@@ -146,10 +148,10 @@ class AuditLogTest {
     @Test
     void keepsWhatIsChosenAndEveryRefusal() throws IOException {
         AuditLog trail = trail(CONFIG.with("audit.exclude.principals", "user:robot"));
-        trail.note(who("ann", "10.0.0.1"), new AuditAction(FETCH, "read", AuditOutcome.DONE), "");
-        trail.note(who("robot", "10.0.0.1"), new AuditAction(CREATE, "made", AuditOutcome.DONE), "");
-        trail.note(who("robot", "10.0.0.1"), new AuditAction(CREATE, "refused", AuditOutcome.refused("X")), "");
-        trail.note(who("ann", "10.0.0.1"), new AuditAction(CREATE, "made", AuditOutcome.DONE), "");
+        trail.record(who("ann", "10.0.0.1"), new AuditAction(FETCH, "read", AuditOutcome.SUCCESS), "");
+        trail.record(who("robot", "10.0.0.1"), new AuditAction(CREATE, "made", AuditOutcome.SUCCESS), "");
+        trail.record(who("robot", "10.0.0.1"), new AuditAction(CREATE, "refused", AuditOutcome.denied("X")), "");
+        trail.record(who("ann", "10.0.0.1"), new AuditAction(CREATE, "made", AuditOutcome.SUCCESS), "");
 
         assertThat(events(trail))
                 .extracting(event -> event.get("message").asText())
@@ -162,13 +164,13 @@ class AuditLogTest {
         AuditLog trail = trail(CONFIG);
         int more = 10;
         for (int i = 0; i < AuditEventQueue.MAX_EVENTS + more; i++) {
-            trail.note(who("ann", "10.0.0.1"), new AuditAction(CREATE, "t" + i, AuditOutcome.DONE), "");
+            trail.record(who("ann", "10.0.0.1"), new AuditAction(CREATE, "t" + i, AuditOutcome.SUCCESS), "");
         }
-        trail.note(who("ann", "10.0.0.1"), new AuditAction(PRODUCE, "t", AuditOutcome.DONE), "");
+        trail.record(who("ann", "10.0.0.1"), new AuditAction(PRODUCE, "t", AuditOutcome.SUCCESS), "");
 
         Exposition figures = new Exposition();
         trail.addTo(figures);
-        assertThat(trail.toFile().orElseThrow().waiting()).isEqualTo(AuditEventQueue.MAX_EVENTS);
+        assertThat(trail.fileQueue().orElseThrow().pendingCount()).isEqualTo(AuditEventQueue.MAX_EVENTS);
         assertThat(figures.families())
                 .filteredOn(family -> family.name().equals("millrace_audit_lost_total"))
                 .singleElement()
@@ -180,13 +182,13 @@ class AuditLogTest {
         AuditLog trail = trail(CONFIG);
         for (int i = 0; i < AuditEventQueue.MAX_EVENTS; i++) {
             AuditAction refused =
-                    new AuditAction(FETCH, "guess-" + i, AuditOutcome.refused("TOPIC_AUTHORIZATION_FAILED"));
-            trail.note(who("eve", "10.0.0.66"), refused, "");
+                    new AuditAction(FETCH, "guess-" + i, AuditOutcome.denied("TOPIC_AUTHORIZATION_FAILED"));
+            trail.record(who("eve", "10.0.0.66"), refused, "");
             clock.advanceMs(10);
         }
-        trail.note(who("ann", "10.0.0.1"), new AuditAction(CREATE, "orders", AuditOutcome.DONE), "");
+        trail.record(who("ann", "10.0.0.1"), new AuditAction(CREATE, "orders", AuditOutcome.SUCCESS), "");
 
-        assertThat(trail.toFile().orElseThrow().waiting()).isEqualTo(AuditEventQueue.MAX_EVENTS / 2 + 1);
+        assertThat(trail.fileQueue().orElseThrow().pendingCount()).isEqualTo(AuditEventQueue.MAX_EVENTS / 2 + 1);
     }
 
     @Test
@@ -195,9 +197,9 @@ class AuditLogTest {
         String name = "n".repeat(500_000);
         AuditedCaller stranger = new AuditedCaller(new Caller("User:" + name, "10.0.0.1"), "PLAINTEXT", false, name);
 
-        trail.note(stranger, new AuditAction(CREATE, name, name, AuditOutcome.DONE), name);
+        trail.record(stranger, new AuditAction(CREATE, name, name, AuditOutcome.SUCCESS), name);
 
-        assertThat(trail.toFile().orElseThrow().next().lines())
+        assertThat(trail.fileQueue().orElseThrow().peekBatch().lines())
                 .singleElement()
                 .satisfies(line -> assertThat(line).hasSizeLessThan(5_000));
     }
@@ -206,9 +208,9 @@ class AuditLogTest {
     void namesOfStrangersStayText() throws IOException {
         AuditLog trail = trail(CONFIG);
         String name = "a\"}\n\u001b[31m\u2028\u202e\u0085\ud83d\ude00\ud800";
-        trail.note(who(name, "10.0.0.1"), new AuditAction(CREATE, name, name, AuditOutcome.DONE), "");
+        trail.record(who(name, "10.0.0.1"), new AuditAction(CREATE, name, name, AuditOutcome.SUCCESS), "");
 
-        byte[] line = trail.toFile().orElseThrow().next().lines().get(0);
+        byte[] line = trail.fileQueue().orElseThrow().peekBatch().lines().get(0);
 
         assertThat(new String(line, UTF_8)).matches("[ -~]+");
         assertThat(new JsonMapper().readTree(line).at("/resources/0/name").asText())

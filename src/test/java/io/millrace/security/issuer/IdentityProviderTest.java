@@ -46,7 +46,7 @@ class IdentityProviderTest {
     }
 
     private void awaitTrouble(String trouble) {
-        Await.until(trouble, () -> identityProviders.troubles().toString().contains(trouble));
+        Await.until(trouble, () -> identityProviders.errors().toString().contains(trouble));
     }
 
     @Test
@@ -78,6 +78,6 @@ class IdentityProviderTest {
         });
 
         awaitTrouble("HTTP 503: in repair");
-        Await.until("the keys come", () -> identityProviders.troubles().isEmpty());
+        Await.until("the keys come", () -> identityProviders.errors().isEmpty());
     }
 }

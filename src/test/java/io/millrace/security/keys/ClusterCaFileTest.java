@@ -20,7 +20,7 @@ class ClusterCaFileTest {
         ClusterCaFile file = first;
 
         for (int step = 1; step <= 3; step++) {
-            ClusterCaFile next = read(file.next(now.plus(APART)).file().secretPem());
+            ClusterCaFile next = read(file.rotate(now.plus(APART)).file().secretPem());
             assertThat(trusted(file)).contains(signer(next));
             assertThat(trusted(next)).contains(signer(file));
             file = next;

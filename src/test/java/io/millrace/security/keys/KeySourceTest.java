@@ -68,7 +68,7 @@ class KeySourceTest {
 
         assertThat(identities).singleElement().satisfies(identity -> {
             assertThat(Identity.subject(identity.certificate())).isEqualTo("CN=" + name);
-            assertThat(Identity.fits(identity.key(), identity.certificate().getPublicKey()))
+            assertThat(Identity.isKeyPair(identity.key(), identity.certificate().getPublicKey()))
                     .isTrue();
         });
     }
@@ -89,7 +89,7 @@ class KeySourceTest {
 
         for (String type : List.of("", "JKS", "PKCS12", "PEM")) {
             assertThat(source(type, file, ASCII).identities()).containsExactly(written);
-            assertThat(source(type, file, ASCII).authorities()).hasSize(2);
+            assertThat(source(type, file, ASCII).trustedCertificates()).hasSize(2);
         }
         assertThatThrownBy(() -> source("", file, Secret.of("wrong")).identities())
                 .isInstanceOf(UnusableKeysException.class)
@@ -115,7 +115,7 @@ class KeySourceTest {
         KeySource source = source("", directory.resolve("empty.p12"), Secret.NONE);
 
         assertThat(source.identities()).isEqualTo(pem("ec"));
-        assertThat(source.authorities()).hasSize(1);
+        assertThat(source.trustedCertificates()).hasSize(1);
     }
 
     @ParameterizedTest

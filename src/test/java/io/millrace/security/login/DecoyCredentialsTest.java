@@ -22,7 +22,7 @@ class DecoyCredentialsTest {
     /** What a client is shown before it has to prove anything. */
     private record Shown(int rounds, SaltFormat salt) {
         Shown(ScramCredential credential) {
-            this(credential.rounds(), SaltFormat.of(credential.salt()));
+            this(credential.iterations(), SaltFormat.of(credential.salt()));
         }
     }
 
@@ -33,7 +33,7 @@ class DecoyCredentialsTest {
     private static ScramCredential shown(Users users, String name, ScramMechanism mechanism) {
         return directory(users)
                 .credential(name, mechanism)
-                .orElseGet(() -> directory(users).stranger(name, mechanism));
+                .orElseGet(() -> directory(users).decoyCredential(name, mechanism));
     }
 
     private Users with(Users users, String name, byte[] salt, int rounds, ScramMechanism... mechanisms) {
@@ -65,7 +65,7 @@ class DecoyCredentialsTest {
                 .map(name -> shown(users, name, ScramMechanism.SHA_256).salt())
                 .toList();
 
-        assertThat(invented).allSatisfy(salt -> assertThat(SaltFormat.of(salt)).isEqualTo(SaltFormat.USUAL));
+        assertThat(invented).allSatisfy(salt -> assertThat(SaltFormat.of(salt)).isEqualTo(SaltFormat.DEFAULT));
         double long26 = invented.stream().filter(salt -> salt.length == 26).count() / (double) NAMES.size();
         // Numbers below 2^130 to the base of 36: what is longest begins with a 1.
         assertThat(long26).isCloseTo(0.406, within(0.05));
@@ -92,7 +92,7 @@ class DecoyCredentialsTest {
 
         Shown binary = new Shown(4_096, new SaltFormat(SaltFormat.Alphabet.BYTES, 64));
         assertThat(small).as("one form for both mechanisms").isEqualTo(large);
-        assertThat(small).containsOnly(binary, new Shown(8_192, SaltFormat.USUAL));
+        assertThat(small).containsOnly(binary, new Shown(8_192, SaltFormat.DEFAULT));
         assertThat(small.stream().filter(binary::equals).count() / (double) NAMES.size())
                 .isCloseTo(0.25, within(0.05));
         assertThat(new Shown(shown(all, "binary1", ScramMechanism.SHA_256)))
@@ -138,9 +138,9 @@ class DecoyCredentialsTest {
     void passwordsAreCheckedByTheMechanismThatUsersHave() {
         Users users = with(Users.NONE.withSecret("s"), "ann", bytes(16), 4_096, ScramMechanism.SHA_256);
 
-        assertThat(directory(users).stranger("nobody").mechanism()).isEqualTo(ScramMechanism.SHA_256);
+        assertThat(directory(users).decoyCredential("nobody").mechanism()).isEqualTo(ScramMechanism.SHA_256);
         assertThat(new PasswordCheck(directory(users), new io.millrace.testkit.ManualClock(0))
-                        .accepts("nobody", Secret.of("x")))
+                        .verify("nobody", Secret.of("x")))
                 .isFalse();
     }
 
@@ -149,7 +149,7 @@ class DecoyCredentialsTest {
         for (String salt : List.of("", "00ff12ab", "0123xyz", "Ab12", "a+/=", "ä\u0001")) {
             SaltFormat form = SaltFormat.of(salt.getBytes(java.nio.charset.StandardCharsets.ISO_8859_1));
 
-            assertThat(form.make(random)).hasSize(salt.length());
+            assertThat(form.generate(random)).hasSize(salt.length());
         }
     }
 }

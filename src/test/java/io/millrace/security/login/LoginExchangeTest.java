@@ -56,7 +56,8 @@ class LoginExchangeTest {
 
     private static SaslClient scramClient(ScramMechanism mechanism, String name, Secret password) throws Exception {
         return new ScramSaslClient(
-                org.apache.kafka.common.security.scram.internals.ScramMechanism.forMechanismName(mechanism.title()),
+                org.apache.kafka.common.security.scram.internals.ScramMechanism.forMechanismName(
+                        mechanism.mechanismName()),
                 answers(name, password));
     }
 
@@ -65,9 +66,9 @@ class LoginExchangeTest {
         LoginStep step = new LoginStep.Challenge("");
         while (step instanceof LoginStep.Challenge challenge) {
             byte[] message = client.evaluateChallenge(challenge.message().getBytes(UTF_8));
-            step = server.answer(new String(message, UTF_8));
+            step = server.evaluateResponse(new String(message, UTF_8));
         }
-        if (step instanceof LoginStep.Done done && !client.isComplete()) {
+        if (step instanceof LoginStep.Success done && !client.isComplete()) {
             client.evaluateChallenge(done.message().getBytes(UTF_8));
         }
         return step;
@@ -84,7 +85,7 @@ class LoginExchangeTest {
 
         assertThat(end)
                 .isInstanceOfSatisfying(
-                        LoginStep.Done.class, done -> assertThat(done.user()).isEqualTo(NAME));
+                        LoginStep.Success.class, done -> assertThat(done.user()).isEqualTo(NAME));
         assertThat(client.isComplete()).isTrue();
     }
 
@@ -96,18 +97,19 @@ class LoginExchangeTest {
             SaslClient client = scramClient(mechanism, name, Secret.of("wrong"));
             ScramExchange server = new ScramExchange(mechanism, directory(), TokenDirectory.NONE, new SecureRandom());
 
-            LoginStep first = server.answer(new String(client.evaluateChallenge(new byte[0]), UTF_8));
+            LoginStep first = server.evaluateResponse(new String(client.evaluateChallenge(new byte[0]), UTF_8));
             String challenge = ((LoginStep.Challenge) first).message();
-            LoginStep second = server.answer(new String(client.evaluateChallenge(challenge.getBytes(UTF_8)), UTF_8));
+            LoginStep second =
+                    server.evaluateResponse(new String(client.evaluateChallenge(challenge.getBytes(UTF_8)), UTF_8));
 
             assertThat(challenge).endsWith(",i=5000");
-            assertThat(second).isEqualTo(new LoginStep.Refused(name, "invalid user name or password"));
+            assertThat(second).isEqualTo(new LoginStep.Failure(name, "invalid user name or password"));
         }
-        assertThat(directory().stranger("nobody", mechanism))
-                .isEqualTo(directory().stranger("nobody", mechanism));
-        assertThat(directory().stranger("nobody", mechanism).salt())
+        assertThat(directory().decoyCredential("nobody", mechanism))
+                .isEqualTo(directory().decoyCredential("nobody", mechanism));
+        assertThat(directory().decoyCredential("nobody", mechanism).salt())
                 .hasSize(20)
-                .isNotEqualTo(directory().stranger("other", mechanism).salt());
+                .isNotEqualTo(directory().decoyCredential("other", mechanism).salt());
     }
 
     @Test
@@ -115,11 +117,11 @@ class LoginExchangeTest {
         know(NAME, ScramMechanism.SHA_256, 4_096);
         PasswordCheck check = new PasswordCheck(directory(), clock);
 
-        assertThat(plain(check, NAME, PASSWORD)).isEqualTo(new LoginStep.Done(NAME, ""));
-        assertThat(plain(check, "config", Secret.of("in config"))).isEqualTo(new LoginStep.Done("config", ""));
-        assertThat(plain(check, "config", PASSWORD)).isInstanceOf(LoginStep.Refused.class);
-        assertThat(plain(check, NAME, Secret.of("wrong"))).isInstanceOf(LoginStep.Refused.class);
-        assertThat(plain(check, "nobody", PASSWORD)).isInstanceOf(LoginStep.Refused.class);
+        assertThat(plain(check, NAME, PASSWORD)).isEqualTo(new LoginStep.Success(NAME, ""));
+        assertThat(plain(check, "config", Secret.of("in config"))).isEqualTo(new LoginStep.Success("config", ""));
+        assertThat(plain(check, "config", PASSWORD)).isInstanceOf(LoginStep.Failure.class);
+        assertThat(plain(check, NAME, Secret.of("wrong"))).isInstanceOf(LoginStep.Failure.class);
+        assertThat(plain(check, "nobody", PASSWORD)).isInstanceOf(LoginStep.Failure.class);
     }
 
     private static LoginStep plain(PasswordCheck check, String name, Secret password) throws Exception {
@@ -132,14 +134,14 @@ class LoginExchangeTest {
     void aPasswordIsRememberedUntilItChanges() {
         know("ann", ScramMechanism.SHA_512, 4_096);
         PasswordCheck check = new PasswordCheck(directory(), clock);
-        assertThat(check.isKnown("ann", PASSWORD)).isFalse();
+        assertThat(check.canVerifyFast("ann", PASSWORD)).isFalse();
 
-        assertThat(check.accepts("ann", PASSWORD)).isTrue();
+        assertThat(check.verify("ann", PASSWORD)).isTrue();
 
-        assertThat(check.isKnown("ann", PASSWORD)).isTrue();
-        assertThat(check.isKnown("ann", Secret.of("other"))).isFalse();
+        assertThat(check.canVerifyFast("ann", PASSWORD)).isTrue();
+        assertThat(check.canVerifyFast("ann", Secret.of("other"))).isFalse();
         know("ann", ScramMechanism.SHA_512, 4_097);
-        assertThat(check.isKnown("ann", PASSWORD)).isFalse();
+        assertThat(check.canVerifyFast("ann", PASSWORD)).isFalse();
     }
 
     @Test
@@ -149,13 +151,13 @@ class LoginExchangeTest {
                 List.of("", "n,,", "p=tls-unique,,n=ann,r=x", "n,a=bob,n=ann,r=x", "n,,n=ann,r=x,tokenauth=true")) {
             ScramExchange server =
                     new ScramExchange(ScramMechanism.SHA_256, directory(), TokenDirectory.NONE, new SecureRandom());
-            assertThat(server.answer(first)).as(first).isInstanceOf(LoginStep.Refused.class);
+            assertThat(server.evaluateResponse(first)).as(first).isInstanceOf(LoginStep.Failure.class);
         }
         for (String last : List.of("", "c=biws,r=other,p=AAAA", "c=biws,r=x,p=%%")) {
             ScramExchange server =
                     new ScramExchange(ScramMechanism.SHA_256, directory(), TokenDirectory.NONE, new SecureRandom());
-            server.answer("n,,n=ann,r=x");
-            assertThat(server.answer(last)).as(last).isInstanceOf(LoginStep.Refused.class);
+            server.evaluateResponse("n,,n=ann,r=x");
+            assertThat(server.evaluateResponse(last)).as(last).isInstanceOf(LoginStep.Failure.class);
         }
     }
 
@@ -183,7 +185,7 @@ class LoginExchangeTest {
         know("ann", ScramMechanism.SHA_256, 4_096);
 
         assertThat(users + " " + users.credentials() + new LoginStep.Challenge("marked")
-                        + new LoginStep.Done("ann", "marked"))
+                        + new LoginStep.Success("ann", "marked"))
                 .doesNotContain("marked", "shared");
     }
 }

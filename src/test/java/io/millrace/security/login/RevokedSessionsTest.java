@@ -9,10 +9,12 @@ class RevokedSessionsTest {
     void forgetsWhatWouldBeOverByItself() {
         RevokedSessions ended = RevokedSessions.NONE.with("ann", 100, 0).with("bob", 200, 0);
 
-        assertThat(ended.lastMs("ann")).isEqualTo(100);
-        assertThat(ended.with("ann", 50, 0).lastMs("ann")).as("never less").isEqualTo(100);
+        assertThat(ended.revokedUntilMs("ann")).isEqualTo(100);
+        assertThat(ended.with("ann", 50, 0).revokedUntilMs("ann"))
+                .as("never less")
+                .isEqualTo(100);
         assertThat(ended.with("eve", 300, 150).untilMs()).hasSize(2);
-        assertThat(ended.lastMs("eve")).isZero();
+        assertThat(ended.revokedUntilMs("eve")).isZero();
     }
 
     @Test
@@ -24,8 +26,8 @@ class RevokedSessionsTest {
 
         assertThat(ended.untilMs()).hasSizeLessThanOrEqualTo(1_000);
         for (int user = 1; user <= 5_000; user++) {
-            assertThat(ended.lastMs("user " + user)).isGreaterThanOrEqualTo(user);
+            assertThat(ended.revokedUntilMs("user " + user)).isGreaterThanOrEqualTo(user);
         }
-        assertThat(ended.lastMs("another")).isLessThan(5_000);
+        assertThat(ended.revokedUntilMs("another")).isLessThan(5_000);
     }
 }

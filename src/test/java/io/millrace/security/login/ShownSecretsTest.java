@@ -3,11 +3,11 @@ package io.millrace.security.login;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.metadata.MetadataChange;
-import io.millrace.metadata.controller.UserChange;
 import io.millrace.common.Secret;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.Listener;
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.controller.UserChange;
 import io.millrace.security.keys.CertificateAuthority;
 import io.millrace.security.keys.Identity;
 import io.millrace.security.tls.LoadedKeys;
@@ -34,7 +34,7 @@ class ShownSecretsTest {
         Identity identity = CertificateAuthority.create("authority", now, Duration.ofDays(9))
                 .issue("node", List.of(), now, Duration.ofDays(9));
         ScramCredential credential = ScramCredential.of(
-                ScramMechanism.SHA_512, Secret.of(MARK), MARK.getBytes(UTF_8), ScramCredential.MIN_ROUNDS);
+                ScramMechanism.SHA_512, Secret.of(MARK), MARK.getBytes(UTF_8), ScramCredential.MIN_ITERATIONS);
         Users users = Users.NONE.withSecret(MARK).with("ann", List.of(credential));
         BrokerConfig config = BrokerConfig.defaults()
                 .with("ssl.keystore.password", MARK)
@@ -64,10 +64,10 @@ class ShownSecretsTest {
                         new PasswordCheck(directory, new ManualClock(0)),
                         sessions,
                         token,
-                        new LoginStep.Done("ann", MARK),
+                        new LoginStep.Success("ann", MARK),
                         new LoginStep.Challenge(MARK),
                         new UserChange("ann", ScramMechanism.SHA_512, Optional.of(credential)),
-                        new MetadataChange.SecretShared(Secret.of(MARK)))
+                        new MetadataChange.SharedSecretSet(Secret.of(MARK)))
                 .map(String::valueOf)
                 .forEach(shown -> assertThat(hidden).noneMatch(shown::contains));
     }

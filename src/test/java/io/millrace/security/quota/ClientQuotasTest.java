@@ -3,7 +3,7 @@ package io.millrace.security.quota;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.security.quota.ClientQuotas.Limit;
-import io.millrace.security.quota.ClientQuotas.Share;
+import io.millrace.security.quota.ClientQuotas.QuotaKey;
 import io.millrace.security.quota.QuotaFilter.Match;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +52,7 @@ class ClientQuotasTest {
     void whoSharesAQuotaFollowsFromWhatItIsSetFor(String set, String user, String client) {
         ClientQuotas quotas = ClientQuotas.NONE.with(entity(set), Map.of(KIND, 1.0));
 
-        assertThat(quotas.of(KIND, "ann", "app").map(Limit::share)).contains(new Share(KIND, user, client));
+        assertThat(quotas.of(KIND, "ann", "app").map(Limit::key)).contains(new QuotaKey(KIND, user, client));
     }
 
     @Test
@@ -75,13 +75,13 @@ class ClientQuotasTest {
         QuotaFilter theDefault = new QuotaFilter(Map.of(QuotaEntityType.USER, new Match.Default()), true);
         QuotaFilter ann = new QuotaFilter(Map.of(QuotaEntityType.USER, new Match.Named("ann")), false);
 
-        assertThat(CLOSEST_FIRST.stream().filter(words -> any.takes(entity(words))))
+        assertThat(CLOSEST_FIRST.stream().filter(words -> any.matches(entity(words))))
                 .containsExactly("ann/app", "ann/*", "ann/", "*/app", "*/*", "*/");
-        assertThat(CLOSEST_FIRST.stream().filter(words -> strict.takes(entity(words))))
+        assertThat(CLOSEST_FIRST.stream().filter(words -> strict.matches(entity(words))))
                 .containsExactly("ann/", "*/");
-        assertThat(CLOSEST_FIRST.stream().filter(words -> theDefault.takes(entity(words))))
+        assertThat(CLOSEST_FIRST.stream().filter(words -> theDefault.matches(entity(words))))
                 .containsExactly("*/");
-        assertThat(CLOSEST_FIRST.stream().filter(words -> ann.takes(entity(words))))
+        assertThat(CLOSEST_FIRST.stream().filter(words -> ann.matches(entity(words))))
                 .containsExactly("ann/app", "ann/*", "ann/");
     }
 
@@ -107,16 +107,16 @@ class ClientQuotasTest {
     void saysWhatIsWrongWithAChange(String names, String wishes, String complaint) {
         QuotaChange change = new QuotaChange(
                 List.of(names.split(" ")).stream()
-                        .map(part -> new QuotaChange.Name(
+                        .map(part -> new QuotaChange.EntityComponent(
                                 part.substring(0, part.indexOf('=')),
                                 Optional.of(part.substring(part.indexOf('=') + 1))))
                         .toList(),
                 List.of(wishes.split(" ")).stream()
-                        .map(part -> new QuotaChange.Wish(
+                        .map(part -> new QuotaChange.Op(
                                 part.substring(0, part.indexOf('=')),
                                 Optional.of(Double.valueOf(part.substring(part.indexOf('=') + 1)))))
                         .toList());
 
-        assertThat(change.complaint()).isEqualTo(Optional.ofNullable(complaint));
+        assertThat(change.validate()).isEqualTo(Optional.ofNullable(complaint));
     }
 }

@@ -13,15 +13,15 @@ class QuotaAllocatorTest {
     void givesLittleToWhoNeedsLittleAndTheRestEquallyToTheHungry() {
         double[] demands = {1, 0.2, 1};
 
-        assertThat(QuotaAllocator.of(demands, 1)).isEqualTo(0.2, within(1e-9));
-        assertThat(QuotaAllocator.of(demands, 0)).isEqualTo(0.4, within(1e-9));
-        assertThat(QuotaAllocator.of(demands, 2)).isEqualTo(0.4, within(1e-9));
+        assertThat(QuotaAllocator.fraction(demands, 1)).isEqualTo(0.2, within(1e-9));
+        assertThat(QuotaAllocator.fraction(demands, 0)).isEqualTo(0.4, within(1e-9));
+        assertThat(QuotaAllocator.fraction(demands, 2)).isEqualTo(0.4, within(1e-9));
     }
 
     @Test
     void leavesEverybodyAFirstPart() {
-        assertThat(QuotaAllocator.of(new double[] {1, 0, 0, 0}, 3)).isEqualTo(0.025, within(1e-9));
-        assertThat(QuotaAllocator.of(new double[] {1}, 0)).isEqualTo(1, within(1e-9));
+        assertThat(QuotaAllocator.fraction(new double[] {1, 0, 0, 0}, 3)).isEqualTo(0.025, within(1e-9));
+        assertThat(QuotaAllocator.fraction(new double[] {1}, 0)).isEqualTo(1, within(1e-9));
     }
 
     @RepeatedTest(50)
@@ -30,7 +30,7 @@ class QuotaAllocatorTest {
         double[] demands = random.doubles(1 + random.nextInt(9)).toArray();
         double sum = 0;
         for (int node = 0; node < demands.length; node++) {
-            double part = QuotaAllocator.of(demands, node);
+            double part = QuotaAllocator.fraction(demands, node);
             assertThat(part).isGreaterThanOrEqualTo(0.1 / demands.length);
             sum += part;
         }

@@ -3,7 +3,7 @@ package io.millrace.security.quota;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.security.quota.ClientQuotas.Limit;
-import io.millrace.security.quota.ClientQuotas.Share;
+import io.millrace.security.quota.ClientQuotas.QuotaKey;
 import io.millrace.testkit.ManualClock;
 import java.util.Map;
 import java.util.Optional;
@@ -26,26 +26,27 @@ class QuotaMetersTest {
 
     @Test
     void aWindowIsFreeAndWhatIsBeyondItIsWaitedFor() {
-        assertThat(meters.use(limit(), 10_000)).isZero();
-        assertThat(meters.use(limit(), 500)).isEqualTo(500);
+        assertThat(meters.record(limit(), 10_000)).isZero();
+        assertThat(meters.record(limit(), 500)).isEqualTo(500);
         assertThat(meters.throttled())
-                .containsExactly(new QuotaMeters.Throttled(new Share(QuotaKind.PRODUCED_BYTES, "ann", ""), 1_000, 500));
+                .containsExactly(
+                        new QuotaMeters.Throttled(new QuotaKey(QuotaKind.PRODUCED_BYTES, "ann", ""), 1_000, 500));
 
         clock.advanceMs(500);
 
         assertThat(meters.throttled()).isEmpty();
-        assertThat(meters.use(limit(), 1)).isEqualTo(1);
+        assertThat(meters.record(limit(), 1)).isEqualTo(1);
     }
 
     @Test
     void whatIsRefusedIsNotCounted() {
-        assertThat(meters.refusedMs(limit(), 12_000)).isEmpty();
-        assertThat(meters.refusedMs(limit(), 12_000)).contains(2_000L);
-        assertThat(meters.refusedMs(limit(), 12_000)).contains(2_000L);
+        assertThat(meters.recordOrThrottleMs(limit(), 12_000)).isEmpty();
+        assertThat(meters.recordOrThrottleMs(limit(), 12_000)).contains(2_000L);
+        assertThat(meters.recordOrThrottleMs(limit(), 12_000)).contains(2_000L);
 
         clock.advanceMs(2_000);
 
-        assertThat(meters.refusedMs(limit(), 1)).isEmpty();
+        assertThat(meters.recordOrThrottleMs(limit(), 1)).isEmpty();
     }
 
     /** A client that waits as long as it is told gets its quota over time, and never more than a window ahead of it. */
@@ -58,7 +59,7 @@ class QuotaMetersTest {
             int amount = 1 + random.nextInt(5_000);
             used += amount;
 
-            clock.advanceMs(meters.use(limit(), amount));
+            clock.advanceMs(meters.record(limit(), amount));
 
             assertThat(used).isLessThanOrEqualTo(WINDOW_MS + clock.monotonicMs() - beganMs);
         }
@@ -71,17 +72,17 @@ class QuotaMetersTest {
                 QuotaEntity.of(QuotaEntityType.CLIENT_ID, Optional.empty()), Map.of(QuotaKind.PRODUCED_BYTES, 1_000.0));
         QuotaMeters limited = new QuotaMeters(() -> each, WINDOW_MS, 1 << 20, clock);
         Limit greedy = each.of(QuotaKind.PRODUCED_BYTES, "ann", "greedy").orElseThrow();
-        limited.use(greedy, 20_000);
+        limited.record(greedy, 20_000);
 
         for (int client = 0; client < 1_000; client++) {
-            limited.use(
+            limited.record(
                     each.of(QuotaKind.PRODUCED_BYTES, "ann", client + "x".repeat(32_000))
                             .orElseThrow(),
                     20_000);
         }
 
         assertThat(limited.meterCount()).isLessThan(20);
-        assertThat(limited.waitMs(greedy)).isEqualTo(10_000);
+        assertThat(limited.throttleTimeMs(greedy)).isEqualTo(10_000);
     }
 
     @Test
@@ -89,7 +90,8 @@ class QuotaMetersTest {
         ClientQuotas each = ClientQuotas.NONE.with(
                 QuotaEntity.of(QuotaEntityType.CLIENT_ID, Optional.empty()), Map.of(QuotaKind.PRODUCED_BYTES, 1_000.0));
         for (int client = 0; client < 100_000; client++) {
-            meters.use(each.of(QuotaKind.PRODUCED_BYTES, "ann", "app-" + client).orElseThrow(), 1);
+            meters.record(
+                    each.of(QuotaKind.PRODUCED_BYTES, "ann", "app-" + client).orElseThrow(), 1);
             clock.advanceMs(1);
         }
         assertThat(meters.meterCount()).isLessThan(3_000);

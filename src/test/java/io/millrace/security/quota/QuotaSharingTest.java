@@ -3,7 +3,7 @@ package io.millrace.security.quota;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.security.quota.ClientQuotas.Limit;
-import io.millrace.security.quota.ClientQuotas.Share;
+import io.millrace.security.quota.ClientQuotas.QuotaKey;
 import io.millrace.testkit.ManualClock;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -32,7 +32,7 @@ class QuotaSharingTest {
     private final PriorityQueue<Message> network =
             new PriorityQueue<>((one, other) -> Long.compare(one.atMs(), other.atMs()));
 
-    private record Message(long atMs, int from, int to, Map<Share, Double> demands) {}
+    private record Message(long atMs, int from, int to, Map<QuotaKey, Double> demands) {}
 
     /** One node with a client. */
     private final class Node {
@@ -57,7 +57,7 @@ class QuotaSharingTest {
             while (owed >= requestBytes && clock.monotonicMs() >= quietUntilMs) {
                 owed -= requestBytes;
                 used += requestBytes;
-                quietUntilMs = clock.monotonicMs() + meters.use(LIMIT, requestBytes);
+                quietUntilMs = clock.monotonicMs() + meters.record(LIMIT, requestBytes);
             }
         }
     }
@@ -73,7 +73,7 @@ class QuotaSharingTest {
             long now = clock.monotonicMs();
             while (!network.isEmpty() && network.peek().atMs() <= now) {
                 Message message = network.remove();
-                nodes.get(message.to()).sharing.heard(message.from(), message.demands());
+                nodes.get(message.to()).sharing.onPeerReport(message.from(), message.demands());
             }
             for (Node node : nodes) {
                 if (now % 1_000 == node.phaseMs) {
@@ -88,7 +88,7 @@ class QuotaSharingTest {
         Set<Integer> others = new HashSet<>();
         nodes.forEach(other -> others.add(other.id));
         others.remove(node.id);
-        Map<Share, Double> demands = node.sharing.turn(others);
+        Map<QuotaKey, Double> demands = node.sharing.runRound(others);
         for (int other : others) {
             if (random.nextDouble() >= lost) {
                 network.add(new Message(clock.monotonicMs() + 1 + random.nextInt(200), node.id, other, demands));

@@ -31,20 +31,24 @@ class KeyReloaderTest {
         Identity first = write("node", "a.example");
         KeyReloader keys = new KeyReloader("port", settings(false), SystemClock.INSTANCE);
         assertThat(keys.current().identities()).containsExactly(first);
-        assertThat(keys.look(settings(false))).isEmpty();
+        assertThat(keys.maybeReload(settings(false))).isEmpty();
 
         Identity second = write("node", "a.example", "b.example");
 
-        assertThat(keys.look(settings(false)).orElseThrow().identities()).containsExactly(second);
-        assertThat(keys.look(settings(false))).isEmpty();
+        assertThat(keys.maybeReload(settings(false)).orElseThrow().identities()).containsExactly(second);
+        assertThat(keys.maybeReload(settings(false))).isEmpty();
         put(first.certificatesPem() + second.keyPem());
-        assertThat(keys.look(settings(false))).as("a pair that does not fit").isEmpty();
+        assertThat(keys.maybeReload(settings(false)))
+                .as("a pair that does not fit")
+                .isEmpty();
         write("other", "a.example", "b.example");
-        assertThat(keys.look(settings(false))).as("another subject").isEmpty();
+        assertThat(keys.maybeReload(settings(false))).as("another subject").isEmpty();
         write("node", "a.example");
-        assertThat(keys.look(settings(false))).as("a name less").isEmpty();
+        assertThat(keys.maybeReload(settings(false))).as("a name less").isEmpty();
         assertThat(keys.current().identities()).containsExactly(second);
-        assertThat(keys.look(settings(true))).as("all changes are allowed").isPresent();
+        assertThat(keys.maybeReload(settings(true)))
+                .as("all changes are allowed")
+                .isPresent();
     }
 
     private Identity write(String name, String... addresses) throws Exception {

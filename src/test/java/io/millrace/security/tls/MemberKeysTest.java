@@ -56,8 +56,8 @@ class MemberKeysTest {
     void areTakenFromFiles() throws Exception {
         MemberKeys keys = read("node.pem", "ca.pem");
 
-        assertThat(Identity.subject(keys.own().certificate())).isEqualTo("CN=node");
-        assertThat(keys.authorities()).containsExactly(authority.certificate());
+        assertThat(Identity.subject(keys.identity().certificate())).isEqualTo("CN=node");
+        assertThat(keys.trustedCertificates()).containsExactly(authority.certificate());
     }
 
     @Test

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.Secret;
 import io.millrace.security.login.LoginStep;
-import io.millrace.security.login.LoginStep.Done;
-import io.millrace.security.login.LoginStep.Later;
-import io.millrace.security.login.LoginStep.Objection;
-import io.millrace.security.login.LoginStep.Refused;
+import io.millrace.security.login.LoginStep.Deferred;
+import io.millrace.security.login.LoginStep.ErrorChallenge;
+import io.millrace.security.login.LoginStep.Failure;
+import io.millrace.security.login.LoginStep.Success;
 import io.millrace.testkit.ManualClock;
 import io.millrace.testkit.Mint;
 import java.util.List;
@@ -46,9 +46,9 @@ class BearerExchangeTest {
         claims.setClaim("groups", List.of("ops"));
         SaslClient client = client(MINT.sign(claims), Map.of("logicalCluster", "orders", "pool", "a b"));
 
-        LoginStep step = exchange.answer(next(client, ""));
+        LoginStep step = exchange.evaluateResponse(next(client, ""));
 
-        assertThat(step).isEqualTo(new Done("ann", Set.of("ops"), 3_600_000, ""));
+        assertThat(step).isEqualTo(new Success("ann", Set.of("ops"), 3_600_000, ""));
         assertThat(client.evaluateChallenge(new byte[0])).isNullOrEmpty();
         assertThat(client.isComplete()).isTrue();
     }
@@ -59,10 +59,10 @@ class BearerExchangeTest {
         claims.setAudience("mail");
         SaslClient client = client(MINT.sign(claims), Map.of());
 
-        LoginStep step = exchange.answer(next(client, ""));
+        LoginStep step = exchange.evaluateResponse(next(client, ""));
 
-        assertThat(step).isInstanceOf(Objection.class);
-        String message = ((Objection) step).message();
+        assertThat(step).isInstanceOf(ErrorChallenge.class);
+        String message = ((ErrorChallenge) step).message();
         assertThat(message).isEqualTo("{\"status\":\"invalid_token\"}");
         assertThat(next(client, message)).isEqualTo("\u0001");
     }
@@ -72,18 +72,18 @@ class BearerExchangeTest {
         Mint rotated = Mint.named("k2");
         String message = message(rotated.sign(Mint.good()), "n,,");
 
-        assertThat(exchange.answer(message)).isInstanceOf(Later.class);
+        assertThat(exchange.evaluateResponse(message)).isInstanceOf(Deferred.class);
         keys = rotated.keys();
-        assertThat(exchange.answer(message)).isInstanceOf(Done.class);
+        assertThat(exchange.evaluateResponse(message)).isInstanceOf(Success.class);
     }
 
     @Test
     void nobodyLogsInAsSomebodyElse() {
         Secret token = MINT.sign(Mint.good());
 
-        assertThat(exchange.answer(message(token, "n,a=ann,"))).isInstanceOf(Done.class);
-        assertThat(exchange.answer(message(token, "n,a=bob,")))
-                .isEqualTo(new Refused("ann", "the authorization ID differs from the token's principal"));
+        assertThat(exchange.evaluateResponse(message(token, "n,a=ann,"))).isInstanceOf(Success.class);
+        assertThat(exchange.evaluateResponse(message(token, "n,a=bob,")))
+                .isEqualTo(new Failure("ann", "the authorization ID differs from the token's principal"));
     }
 
     @ParameterizedTest
@@ -98,7 +98,7 @@ class BearerExchangeTest {
                 "n,,\u0001auth=Bearer abc\u0001"
             })
     void refusesWhatIsNotOfTheForm(String message) {
-        assertThat(exchange.answer(message)).isInstanceOf(Refused.class);
+        assertThat(exchange.evaluateResponse(message)).isInstanceOf(Failure.class);
     }
 
     private static String message(Secret token, String head) {

@@ -17,8 +17,8 @@ class JwksRefreshScheduleTest {
     @Test
     void fetchesAtOnceAndThenNowAndThen() {
         assertThat(plan.waitMs(at(0))).isZero();
-        plan.began(at(0));
-        plan.succeeded(at(50));
+        plan.onStart(at(0));
+        plan.onSuccess(at(50));
 
         assertThat(plan.waitMs(at(50))).isEqualTo(3_600_000);
     }
@@ -27,44 +27,44 @@ class JwksRefreshScheduleTest {
     void triesAgainLaterAndLater() {
         long[] expected = {100, 200, 400, 800, 1_600, 3_200, 6_400, 10_000, 10_000};
         for (long wait : expected) {
-            plan.began(at(0));
-            plan.failed(at(0));
+            plan.onStart(at(0));
+            plan.onFailure(at(0));
             assertThat(plan.waitMs(at(0))).isEqualTo(wait);
         }
         for (int i = 0; i < 100; i++) {
-            plan.failed(at(0));
+            plan.onFailure(at(0));
         }
         assertThat(plan.waitMs(at(0))).isEqualTo(10_000);
-        plan.succeeded(at(0));
-        plan.failed(at(0));
+        plan.onSuccess(at(0));
+        plan.onFailure(at(0));
         assertThat(plan.waitMs(at(0))).isEqualTo(100);
     }
 
     @Test
     void strangersCauseOneFetchInFourSeconds() {
-        plan.began(at(0));
-        plan.succeeded(at(0));
+        plan.onStart(at(0));
+        plan.onSuccess(at(0));
 
-        plan.want(at(1_000));
+        plan.requestRefresh(at(1_000));
         assertThat(plan.waitMs(at(1_000))).isZero();
-        plan.began(at(1_000));
-        plan.succeeded(at(1_100));
-        plan.want(at(1_200));
-        plan.want(at(1_300));
+        plan.onStart(at(1_000));
+        plan.onSuccess(at(1_100));
+        plan.requestRefresh(at(1_200));
+        plan.requestRefresh(at(1_300));
 
         assertThat(plan.waitMs(at(1_300))).isEqualTo(3_700);
-        plan.began(at(5_000));
-        plan.succeeded(at(5_000));
-        plan.want(at(5_000));
+        plan.onStart(at(5_000));
+        plan.onSuccess(at(5_000));
+        plan.requestRefresh(at(5_000));
         assertThat(plan.waitMs(at(5_000))).isEqualTo(4_000);
     }
 
     @Test
     void theFirstNewKeyAfterAUsualFetchNeedNotWait() {
-        plan.began(at(0));
-        plan.succeeded(at(0));
+        plan.onStart(at(0));
+        plan.onSuccess(at(0));
 
-        plan.want(at(1));
+        plan.requestRefresh(at(1));
 
         assertThat(plan.waitMs(at(1))).isZero();
     }

@@ -55,7 +55,7 @@ class KafkasTokenRulesTest {
                 expected = "refused";
             }
 
-            TokenValidationResult verdict = ours.of(MINT.sign(claims), MINT.keys());
+            TokenValidationResult verdict = ours.validate(MINT.sign(claims), MINT.keys());
 
             assertThat(
                             verdict instanceof TokenValidationResult.Accepted accepted

@@ -44,16 +44,16 @@ class ShownTokensTest {
                         .with("oauth.truststore.password", MARK),
                 "");
         Optional<IdentityProviderConfig> settings = IdentityProviderConfig.of(port);
-        TokenValidator check = new TokenValidator(settings.orElseThrow().rules(), clock);
+        TokenValidator check = new TokenValidator(settings.orElseThrow().requirements(), clock);
         BearerExchange exchange = new BearerExchange(check, mint::keys, clock);
         ValidatedTokenCache known = new ValidatedTokenCache(clock);
         known.add(tokens.get(0), new TokenOwner("ann", Set.of(), "", 0), mint.keys());
         OidcSessions sessions = new OidcSessions(() -> Users.NONE.withSecret(MARK), clock);
-        Optional<Secret> session = sessions.issue(new OidcSessions.Guest("ann", Set.of(), 0));
+        Optional<Secret> session = sessions.issue(new OidcSessions.OidcUser("ann", Set.of(), 0));
         LoginAttempt attempt = LoginAttempt.begin();
-        Stream<Object> judged = tokens.stream().map(token -> check.of(token, mint.keys()));
+        Stream<Object> judged = tokens.stream().map(token -> check.validate(token, mint.keys()));
         Stream<LoginStep> answered = tokens.stream()
-                .map(token -> exchange.answer("n,,\u0001auth=Bearer " + token.reveal() + "\u0001\u0001"));
+                .map(token -> exchange.evaluateResponse("n,,\u0001auth=Bearer " + token.reveal() + "\u0001\u0001"));
 
         List<String> hidden = Stream.concat(
                         Stream.of(

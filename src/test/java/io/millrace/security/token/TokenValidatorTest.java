@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.common.Secret;
 import io.millrace.security.token.TokenValidationResult.Accepted;
-import io.millrace.security.token.TokenValidationResult.Refused;
+import io.millrace.security.token.TokenValidationResult.Rejected;
 import io.millrace.security.token.TokenValidationResult.UnknownKey;
 import io.millrace.testkit.ManualClock;
 import io.millrace.testkit.Mint;
@@ -43,7 +43,7 @@ class TokenValidatorTest {
         JwtClaims claims = Mint.good();
         claims.setClaim("groups", List.of("ops", "ops", "", "billing"));
 
-        TokenValidationResult verdict = check.of(MINT.sign(claims), MINT.keys());
+        TokenValidationResult verdict = check.validate(MINT.sign(claims), MINT.keys());
 
         assertThat(verdict)
                 .isEqualTo(new Accepted(new TokenOwner(
@@ -69,8 +69,8 @@ class TokenValidatorTest {
         JwtClaims early = Mint.good();
         early.setClaim("nbf", Mint.NOW_S + 29);
 
-        assertThat(check.of(MINT.sign(ended), MINT.keys())).isInstanceOf(Accepted.class);
-        assertThat(check.of(MINT.sign(early), MINT.keys())).isInstanceOf(Accepted.class);
+        assertThat(check.validate(MINT.sign(ended), MINT.keys())).isInstanceOf(Accepted.class);
+        assertThat(check.validate(MINT.sign(early), MINT.keys())).isInstanceOf(Accepted.class);
     }
 
     @Test
@@ -121,7 +121,7 @@ class TokenValidatorTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "x", "a.b.c", "..", "e30.e30.e30", "{}", "a.b.c.d.e", "\u0000.\n.é"})
     void refusesWhatIsNoToken(String text) {
-        assertThat(check.of(Secret.of(text), MINT.keys())).isInstanceOf(Refused.class);
+        assertThat(check.validate(Secret.of(text), MINT.keys())).isInstanceOf(Rejected.class);
     }
 
     @Test
@@ -137,10 +137,10 @@ class TokenValidatorTest {
         Mint rotated = Mint.named("k2");
         Secret unnamed = rotated.sign(Mint.good().toJson(), "ES256", "");
 
-        assertThat(check.of(rotated.sign(Mint.good()), MINT.keys())).isInstanceOf(UnknownKey.class);
-        assertThat(check.of(rotated.sign(Mint.good()), KeySet.NONE)).isInstanceOf(UnknownKey.class);
-        assertThat(check.of(unnamed, MINT.keys())).isInstanceOf(UnknownKey.class);
-        assertThat(check.of(unnamed, rotated.keys())).isInstanceOf(Accepted.class);
+        assertThat(check.validate(rotated.sign(Mint.good()), MINT.keys())).isInstanceOf(UnknownKey.class);
+        assertThat(check.validate(rotated.sign(Mint.good()), KeySet.NONE)).isInstanceOf(UnknownKey.class);
+        assertThat(check.validate(unnamed, MINT.keys())).isInstanceOf(UnknownKey.class);
+        assertThat(check.validate(unnamed, rotated.keys())).isInstanceOf(Accepted.class);
     }
 
     @Test
@@ -162,7 +162,7 @@ class TokenValidatorTest {
             signed.setKey(entry.getValue().getPrivateKey());
             KeySet published = KeySet.parse(new JsonWebKeySet(entry.getValue()).toJson());
 
-            assertThat(check.of(Secret.of(signed.getCompactSerialization()), published))
+            assertThat(check.validate(Secret.of(signed.getCompactSerialization()), published))
                     .as(entry.getKey())
                     .isInstanceOf(Accepted.class);
         }
@@ -184,7 +184,7 @@ class TokenValidatorTest {
         JwtClaims claims = Mint.good();
         more.forEach(claims::setClaim);
         TokenValidationResult verdict =
-                new TokenValidator(rules, new ManualClock(Mint.NOW_S * 1000)).of(MINT.sign(claims), MINT.keys());
+                new TokenValidator(rules, new ManualClock(Mint.NOW_S * 1000)).validate(MINT.sign(claims), MINT.keys());
         return ((Accepted) verdict).owner().groups();
     }
 
@@ -203,8 +203,8 @@ class TokenValidatorTest {
     }
 
     private String reason(Secret token) {
-        TokenValidationResult verdict = check.of(token, MINT.keys());
-        Refused refused = verdict instanceof UnknownKey unknown ? unknown.otherwise() : (Refused) verdict;
+        TokenValidationResult verdict = check.validate(token, MINT.keys());
+        Rejected refused = verdict instanceof UnknownKey unknown ? unknown.fallback() : (Rejected) verdict;
         return refused.reason();
     }
 

@@ -2,16 +2,16 @@ package io.millrace.server.adoption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.server.adoption.KafkaMetadata.Owner;
+import io.millrace.common.TopicId;
+import io.millrace.common.TopicPartition;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.KafkaRecord;
 import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
-import io.millrace.metadata.MetadataChange.ClusterNamed;
+import io.millrace.metadata.MetadataChange.ClusterIdSet;
 import io.millrace.metadata.MetadataChange.TopicCreated;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.TopicId;
-import io.millrace.common.TopicPartition;
+import io.millrace.server.adoption.KafkaMetadata.ConfigResource;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -42,10 +42,13 @@ class KafkaMetadataImportTest {
                 "state 1",
                 List.of(topic(ORDERS, 7, Map.of("retention.ms", "-1", "of.the.future", "x"))),
                 Map.of(
-                        new Owner(Owner.BROKER, ""), Map.of("log.retention.ms", "5", "listeners", "SSL://:1"),
-                        new Owner(Owner.BROKER, "1"), Map.of("message.max.bytes", "9"),
-                        new Owner(Owner.GROUP, "billing"), Map.of("consumer.session.timeout.ms", "50000"),
-                        new Owner(Owner.CLIENT_METRICS, "slow"), Map.of("interval.ms", "1000", "of.the.future", "y")),
+                        new ConfigResource(ConfigResource.BROKER, ""),
+                                Map.of("log.retention.ms", "5", "listeners", "SSL://:1"),
+                        new ConfigResource(ConfigResource.BROKER, "1"), Map.of("message.max.bytes", "9"),
+                        new ConfigResource(ConfigResource.GROUP, "billing"),
+                                Map.of("consumer.session.timeout.ms", "50000"),
+                        new ConfigResource(ConfigResource.CLIENT_METRICS, "slow"),
+                                Map.of("interval.ms", "1000", "of.the.future", "y")),
                 3_000,
                 List.of(USER));
 
@@ -61,16 +64,16 @@ class KafkaMetadataImportTest {
                 .isEqualTo(Map.of("billing", Map.of("consumer.session.timeout.ms", "50000")));
         assertThat(after.image().dynamicConfigs().clientMetrics())
                 .isEqualTo(Map.of("slow", Map.of("interval.ms", "1000")));
-        assertThat(after.nextProducerId()).isEqualTo(3_000 + KafkaMetadataImport.LEFT_TO_KAFKA);
-        assertThat(after.legacy().records("UserScramCredentialRecord")).containsExactly(USER);
-        assertThat(after.legacy().records("ConfigRecord"))
+        assertThat(after.nextProducerId()).isEqualTo(3_000 + KafkaMetadataImport.RESERVED_PRODUCER_IDS);
+        assertThat(after.imported().records("UserScramCredentialRecord")).containsExactly(USER);
+        assertThat(after.imported().records("ConfigRecord"))
                 .extracting(record -> record.text("Name"))
                 .containsExactlyInAnyOrder("of.the.future", "listeners", "of.the.future");
     }
 
     @Test
     void aKafkaThatRanSinceTheLastTakeoverKnowsBetter() {
-        ClusterState before = fresh.apply(List.of(new ClusterNamed("here")));
+        ClusterState before = fresh.apply(List.of(new ClusterIdSet("here")));
         before = before.apply(KafkaMetadataImport.decide(fresh, kafka("1", 3, Map.of("retention.ms", "1")), 1)
                 .changes());
 
@@ -85,7 +88,7 @@ class KafkaMetadataImportTest {
     @Test
     void aTopicThatKafkaDeletedSinceIsGoneAndOneThatWasMadeHereStays() {
         TopicId ownId = new TopicId(5, 5);
-        ClusterState before = fresh.apply(List.of(new ClusterNamed("here")));
+        ClusterState before = fresh.apply(List.of(new ClusterIdSet("here")));
         before = before.apply(
                 KafkaMetadataImport.decide(fresh, kafka("1", 3, Map.of()), 1).changes());
         before = before.apply(List.of(
@@ -101,14 +104,16 @@ class KafkaMetadataImportTest {
     @Test
     void completesWhatAnOlderVersionTookOverAndKeepsWhatWasChangedSince() {
         ClusterState before = fresh.apply(List.of(
-                new ClusterNamed("here"),
+                new ClusterIdSet("here"),
                 new TopicCreated(
                         new TopicRegistration(ORDERS, "orders", Map.of("retention.ms", "9"), List.of(partition(0, 0)))),
                 new BrokerConfigChanged(-1, Map.of("log.retention.ms", "9"))));
         KafkaMetadata kafka = new KafkaMetadata(
                 "state 1",
                 List.of(topic(ORDERS, 7, Map.of("retention.ms", "1")), topic(new TopicId(2, 2), 7, Map.of())),
-                Map.of(new Owner(Owner.BROKER, ""), Map.of("log.retention.ms", "1", "message.max.bytes", "9")),
+                Map.of(
+                        new ConfigResource(ConfigResource.BROKER, ""),
+                        Map.of("log.retention.ms", "1", "message.max.bytes", "9")),
                 3_000,
                 List.of());
 
@@ -122,21 +127,21 @@ class KafkaMetadataImportTest {
                 .containsExactly(8);
         assertThat(after.image().dynamicConfigs().brokers())
                 .isEqualTo(Map.of(-1, Map.of("log.retention.ms", "9", "message.max.bytes", "9")));
-        assertThat(after.nextProducerId()).isEqualTo(3_000 + KafkaMetadataImport.LEFT_TO_KAFKA);
+        assertThat(after.nextProducerId()).isEqualTo(3_000 + KafkaMetadataImport.RESERVED_PRODUCER_IDS);
     }
 
     @Test
     void knowsWhatIsOnOtherBrokersOnly() {
         KafkaMetadata kafka = kafka("1", 3, Map.of());
 
-        assertThat(kafka.notOn(1)).isEmpty();
-        assertThat(kafka.notOn(2)).containsExactly(new TopicPartition("orders", 0));
+        assertThat(kafka.partitionsNotOn(1)).isEmpty();
+        assertThat(kafka.partitionsNotOn(2)).containsExactly(new TopicPartition("orders", 0));
     }
 
     @Test
     void givesItsSettingsToATopicThatWasAdoptedWithoutThem() {
         ClusterState before = fresh.apply(List.of(
-                new ClusterNamed("here"),
+                new ClusterIdSet("here"),
                 new TopicCreated(new TopicRegistration(ORDERS, "orders", Map.of(), List.of(partition(0, 9))))));
 
         ClusterState after =

@@ -3,14 +3,14 @@ package io.millrace.server.adoption;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.millrace.common.TopicId;
+import io.millrace.log.record.CorruptRecordException;
+import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange.TopicCreated;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.TopicId;
-import io.millrace.log.record.CorruptRecordException;
-import io.millrace.log.record.RecordBatchBuilder;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -140,8 +140,8 @@ class KafkaMetadataLogTest {
 
     @Test
     void knowsNothingWhereKafkaHadNoMetadataOfItsOwn() throws Exception {
-        assertThat(KafkaMetadataLog.in(home.resolve("elsewhere"))).isEmpty();
-        assertThat(KafkaMetadataLog.in(home)).isEmpty();
+        assertThat(KafkaMetadataLog.find(home.resolve("elsewhere"))).isEmpty();
+        assertThat(KafkaMetadataLog.find(home)).isEmpty();
     }
 
     @Test
@@ -184,14 +184,14 @@ class KafkaMetadataLogTest {
     void learnsWhichTermsBeganHereAndKnowsItsStateBeforehand() throws Exception {
         write("00000000000000000000.log", 0, topic("orders", 1), partition(1, 0, 4), partition(1, 1, 4));
         ClusterImage before = image(5, 5);
-        KafkaMetadataLog metadata = KafkaMetadataLog.in(home).orElseThrow();
+        KafkaMetadataLog metadata = KafkaMetadataLog.find(home).orElseThrow();
 
         KafkaLeaderEpochWriter terms = KafkaLeaderEpochWriter.between(
                         metadata, Set.of(new TopicId(1, 1)), before, image(7, 5))
                 .orElseThrow();
         terms.write();
 
-        assertThat(metadata.state()).isEqualTo(terms.stateAfter());
+        assertThat(metadata.fingerprint()).isEqualTo(terms.stateAfter());
         assertThat(metadata.read().topics().get(0).partitions())
                 .extracting(PartitionRegistration::leaderEpoch)
                 .containsExactly(6, 4);
@@ -224,7 +224,7 @@ class KafkaMetadataLogTest {
     }
 
     private Map<String, Map<String, String>> settings() throws Exception {
-        return KafkaMetadataLog.in(home).orElseThrow().read().topics().stream()
+        return KafkaMetadataLog.find(home).orElseThrow().read().topics().stream()
                 .collect(Collectors.toMap(TopicRegistration::name, TopicRegistration::overrides));
     }
 
@@ -236,7 +236,7 @@ class KafkaMetadataLogTest {
     }
 
     private static ByteBuffer batch(long baseOffset, byte[]... values) {
-        RecordBatchBuilder batch = RecordBatchBuilder.plain().baseOffset(baseOffset);
+        RecordBatchBuilder batch = RecordBatchBuilder.uncompressed().baseOffset(baseOffset);
         for (byte[] value : values) {
             batch.append(1, null, ByteBuffer.wrap(value));
         }

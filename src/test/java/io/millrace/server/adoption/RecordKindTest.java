@@ -3,8 +3,8 @@ package io.millrace.server.adoption;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.millrace.metadata.KafkaRecord;
 import io.millrace.log.record.CorruptRecordException;
+import io.millrace.metadata.KafkaRecord;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.Map;

@@ -2,13 +2,13 @@ package io.millrace.server.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.common.OperationError.Reason;
-import io.millrace.common.Outcome;
 import io.millrace.testkit.FakeCluster;
 import io.millrace.testkit.ManualClock;
 import io.vertx.core.Future;
@@ -40,7 +40,7 @@ class BrokerLifecycleTest {
         members.leave(2);
         members.leave(3);
 
-        new BrokerLifecycle(SELF).leave(metadata, majority);
+        new BrokerLifecycle(SELF).controlledShutdown(metadata, majority);
 
         assertThat(metadata.commands).hasValue(1);
     }
@@ -53,7 +53,7 @@ class BrokerLifecycleTest {
             members.leave(3);
         };
 
-        new BrokerLifecycle(SELF).leave(metadata, majority);
+        new BrokerLifecycle(SELF).controlledShutdown(metadata, majority);
 
         assertThat(majority.get()).isPresent();
     }
@@ -63,7 +63,7 @@ class BrokerLifecycleTest {
         registerAndJoin(1, 2, 3);
         metadata.meanwhile = () -> answer.complete(true);
 
-        new BrokerLifecycle(SELF).leave(metadata, majority);
+        new BrokerLifecycle(SELF).controlledShutdown(metadata, majority);
 
         assertThat(majority.get()).isEmpty();
     }
@@ -81,7 +81,7 @@ class BrokerLifecycleTest {
             }
         };
 
-        lifecycle.enter(vertx, metadata);
+        lifecycle.awaitActive(vertx, metadata);
         vertx.close().await();
 
         assertThat(metadata.commands).hasValue(3);

@@ -49,14 +49,14 @@ class MetadataStallWatchdogTest implements ClusterView {
     void leavesOnceWhenItDoesNotGetThroughAChange() {
         commit();
 
-        hangsFor(3 * MetadataStallWatchdog.PATIENCE_MS);
+        hangsFor(3 * MetadataStallWatchdog.STALL_TIMEOUT_MS);
 
         assertThat(reasons).singleElement().asString().contains("log.dirs");
     }
 
     @Test
     void staysAsLongAsThereIsNothingToActOn() {
-        hangsFor(3 * MetadataStallWatchdog.PATIENCE_MS);
+        hangsFor(3 * MetadataStallWatchdog.STALL_TIMEOUT_MS);
 
         assertThat(reasons).isEmpty();
     }
@@ -66,7 +66,7 @@ class MetadataStallWatchdogTest implements ClusterView {
         for (int change = 0; change < 5; change++) {
             acted = committed.image();
             commit();
-            hangsFor(MetadataStallWatchdog.PATIENCE_MS / 2);
+            hangsFor(MetadataStallWatchdog.STALL_TIMEOUT_MS / 2);
         }
 
         assertThat(reasons).isEmpty();
@@ -77,10 +77,10 @@ class MetadataStallWatchdogTest implements ClusterView {
         commit();
         members.leave(3);
 
-        hangsFor(3 * MetadataStallWatchdog.PATIENCE_MS);
+        hangsFor(3 * MetadataStallWatchdog.STALL_TIMEOUT_MS);
         List<String> meanwhile = List.copyOf(reasons);
         members.join(3, new UUID(3, 3));
-        watch.diskHangs();
+        watch.onDiskStall();
 
         assertThat(meanwhile).isEmpty();
         assertThat(reasons).hasSize(1);
@@ -92,7 +92,7 @@ class MetadataStallWatchdogTest implements ClusterView {
 
     private void hangsFor(long timeMs) {
         for (long passedMs = 0; passedMs < timeMs; passedMs += 500) {
-            watch.diskHangs();
+            watch.onDiskStall();
             clock.advanceMs(500);
         }
     }

@@ -13,21 +13,21 @@ class ProcessPauseDetectorTest {
     void aPauseThatOthersSitOutIsNone() {
         clock.advanceMs(3_000);
 
-        assertThat(processPauseDetector.isRecent()).isFalse();
-        processPauseDetector.beat();
-        assertThat(processPauseDetector.isRecent()).isFalse();
+        assertThat(processPauseDetector.wasRecentlyPaused()).isFalse();
+        processPauseDetector.tick();
+        assertThat(processPauseDetector.wasRecentlyPaused()).isFalse();
     }
 
     @Test
     void aLongOneIsKnownAtOnceAndForAsLongAsTheMembershipMayBeOutOfDate() {
         clock.advanceMs(12_000);
 
-        assertThat(processPauseDetector.isRecent()).isTrue();
-        processPauseDetector.beat();
+        assertThat(processPauseDetector.wasRecentlyPaused()).isTrue();
+        processPauseDetector.tick();
         clock.advanceMs(4_000);
-        processPauseDetector.beat();
-        assertThat(processPauseDetector.isRecent()).isTrue();
+        processPauseDetector.tick();
+        assertThat(processPauseDetector.wasRecentlyPaused()).isTrue();
         clock.advanceMs(1_000);
-        assertThat(processPauseDetector.isRecent()).isFalse();
+        assertThat(processPauseDetector.wasRecentlyPaused()).isFalse();
     }
 }

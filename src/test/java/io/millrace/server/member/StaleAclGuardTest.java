@@ -2,12 +2,12 @@ package io.millrace.server.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.common.OperationError;
-import io.millrace.common.Outcome;
 import io.millrace.testkit.FakeCluster;
 import io.millrace.testkit.ManualClock;
 import io.vertx.core.Future;
@@ -48,16 +48,16 @@ class StaleAclGuardTest {
         members.leave(2);
         members.leave(3);
         assertThat(rights.get()).as("before the first look").isPresent();
-        rights.look().await();
+        rights.check().await();
         assertThat(rights.get()).as("cut off").isPresent();
 
         commits = false;
         members.join(2, new UUID(2, 2));
-        rights.look().await();
+        rights.check().await();
         assertThat(rights.get()).as("a member again").isPresent();
 
         commits = true;
-        rights.look().await();
+        rights.check().await();
         assertThat(rights.get()).isEmpty();
     }
 
@@ -67,7 +67,7 @@ class StaleAclGuardTest {
         members.leave(2);
         members.stop(3);
 
-        rights.look().await();
+        rights.check().await();
 
         assertThat(rights.get()).isEmpty();
     }
@@ -77,7 +77,7 @@ class StaleAclGuardTest {
         StaleAclGuard rights = among(2, true);
         members.leave(2);
 
-        rights.look().await();
+        rights.check().await();
 
         assertThat(rights.get()).isEmpty();
     }
@@ -87,13 +87,13 @@ class StaleAclGuardTest {
         StaleAclGuard rights = among(3, true);
         members.leave(2);
         members.leave(3);
-        rights.look().await();
-        clock.advanceMs(StaleAclGuard.FORGIVEN_MS + 1);
-        rights.look().await();
+        rights.check().await();
+        clock.advanceMs(StaleAclGuard.GRACE_PERIOD_MS + 1);
+        rights.check().await();
 
         members.stop(2);
         members.stop(3);
-        rights.look().await();
+        rights.check().await();
 
         assertThat(rights.get()).isPresent();
     }
@@ -104,13 +104,13 @@ class StaleAclGuardTest {
         members.leave(2);
         members.leave(3);
         for (int look = 0; look < 20; look++) {
-            rights.look().await();
+            rights.check().await();
             clock.advanceMs(100);
         }
 
         members.stop(2);
         members.stop(3);
-        rights.look().await();
+        rights.check().await();
 
         assertThat(rights.get()).isEmpty();
     }
@@ -120,16 +120,16 @@ class StaleAclGuardTest {
         StaleAclGuard rights = among(3, true);
         clock.advanceMs(12_000);
         assertThat(rights.get()).isPresent();
-        rights.look().await();
+        rights.check().await();
 
         for (int second = 0; second < 7; second++) {
-            processPauseDetector.beat();
+            processPauseDetector.tick();
             clock.advanceMs(1_000);
         }
         assertThat(majority.get()).isEmpty();
         assertThat(rights.get()).isPresent();
 
-        rights.look().await();
+        rights.check().await();
         assertThat(rights.get()).isEmpty();
     }
 
@@ -139,7 +139,7 @@ class StaleAclGuardTest {
         members.leave(2);
         members.leave(3);
 
-        rights.look().await();
+        rights.check().await();
 
         assertThat(rights.get()).isEmpty();
     }

@@ -98,7 +98,7 @@ class HeapPressureTest {
         gauge.liveBytes = 85 * MB;
 
         run(1, 0);
-        report.noteRejections();
+        report.recordRejections();
 
         assertThat(before).isEmpty();
         assertThat(report.checks())

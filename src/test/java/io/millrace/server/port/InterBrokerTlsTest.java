@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.SystemClock;
 import io.millrace.common.config.BrokerConfig;
-import io.millrace.server.address.ClusterAddress;
 import io.millrace.security.keys.ClusterCaFile;
+import io.millrace.server.address.ClusterAddress;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,16 +25,16 @@ class InterBrokerTlsTest {
                         ClusterAddress.of(InetAddress.getLoopbackAddress(), 0),
                         SystemClock.INSTANCE)
                 .orElseThrow();
-        SSLContext first = cluster.members().contexts().get();
+        SSLContext first = cluster.memberTls().contexts().get();
 
-        assertThat(cluster.look()).isFalse();
-        Files.writeString(file, authorities.next(Instant.now()).file().secretPem());
-        assertThat(cluster.look()).isTrue();
-        SSLContext second = cluster.members().contexts().get();
+        assertThat(cluster.reloadIfChanged()).isFalse();
+        Files.writeString(file, authorities.rotate(Instant.now()).file().secretPem());
+        assertThat(cluster.reloadIfChanged()).isTrue();
+        SSLContext second = cluster.memberTls().contexts().get();
         Files.writeString(file, "no keys");
-        assertThat(cluster.look()).isTrue();
+        assertThat(cluster.reloadIfChanged()).isTrue();
 
         assertThat(second).isNotSameAs(first);
-        assertThat(cluster.members().contexts().get()).isSameAs(second);
+        assertThat(cluster.memberTls().contexts().get()).isSameAs(second);
     }
 }

@@ -54,10 +54,10 @@ class SecureListenerSetupTest {
     void keepsTheLoginAndFollowsTheAddress() throws Exception {
         SecureListenerSetup.of("127.0.0.1:9092").prepare(config(), clock);
         GeneratedSecrets secrets = new GeneratedSecrets(data.resolve("secrets"));
-        String login = Files.readString(secrets.login());
+        String login = Files.readString(secrets.clientConfigFile());
         String authority = Files.readString(data.resolve("secrets/authority.pem"));
-        assertThat(secrets.newPassword()).isPresent();
-        secrets.forgetNewPassword();
+        assertThat(secrets.pendingPassword()).isPresent();
+        secrets.discardPendingPassword();
 
         Map<String, String> settings = SecureListenerSetup.of("127.0.0.1:9093").prepare(config(), clock);
 
@@ -65,9 +65,9 @@ class SecureListenerSetupTest {
                 .containsEntry("listeners", "SASL_SSL://127.0.0.1:9093")
                 .containsEntry("http.login", "true")
                 .containsEntry("super.users", "User:admin");
-        assertThat(Files.readString(secrets.login())).isEqualTo(login.replace(":9092", ":9093"));
+        assertThat(Files.readString(secrets.clientConfigFile())).isEqualTo(login.replace(":9092", ":9093"));
         assertThat(Files.readString(data.resolve("secrets/authority.pem"))).isEqualTo(authority);
-        assertThat(secrets.newPassword()).isEmpty();
+        assertThat(secrets.pendingPassword()).isEmpty();
     }
 
     @Test
@@ -77,7 +77,8 @@ class SecureListenerSetupTest {
 
         SecureListenerSetup.of("127.0.0.1").prepare(config(), clock);
 
-        assertThat(new GeneratedSecrets(data.resolve("secrets")).newPassword()).isPresent();
+        assertThat(new GeneratedSecrets(data.resolve("secrets")).pendingPassword())
+                .isPresent();
         assertThat(data.resolve("secrets.new")).doesNotExist();
     }
 

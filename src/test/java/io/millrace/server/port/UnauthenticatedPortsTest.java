@@ -23,10 +23,10 @@ class UnauthenticatedPortsTest {
         config = cluster == null ? config : config.with("cluster", cluster);
         config = key == null ? config : config.with(key, value);
 
-        assertThat(UnauthenticatedPorts.checks(config))
+        assertThat(UnauthenticatedPorts.healthChecks(config))
                 .extracting(HealthCheck::name)
                 .hasSize(open ? 1 : 0);
-        assertThat(UnauthenticatedPorts.checks(config)).allMatch(HealthCheck::good);
+        assertThat(UnauthenticatedPorts.healthChecks(config)).allMatch(HealthCheck::healthy);
     }
 
     @ParameterizedTest
@@ -42,6 +42,7 @@ class UnauthenticatedPortsTest {
                 .with("http.login", httpLogin)
                 .with("ssl.client.auth", "required");
 
-        assertThat(String.join(", ", UnauthenticatedPorts.withoutLogin(config))).isEqualTo(open);
+        assertThat(String.join(", ", UnauthenticatedPorts.unauthenticated(config)))
+                .isEqualTo(open);
     }
 }

@@ -12,7 +12,7 @@ import java.util.Set;
 /** Defines the access control configs, with Kafka's names and semantics. */
 public final class AccessKeys {
     /** The class names of Kafka's built-in authorizers, current and former. */
-    private static final Set<String> KAFKAS = Set.of(
+    private static final Set<String> KAFKA_AUTHORIZERS = Set.of(
             "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
             "kafka.security.authorizer.AclAuthorizer",
             "kafka.security.auth.SimpleAclAuthorizer");
@@ -32,7 +32,8 @@ public final class AccessKeys {
                         new ValueRule(
                                 "org.apache.kafka.metadata.authorizer.StandardAuthorizer or empty (custom authorizers are not"
                                         + " supported)",
-                                value -> ((String) value).isBlank() || KAFKAS.contains(((String) value).trim())),
+                                value -> ((String) value).isBlank()
+                                        || KAFKA_AUTHORIZERS.contains(((String) value).trim())),
                         "The authorizer. Set it to org.apache.kafka.metadata.authorizer.StandardAuthorizer to enforce"
                                 + " ACLs, which you manage with kafka-acls.sh or 'millrace acl'. If empty, all operations are"
                                 + " allowed."),

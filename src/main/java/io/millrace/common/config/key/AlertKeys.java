@@ -39,7 +39,7 @@ final class AlertKeys {
                                 "The URL to which alerts are posted as JSON when they are raised or resolved. It can be the"
                                         + " incoming webhook of a chat service, or any receiver of Prometheus Alertmanager webhooks.")
                         .dynamic()
-                        .confidential(),
+                        .asSensitive(),
                 broker(
                                 "alert.mail.server",
                                 PASSWORD,
@@ -48,7 +48,7 @@ final class AlertKeys {
                                 "The SMTP server for alert emails, for example smtp://user:password@mail.example.org:587. Use"
                                         + " smtps:// for implicit TLS.")
                         .dynamic()
-                        .confidential(),
+                        .asSensitive(),
                 broker(
                                 "alert.mail.from",
                                 STRING,

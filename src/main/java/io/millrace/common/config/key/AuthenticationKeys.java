@@ -27,7 +27,7 @@ final class AuthenticationKeys {
                                 "The SASL mechanisms enabled on SASL_SSL and SASL_PLAINTEXT listeners: SCRAM-SHA-512,"
                                         + " SCRAM-SHA-256, PLAIN, and OAUTHBEARER if sasl.oauthbearer.jwks.endpoint.url is set. If not"
                                         + " set, all of them are enabled, but PLAIN and OAUTHBEARER only over TLS or from localhost.")
-                        .unset(),
+                        .withoutDefault(),
                 broker(
                                 "sasl.jaas.config",
                                 PASSWORD,
@@ -37,8 +37,8 @@ final class AuthenticationKeys {
                                         + " 'millrace user create'. For example,"
                                         + " org.apache.kafka.common.security.plain.PlainLoginModule required user_ann=\"password\";"
                                         + " defines the user ann.")
-                        .unset()
-                        .confidential(),
+                        .withoutDefault()
+                        .asSensitive(),
                 broker(
                         "connections.max.reauth.ms",
                         LONG,
@@ -73,7 +73,7 @@ final class AuthenticationKeys {
                                 any(),
                                 "The directory that holds the broker's generated TLS keys and initial credentials. It is set"
                                         + " by 'millrace start --listen'.")
-                        .unset(),
+                        .withoutDefault(),
                 broker(
                         "login.timeout.ms",
                         INT,

@@ -26,7 +26,7 @@ final class ClusterKeys {
                                 any(),
                                 "The cluster addresses of the brokers, as a comma-separated list of host:port pairs. Use the"
                                         + " same list on every broker. If not set, the broker runs standalone.")
-                        .unset(),
+                        .withoutDefault(),
                 broker(
                         "cluster.name",
                         STRING,
@@ -40,7 +40,7 @@ final class ClusterKeys {
                                 any(),
                                 "The host:port that this broker binds to for cluster membership traffic. If not set, the"
                                         + " broker uses the first address in the cluster config that is local and not in use.")
-                        .unset(),
+                        .withoutDefault(),
                 broker(
                         "replication.port",
                         INT,
@@ -62,7 +62,7 @@ final class ClusterKeys {
                                 any(),
                                 "The path of a Hazelcast configuration file (XML or YAML), for discovery mechanisms other"
                                         + " than a static address list.")
-                        .unset(),
+                        .withoutDefault(),
                 broker(
                                 "cluster.ca",
                                 STRING,
@@ -71,7 +71,7 @@ final class ClusterKeys {
                                 "The PEM file created by 'millrace cluster ca', which must be the same on every broker. It"
                                         + " enables mutual TLS between brokers, so only brokers that have the file can join. If not"
                                         + " set, the inter-broker ports are unauthenticated.")
-                        .unset(),
+                        .withoutDefault(),
                 broker(
                         "cluster.ca.mode",
                         STRING,

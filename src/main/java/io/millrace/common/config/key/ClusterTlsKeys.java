@@ -43,10 +43,10 @@ final class ClusterTlsKeys {
     }
 
     private static ConfigKey text(String name, String documentation) {
-        return broker(name, STRING, "", any(), documentation).unset();
+        return broker(name, STRING, "", any(), documentation).withoutDefault();
     }
 
     private static ConfigKey secret(String name, String documentation) {
-        return broker(name, PASSWORD, "", any(), documentation).unset().confidential();
+        return broker(name, PASSWORD, "", any(), documentation).withoutDefault().asSensitive();
     }
 }

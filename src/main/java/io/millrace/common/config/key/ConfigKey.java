@@ -69,7 +69,7 @@ public record ConfigKey(
                 name, type, Optional.of(defaultValue), rule, Scope.GROUP, false, false, List.of(), documentation);
     }
 
-    public ConfigKey unset() {
+    public ConfigKey withoutDefault() {
         return new ConfigKey(name, type, Optional.empty(), rule, scope, sensitive, hidden, synonyms, documentation);
     }
 
@@ -79,18 +79,18 @@ public record ConfigKey(
     }
 
     /** Marks the key as sensitive, so that its value is never shown. */
-    ConfigKey confidential() {
+    ConfigKey asSensitive() {
         return new ConfigKey(name, type, defaultValue, rule, scope, true, hidden, synonyms, documentation);
     }
 
     /** Returns this key under a port-specific name, with the given fallbacks. */
-    ConfigKey named(String other, List<String> fallbacks) {
+    ConfigKey withName(String other, List<String> fallbacks) {
         List<Synonym> names = new ArrayList<>(List.of(new Synonym(other, 1)));
         fallbacks.forEach(fallback -> names.add(new Synonym(fallback, 1)));
         return new ConfigKey(other, type, defaultValue, rule, scope, sensitive, hidden, names, documentation);
     }
 
-    ConfigKey concealed() {
+    ConfigKey asHidden() {
         return new ConfigKey(name, type, defaultValue, rule, scope, sensitive, true, synonyms, documentation);
     }
 
@@ -105,8 +105,8 @@ public record ConfigKey(
     }
 
     /** Describes the valid values as a phrase that follows "must be"; empty if any value of the type is valid. */
-    public String allowed() {
-        return rule.allowed();
+    public String validValues() {
+        return rule.validValues();
     }
 
     /** Whether the key can be updated without a restart. */
@@ -115,14 +115,14 @@ public record ConfigKey(
     }
 
     /** Validates {@code text} as a value of this key and returns an error message, or empty if it is valid. */
-    public Optional<String> complaint(String text) {
+    public Optional<String> validationError(String text) {
         Optional<Object> value = type.parse(text);
         if (value.isEmpty()) {
-            return Optional.of(
-                    "Invalid value '%s' for %s: it must be %s.".formatted(text, name, type.expected(rule.allowed())));
+            return Optional.of("Invalid value '%s' for %s: it must be %s."
+                    .formatted(text, name, type.expected(rule.validValues())));
         }
-        if (!rule.holds().test(value.get())) {
-            return Optional.of("Invalid value '%s' for %s: it must be %s.".formatted(text, name, rule.allowed()));
+        if (!rule.predicate().test(value.get())) {
+            return Optional.of("Invalid value '%s' for %s: it must be %s.".formatted(text, name, rule.validValues()));
         }
         return Optional.empty();
     }

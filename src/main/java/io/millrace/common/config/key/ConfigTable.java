@@ -30,7 +30,7 @@ public final class ConfigTable {
             TlsKeys.all(),
             AuthenticationKeys.all(),
             OAuthKeys.all(),
-            OAuthKeys.ofConsole(),
+            OAuthKeys.consoleKeys(),
             DelegationKeys.all(),
             AccessKeys.all(),
             AuditKeys.all(),
@@ -64,7 +64,7 @@ public final class ConfigTable {
     /**
      * Finds a key that admin clients may use for a broker: a Millrace key, or an ignored key that is dynamic in Kafka.
      */
-    public static Optional<ConfigKey> ofNode(String name) {
+    public static Optional<ConfigKey> findBrokerKey(String name) {
         return BROKER.find(name).or(() -> KAFKA.find(name).filter(ConfigKey::isDynamic));
     }
 
@@ -75,7 +75,7 @@ public final class ConfigTable {
     }
 
     /** Returns the per-listener keys that environment variables refer to, by variable name. */
-    public Map<String, String> ofListeners(Map<String, String> variables) {
+    public Map<String, String> listenerKeysIn(Map<String, String> variables) {
         return PortKeys.inEnvironment(variables, keys);
     }
 
@@ -84,12 +84,12 @@ public final class ConfigTable {
     }
 
     /** Validates a key and value and returns an error message, or empty if they are valid. */
-    public Optional<String> complaint(String name, String value) {
-        return find(name).map(key -> key.complaint(value)).orElseGet(() -> Optional.of(unknown(name)));
+    public Optional<String> validationError(String name, String value) {
+        return find(name).map(key -> key.validationError(value)).orElseGet(() -> Optional.of(unknownKeyMessage(name)));
     }
 
     /** Returns the error message for an unknown key, suggesting the nearest known one. */
-    public String unknown(String name) {
+    public String unknownKeyMessage(String name) {
         Optional<String> reason = this == BROKER ? KafkaKeys.reason(name) : Optional.empty();
         if (reason.isPresent()) {
             return name + " is a Kafka config that has no effect in Millrace: " + reason.get() + "."

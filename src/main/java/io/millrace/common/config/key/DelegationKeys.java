@@ -21,8 +21,8 @@ final class DelegationKeys {
                                 any(),
                                 "The secret key from which the HMACs of delegation tokens are derived. It must be the same on"
                                         + " all brokers. If not set, delegation tokens are disabled.")
-                        .unset()
-                        .confidential(),
+                        .withoutDefault()
+                        .asSensitive(),
                 broker(
                         "delegation.token.max.lifetime.ms",
                         LONG,

@@ -27,18 +27,18 @@ final class GroupOverrideKeys {
 
     private static List<ConfigKey> consumer() {
         return List.of(
-                ofNode(
+                withBrokerDefault(
                         "consumer.session.timeout.ms",
                         "45000",
                         1,
                         "The time without a heartbeat after which a member is removed from the group, with the"
                                 + " consumer protocol."),
-                ofNode(
+                withBrokerDefault(
                         "consumer.heartbeat.interval.ms",
                         "5000",
                         1,
                         "The heartbeat interval for members of the group, with the consumer protocol."),
-                ofNode(
+                withBrokerDefault(
                         "consumer.assignment.interval.ms",
                         "0",
                         0,
@@ -47,32 +47,32 @@ final class GroupOverrideKeys {
 
     private static List<ConfigKey> share() {
         return List.of(
-                ofNode(
+                withBrokerDefault(
                         "share.session.timeout.ms",
                         "45000",
                         1,
                         "The time without a heartbeat after which a member is removed from the share group."),
-                ofNode(
+                withBrokerDefault(
                         "share.heartbeat.interval.ms",
                         "5000",
                         1,
                         "The heartbeat interval for members of the share group."),
-                ofNode(
+                withBrokerDefault(
                         "share.assignment.interval.ms",
                         "1000",
                         0,
                         "The minimum time between assignment updates for the share group."),
-                ofNode(
+                withBrokerDefault(
                         "share.record.lock.duration.ms",
                         "30000",
                         1000,
                         "The time for which a delivered record is locked to the consumer that acquired it."),
-                ofNode(
+                withBrokerDefault(
                         "share.delivery.count.limit",
                         "5",
                         2,
                         "The maximum number of times that a record is delivered before it is treated as rejected."),
-                ofNode(
+                withBrokerDefault(
                         "share.partition.max.record.locks",
                         "2000",
                         100,
@@ -146,32 +146,32 @@ final class GroupOverrideKeys {
 
     private static List<ConfigKey> streams() {
         return List.of(
-                ofNode(
+                withBrokerDefault(
                         "streams.session.timeout.ms",
                         "45000",
                         1,
                         "The time without a heartbeat after which a member is removed from the streams group."),
-                ofNode(
+                withBrokerDefault(
                         "streams.heartbeat.interval.ms",
                         "5000",
                         1,
                         "The heartbeat interval for members of the streams group."),
-                ofNode(
+                withBrokerDefault(
                         "streams.assignment.interval.ms",
                         "1000",
                         0,
                         "The minimum time between assignment updates for the streams group."),
-                ofNode(
+                withBrokerDefault(
                         "streams.num.standby.replicas",
                         "0",
                         0,
                         "The number of standby replicas of each task's state on other instances of the application."),
-                ofNode(
+                withBrokerDefault(
                         "streams.initial.rebalance.delay.ms",
                         "3000",
                         0,
                         "The maximum time that a new streams group waits for more members before its first assignment."),
-                ofNode(
+                withBrokerDefault(
                         "streams.initial.rebalance.quiet.ms",
                         "300",
                         0,
@@ -196,31 +196,31 @@ final class GroupOverrideKeys {
     private static List<ConfigKey> internal() {
         return List.of(
                 group("consumer.assignor.offload.enable", BOOLEAN, "true", any(), INTERNAL)
-                        .concealed(),
+                        .asHidden(),
                 group("share.assignor.offload.enable", BOOLEAN, "true", any(), INTERNAL)
-                        .concealed(),
+                        .asHidden(),
                 group("streams.assignor.offload.enable", BOOLEAN, "true", any(), INTERNAL)
-                        .concealed(),
+                        .asHidden(),
                 group("streams.num.warmup.replicas", INT, "2", atLeast(0), INTERNAL)
-                        .concealed(),
+                        .asHidden(),
                 group(
                                 "streams.acceptable.recovery.lag",
                                 LONG,
                                 "10000",
                                 atLeast(0),
                                 "The acceptable recovery lag that is sent to the group's members, as in Kafka.")
-                        .concealed(),
+                        .asHidden(),
                 group(
                                 "streams.task.offset.interval.ms",
                                 INT,
                                 "60000",
                                 atLeast(15_000),
                                 "The interval at which members report the offsets of their tasks' state stores.")
-                        .concealed());
+                        .asHidden());
     }
 
     /** Defines a numeric config whose broker-wide default has the same name with the prefix {@code group.}. */
-    private static ConfigKey ofNode(String name, String defaultValue, long least, String documentation) {
+    private static ConfigKey withBrokerDefault(String name, String defaultValue, long least, String documentation) {
         return group(name, INT, defaultValue, atLeast(least), documentation).fallsBackTo("group." + name);
     }
 }

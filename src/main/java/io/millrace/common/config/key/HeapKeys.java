@@ -15,7 +15,7 @@ final class HeapKeys {
     static List<ConfigKey> all() {
         return Arrays.stream(HeapUse.values())
                 .map(use -> broker(
-                        use.setting(),
+                        use.configKey(),
                         LONG,
                         "-1",
                         atLeast(-1),

@@ -54,7 +54,7 @@ final class HttpKeys {
                                 "Whether the HTTP server uses TLS. It uses the ssl.* configs, which you can override with the"
                                         + " http. prefix, as in http.ssl.keystore.location. If not set, TLS is enabled when HTTP has"
                                         + " its own keystore.")
-                        .unset(),
+                        .withoutDefault(),
                 broker(
                         "http.login",
                         BOOLEAN,

@@ -16,15 +16,15 @@ public final class KafkaKeys {
     private static final String QUORUM =
             "brokers discover each other through the cluster config and form the metadata quorum without"
                     + " separate controllers";
-    private static final String COPYING = "followers replicate at their own rate, in fixed-size chunks";
+    private static final String REPLICATION = "followers replicate at their own rate, in fixed-size chunks";
     private static final String UNHURRIED = "this work runs on demand, not at a configured interval";
     private static final String METRICS =
             "metrics are exported at /metrics, and Kafka metrics reporters are not supported";
     private static final String LIMITS = "this limit is not supported";
     private static final String ONE_ASSIGNOR = "streams groups have a single assignor";
 
-    private static final List<Machinery> ALL = List.of(
-            new Machinery(THREADS, """
+    private static final List<Subsystem> ALL = List.of(
+            new Subsystem(THREADS, """
                 background.threads INT 10
                 group.coordinator.append.linger.ms INT -1
                 group.coordinator.background.threads INT 2
@@ -34,7 +34,7 @@ public final class KafkaKeys {
                 num.replica.fetchers INT 1
                 queued.max.requests INT 500
                 """),
-            new Machinery(QUORUM, """
+            new Subsystem(QUORUM, """
                 broker.heartbeat.interval.ms INT 2000
                 broker.session.timeout.ms INT 9000
                 controlled.shutdown.enable BOOLEAN true
@@ -68,7 +68,7 @@ public final class KafkaKeys {
                 socket.connection.setup.timeout.max.ms LONG 30000
                 socket.connection.setup.timeout.ms LONG 10000
                 """),
-            new Machinery(COPYING, """
+            new Subsystem(REPLICATION, """
                 alter.log.dirs.replication.quota.window.num INT 11
                 alter.log.dirs.replication.quota.window.size.seconds INT 1
                 quota.window.num INT 11
@@ -83,7 +83,7 @@ public final class KafkaKeys {
                 replication.quota.window.num INT 11
                 replication.quota.window.size.seconds INT 1
                 """),
-            new Machinery(UNHURRIED, """
+            new Subsystem(UNHURRIED, """
                 add.partitions.to.txn.retry.backoff.max.ms INT 100
                 add.partitions.to.txn.retry.backoff.ms INT 20
                 delete.records.purgatory.purge.interval.requests INT 1
@@ -99,7 +99,7 @@ public final class KafkaKeys {
                 transaction.abort.timed.out.transaction.cleanup.interval.ms INT 10000
                 transaction.partition.verification.enable BOOLEAN true
                 """),
-            new Machinery(METRICS, """
+            new Subsystem(METRICS, """
                 kafka.metrics.polling.interval.secs INT 10
                 kafka.metrics.reporters LIST
                 metric.reporters LIST
@@ -108,16 +108,16 @@ public final class KafkaKeys {
                 metrics.sample.window.ms LONG 30000
                 telemetry.max.bytes INT 1048576
                 """),
-            new Machinery(LIMITS, """
+            new Subsystem(LIMITS, """
                 log.cleaner.io.max.bytes.per.second DOUBLE 1.7976931348623157E308
                 max.connection.creation.rate INT 2147483647
                 max.connections.per.ip.overrides STRING
                 offsets.topic.compression.codec INT 0
                 """),
-            new Machinery(ONE_ASSIGNOR, """
+            new Subsystem(ONE_ASSIGNOR, """
                 group.streams.assignors LIST sticky
                 """),
-            new Machinery("Kerberos is not supported", """
+            new Subsystem("Kerberos is not supported", """
                 sasl.kerberos.kinit.cmd STRING /usr/bin/kinit
                 sasl.kerberos.min.time.before.relogin LONG 60000
                 sasl.kerberos.ticket.renew.jitter DOUBLE 0.05
@@ -145,7 +145,7 @@ public final class KafkaKeys {
      * @param reason a clause that explains why they are ignored
      * @param lines one key per line: name, type, and the default if there is one
      */
-    private record Machinery(String reason, String lines) {
+    private record Subsystem(String reason, String lines) {
         private Stream<String[]> rows() {
             return lines.lines().map(line -> line.split(" ", -1));
         }
@@ -154,7 +154,7 @@ public final class KafkaKeys {
             String defaultValue = row.length == 3 ? row[2] : "";
             ConfigKey key = ConfigKey.broker(
                     row[0], ConfigType.valueOf(row[1]), defaultValue, ValueRule.any(), NO_EFFECT + reason + ".");
-            ConfigKey listed = row.length == 3 ? key : key.unset();
+            ConfigKey listed = row.length == 3 ? key : key.withoutDefault();
             return DYNAMIC.contains(row[0]) ? listed.dynamic() : listed;
         }
 
@@ -177,7 +177,7 @@ public final class KafkaKeys {
     public static Optional<String> reason(String name) {
         return ALL.stream()
                 .filter(machinery -> machinery.has(name))
-                .map(Machinery::reason)
+                .map(Subsystem::reason)
                 .findFirst()
                 .or(() -> UnsupportedKafkaKeys.reason(name));
     }

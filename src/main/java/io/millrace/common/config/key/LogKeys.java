@@ -18,7 +18,7 @@ final class LogKeys {
                         TopicKeys.all().stream()
                                 .filter(topicKey -> !topicKey.synonyms().isEmpty())
                                 .map(LogKeys::defaultOf),
-                        own().stream())
+                        managementKeys().stream())
                 .toList();
     }
 
@@ -37,14 +37,14 @@ final class LogKeys {
         if (coarser.isEmpty()) {
             return key;
         }
-        ConfigKey unset = key.unset();
+        ConfigKey unset = key.withoutDefault();
         for (ConfigKey.Synonym synonym : coarser) {
             unset = unset.fallsBackTo(synonym.name(), synonym.factor());
         }
         return unset;
     }
 
-    private static List<ConfigKey> own() {
+    private static List<ConfigKey> managementKeys() {
         return List.of(
                 broker(
                         "log.roll.hours",
@@ -64,7 +64,7 @@ final class LogKeys {
                                 "0",
                                 any(),
                                 "The retention time in minutes. It is used only if log.retention.ms is not set.")
-                        .unset()
+                        .withoutDefault()
                         .fallsBackTo("log.retention.hours", 60),
                 broker(
                         "log.retention.hours",
@@ -119,7 +119,7 @@ final class LogKeys {
                                 "600000",
                                 atLeast(1),
                                 "The interval at which the broker checks for expired producer IDs.")
-                        .concealed(),
+                        .asHidden(),
                 broker(
                         "transactional.id.expiration.ms",
                         INT,

@@ -43,7 +43,7 @@ public final class NodeKeys {
                                 "The addresses that are advertised to clients, one per listener name. If not set, the"
                                         + " listener's host is advertised. A listener that binds to all interfaces advertises the"
                                         + " address that the client connected to.")
-                        .unset(),
+                        .withoutDefault(),
                 broker(
                         "log.dirs",
                         LIST,
@@ -58,14 +58,14 @@ public final class NodeKeys {
                                 "The directory of Kafka's metadata log, when the broker starts on Kafka's data directories"
                                         + " and that log is not in log.dirs. The broker records new leader epochs there so that you can"
                                         + " roll back to Kafka.")
-                        .unset(),
+                        .withoutDefault(),
                 broker(
                                 "broker.rack",
                                 STRING,
                                 "",
                                 any(),
                                 "The rack or availability zone of this broker. It is reported to clients.")
-                        .unset(),
+                        .withoutDefault(),
                 broker(
                                 "replica.selector.class",
                                 STRING,
@@ -73,7 +73,7 @@ public final class NodeKeys {
                                 oneOf(LEADER, RACK_AWARE),
                                 "The policy that selects the replica from which consumers with client.rack fetch: the leader,"
                                         + " or an in-sync replica in the consumer's rack if there is one.")
-                        .unset(),
+                        .withoutDefault(),
                 broker(
                         "auto.create.topics.enable",
                         BOOLEAN,

@@ -21,7 +21,7 @@ final class OAuthKeys {
     private OAuthKeys() {}
 
     /** Returns the configs for console login through the identity provider. */
-    static List<ConfigKey> ofConsole() {
+    static List<ConfigKey> consoleKeys() {
         return List.of(
                 text(
                         "oauth.console.client.id",
@@ -34,8 +34,8 @@ final class OAuthKeys {
                                 "",
                                 any(),
                                 "The client secret for oauth.console.client.id. Leave it unset for a public client.")
-                        .unset()
-                        .confidential(),
+                        .withoutDefault()
+                        .asSensitive(),
                 broker(
                         "oauth.console.scope",
                         STRING,
@@ -65,7 +65,7 @@ final class OAuthKeys {
     }
 
     private static ConfigKey text(String name, String documentation) {
-        return broker(name, STRING, "", any(), documentation).unset();
+        return broker(name, STRING, "", any(), documentation).withoutDefault();
     }
 
     static List<ConfigKey> all() {
@@ -78,14 +78,14 @@ final class OAuthKeys {
                                 "The location of the identity provider's JSON Web Key Set (JWKS): an HTTPS URL, an HTTP URL"
                                         + " on localhost, or a file. Setting it enables SASL/OAUTHBEARER, and bearer tokens over HTTP"
                                         + " if http.login is enabled.")
-                        .unset(),
+                        .withoutDefault(),
                 broker(
                                 "sasl.oauthbearer.expected.issuer",
                                 STRING,
                                 "",
                                 any(),
                                 "The required issuer of a token. It must match the iss claim exactly.")
-                        .unset(),
+                        .withoutDefault(),
                 broker(
                         "sasl.oauthbearer.expected.audience",
                         LIST,
@@ -139,15 +139,15 @@ final class OAuthKeys {
                                 any(),
                                 "The truststore (JKS, PKCS12 or PEM) with the CA certificates used to verify the identity"
                                         + " provider. If not set, the JDK's default truststore is used.")
-                        .unset(),
+                        .withoutDefault(),
                 broker(
                                 "oauth.truststore.password",
                                 PASSWORD,
                                 "",
                                 any(),
                                 "The password for oauth.truststore.location. It is not used for PEM files.")
-                        .unset()
-                        .confidential(),
+                        .withoutDefault()
+                        .asSensitive(),
                 broker(
                         "sasl.oauthbearer.jwks.endpoint.refresh.ms",
                         LONG,

@@ -17,9 +17,9 @@ import java.util.regex.Pattern;
 public final class PortKeys {
     public static final String HTTP = "http.";
 
-    private static final Pattern OF_LISTENER = Pattern.compile(
+    private static final Pattern LISTENER_KEY = Pattern.compile(
             "(listener\\.name\\.[a-z0-9_-]+\\.)((?:plain|scram-sha-256|scram-sha-512|oauthbearer|gssapi)\\.)?(.+)");
-    private static final Pattern MAY_DIFFER = Pattern.compile(
+    private static final Pattern OVERRIDABLE = Pattern.compile(
             "ssl\\..+|sasl\\..+|oauth\\.(?:groups|truststore)\\..+|connections\\.max\\.reauth\\.ms|connection\\.failed\\..+|anonymous\\.principal");
     private static final String VARIABLE = "MILLRACE_LISTENER_NAME_";
 
@@ -38,7 +38,7 @@ public final class PortKeys {
         if (name.startsWith(HTTP + "ssl.")) {
             return derive(name, List.of(name.substring(HTTP.length())), keys);
         }
-        Matcher parts = OF_LISTENER.matcher(name);
+        Matcher parts = LISTENER_KEY.matcher(name);
         if (!parts.matches()) {
             return Optional.empty();
         }
@@ -48,14 +48,14 @@ public final class PortKeys {
 
     private static Optional<ConfigKey> derive(String name, List<String> fallbacks, Map<String, ConfigKey> keys) {
         String plain = fallbacks.get(fallbacks.size() - 1);
-        ConfigKey known = MAY_DIFFER.matcher(plain).matches() ? keys.get(plain) : null;
-        return Optional.ofNullable(known).map(key -> key.named(name, fallbacks));
+        ConfigKey known = OVERRIDABLE.matcher(plain).matches() ? keys.get(plain) : null;
+        return Optional.ofNullable(known).map(key -> key.withName(name, fallbacks));
     }
 
     /** Returns the per-listener keys that environment variables refer to, by variable name. */
     static Map<String, String> inEnvironment(Map<String, String> variables, Map<String, ConfigKey> keys) {
         List<String> longestFirst = new ArrayList<>(keys.keySet());
-        longestFirst.removeIf(key -> !MAY_DIFFER.matcher(key).matches());
+        longestFirst.removeIf(key -> !OVERRIDABLE.matcher(key).matches());
         longestFirst.sort(Comparator.comparing(String::length).reversed());
         Map<String, String> found = new TreeMap<>();
         for (String variable : variables.keySet()) {

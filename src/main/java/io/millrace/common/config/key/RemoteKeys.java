@@ -40,7 +40,7 @@ final class RemoteKeys {
                                 "",
                                 any(),
                                 "The bucket for tiered storage. It must already exist.")
-                        .unset()
+                        .withoutDefault()
                         .fallsBackTo(PLUGIN + "s3.bucket.name"),
                 broker(
                                 "remote.store.endpoint",
@@ -49,10 +49,10 @@ final class RemoteKeys {
                                 any(),
                                 "The endpoint of an S3-compatible object store, for example https://storage.googleapis.com."
                                         + " If not set, AWS S3 in remote.store.region is used.")
-                        .unset()
+                        .withoutDefault()
                         .fallsBackTo(PLUGIN + "s3.endpoint.url"),
                 broker("remote.store.region", STRING, "us-east-1", any(), "The region of the bucket.")
-                        .unset()
+                        .withoutDefault()
                         .fallsBackTo(PLUGIN + "s3.region"),
                 broker(
                                 "remote.store.path.style",
@@ -62,7 +62,7 @@ final class RemoteKeys {
                                 "Whether to use path-style instead of virtual-hosted-style requests. If not set, it is true"
                                         + " when remote.store.endpoint is set. On AWS, it is always true for a bucket name that"
                                         + " contains dots.")
-                        .unset()
+                        .withoutDefault()
                         .fallsBackTo(PLUGIN + "s3.path.style.access.enabled"),
                 broker(
                                 "remote.store.access.key",
@@ -71,7 +71,7 @@ final class RemoteKeys {
                                 any(),
                                 "The access key ID for the object store. If not set, it is read from"
                                         + " remote.store.credentials.file or from the environment variable AWS_ACCESS_KEY_ID.")
-                        .unset()
+                        .withoutDefault()
                         .fallsBackTo(PLUGIN + "aws.access.key.id"),
                 broker(
                                 "remote.store.secret.key",
@@ -79,8 +79,8 @@ final class RemoteKeys {
                                 "",
                                 any(),
                                 "The secret access key for remote.store.access.key.")
-                        .unset()
-                        .confidential()
+                        .withoutDefault()
+                        .asSensitive()
                         .fallsBackTo(PLUGIN + "aws.secret.access.key"),
                 broker(
                                 "remote.store.credentials.file",
@@ -89,7 +89,7 @@ final class RemoteKeys {
                                 any(),
                                 "The path of an AWS credentials file with aws_access_key_id, aws_secret_access_key and, for"
                                         + " temporary credentials, aws_session_token. The file is reloaded when it changes.")
-                        .unset(),
+                        .withoutDefault(),
                 broker(
                                 "remote.store.truststore.location",
                                 STRING,
@@ -97,22 +97,22 @@ final class RemoteKeys {
                                 any(),
                                 "The truststore (JKS, PKCS12 or PEM) with the CA certificates used to verify the object"
                                         + " store. If not set, the JDK's default truststore is used.")
-                        .unset(),
+                        .withoutDefault(),
                 broker(
                                 "remote.store.truststore.password",
                                 PASSWORD,
                                 "",
                                 any(),
                                 "The password for remote.store.truststore.location. It is not used for PEM files.")
-                        .unset()
-                        .confidential(),
+                        .withoutDefault()
+                        .asSensitive(),
                 broker(
                                 "remote.store.prefix",
                                 STRING,
                                 "",
                                 any(),
                                 "The prefix for all object keys, without a leading slash, for example kafka/prod.")
-                        .unset()
+                        .withoutDefault()
                         .fallsBackTo("rsm.config.key.prefix"),
                 broker(
                         "remote.store.checksum",
@@ -125,22 +125,22 @@ final class RemoteKeys {
 
     private static List<ConfigKey> plugin() {
         return List.of(
-                other("s3.bucket.name", STRING, "remote.store.bucket"),
-                other("s3.endpoint.url", STRING, "remote.store.endpoint"),
-                other("s3.region", STRING, "remote.store.region"),
-                other("s3.path.style.access.enabled", BOOLEAN, "remote.store.path.style"),
-                other("aws.access.key.id", STRING, "remote.store.access.key"),
-                other("aws.secret.access.key", PASSWORD, "remote.store.secret.key")
-                        .confidential(),
+                alias("s3.bucket.name", STRING, "remote.store.bucket"),
+                alias("s3.endpoint.url", STRING, "remote.store.endpoint"),
+                alias("s3.region", STRING, "remote.store.region"),
+                alias("s3.path.style.access.enabled", BOOLEAN, "remote.store.path.style"),
+                alias("aws.access.key.id", STRING, "remote.store.access.key"),
+                alias("aws.secret.access.key", PASSWORD, "remote.store.secret.key")
+                        .asSensitive(),
                 broker("rsm.config.key.prefix", STRING, "", any(), "An alias for remote.store.prefix.")
-                        .unset()
-                        .concealed());
+                        .withoutDefault()
+                        .asHidden());
     }
 
-    private static ConfigKey other(String name, ConfigType type, String meant) {
+    private static ConfigKey alias(String name, ConfigType type, String meant) {
         return broker(PLUGIN + name, type, "", any(), "An alias for " + meant + ".")
-                .unset()
-                .concealed();
+                .withoutDefault()
+                .asHidden();
     }
 
     private static List<ConfigKey> work() {

@@ -102,53 +102,53 @@ final class ShareKeys {
                         "45000",
                         atLeast(1),
                         "The time without a heartbeat after which a member is removed from a share group."),
-                lowest("session.timeout.ms", "45000", atLeast(1)),
-                highest("session.timeout.ms", "60000", atLeast(1)),
+                minKey("session.timeout.ms", "45000", atLeast(1)),
+                maxKey("session.timeout.ms", "60000", atLeast(1)),
                 number(
                         "heartbeat.interval.ms",
                         "5000",
                         atLeast(1),
                         "The heartbeat interval for members of share groups."),
-                lowest("heartbeat.interval.ms", "5000", atLeast(1)),
-                highest("heartbeat.interval.ms", "15000", atLeast(1)),
+                minKey("heartbeat.interval.ms", "5000", atLeast(1)),
+                maxKey("heartbeat.interval.ms", "15000", atLeast(1)),
                 number(
                                 "assignment.interval.ms",
                                 "1000",
                                 atLeast(0),
                                 "The minimum time between assignment updates for a share group.")
                         .dynamic(),
-                lowest("assignment.interval.ms", "0", atLeast(0)),
-                highest("assignment.interval.ms", "15000", atLeast(0)),
+                minKey("assignment.interval.ms", "0", atLeast(0)),
+                maxKey("assignment.interval.ms", "15000", atLeast(0)),
                 number(
                         "record.lock.duration.ms",
                         "30000",
                         between(1000, HOUR_MS),
                         "The time for which a delivered record is locked to the share consumer that acquired it."),
-                lowest("record.lock.duration.ms", "15000", between(1000, 30_000)),
-                highest("record.lock.duration.ms", "60000", between(30_000, HOUR_MS)),
+                minKey("record.lock.duration.ms", "15000", between(1000, 30_000)),
+                maxKey("record.lock.duration.ms", "60000", between(30_000, HOUR_MS)),
                 number(
                         "delivery.count.limit",
                         "5",
                         between(2, 10),
                         "The maximum number of times that a record is delivered to a share group before it is treated"
                                 + " as rejected."),
-                lowest("delivery.count.limit", "2", between(2, 5)),
-                highest("delivery.count.limit", "10", between(5, 25)),
+                minKey("delivery.count.limit", "2", between(2, 5)),
+                maxKey("delivery.count.limit", "10", between(5, 25)),
                 number(
                         "partition.max.record.locks",
                         "2000",
                         between(100, 10_000),
                         "The maximum number of records per partition that the consumers of a share group can have"
                                 + " acquired at the same time."),
-                lowest("partition.max.record.locks", "100", between(100, 2000)),
-                highest("partition.max.record.locks", "4000", between(2000, 10_000)));
+                minKey("partition.max.record.locks", "100", between(100, 2000)),
+                maxKey("partition.max.record.locks", "4000", between(2000, 10_000)));
     }
 
-    private static ConfigKey lowest(String rest, String defaultValue, ValueRule rule) {
+    private static ConfigKey minKey(String rest, String defaultValue, ValueRule rule) {
         return number("min." + rest, defaultValue, rule, "The minimum value of the group config share." + rest + ".");
     }
 
-    private static ConfigKey highest(String rest, String defaultValue, ValueRule rule) {
+    private static ConfigKey maxKey(String rest, String defaultValue, ValueRule rule) {
         return number("max." + rest, defaultValue, rule, "The maximum value of the group config share." + rest + ".");
     }
 

@@ -19,24 +19,24 @@ final class StreamsKeys {
                         "45000",
                         1,
                         "The time without a heartbeat after which a member is removed from a streams group."),
-                lowest("session.timeout.ms", "45000", 1),
-                highest("session.timeout.ms", "60000", 1),
+                minKey("session.timeout.ms", "45000", 1),
+                maxKey("session.timeout.ms", "60000", 1),
                 number(
                         "heartbeat.interval.ms",
                         "5000",
                         1,
                         "The heartbeat interval for members of streams groups. A member that is waiting for a pending"
                                 + " change is given a shorter interval."),
-                lowest("heartbeat.interval.ms", "5000", 1),
-                highest("heartbeat.interval.ms", "15000", 1),
+                minKey("heartbeat.interval.ms", "5000", 1),
+                maxKey("heartbeat.interval.ms", "15000", 1),
                 number(
                                 "assignment.interval.ms",
                                 "1000",
                                 0,
                                 "The minimum time between assignment updates for a streams group.")
                         .dynamic(),
-                lowest("assignment.interval.ms", "0", 0),
-                highest("assignment.interval.ms", "15000", 0),
+                minKey("assignment.interval.ms", "0", 0),
+                maxKey("assignment.interval.ms", "15000", 0),
                 number(
                         "initial.rebalance.delay.ms",
                         "3000",
@@ -71,15 +71,15 @@ final class StreamsKeys {
                                 "",
                                 ValueRule.distinctNames(),
                                 "The client tags used for rack-aware placement of standby replicas.")
-                        .unset());
+                        .withoutDefault());
     }
 
-    private static ConfigKey lowest(String rest, String defaultValue, long least) {
+    private static ConfigKey minKey(String rest, String defaultValue, long least) {
         return number(
                 "min." + rest, defaultValue, least, "The minimum value of the group config streams." + rest + ".");
     }
 
-    private static ConfigKey highest(String rest, String defaultValue, long least) {
+    private static ConfigKey maxKey(String rest, String defaultValue, long least) {
         return number(
                 "max." + rest, defaultValue, least, "The maximum value of the group config streams." + rest + ".");
     }

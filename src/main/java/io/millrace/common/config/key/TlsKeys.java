@@ -39,7 +39,7 @@ final class TlsKeys {
                                 any(),
                                 "The keystore (JKS, PKCS12 or PEM) with this broker's private key and certificate chain. A"
                                         + " changed file is reloaded within 10 seconds and applies to new connections.")
-                        .unset()
+                        .withoutDefault()
                         .dynamic(),
                 broker("ssl.keystore.type", STRING, "JKS", any(), FORMS).dynamic(),
                 secret(
@@ -57,7 +57,7 @@ final class TlsKeys {
                                 any(),
                                 "The truststore (JKS, PKCS12 or PEM) with the CA certificates used to verify clients. If not"
                                         + " set, the JDK's default truststore is used.")
-                        .unset()
+                        .withoutDefault()
                         .dynamic(),
                 broker("ssl.truststore.type", STRING, "JKS", any(), FORMS).dynamic(),
                 secret(
@@ -110,8 +110,8 @@ final class TlsKeys {
 
     private static ConfigKey secret(String name, String documentation) {
         return broker(name, PASSWORD, "", any(), documentation)
-                .unset()
-                .confidential()
+                .withoutDefault()
+                .asSensitive()
                 .dynamic();
     }
 }

@@ -50,8 +50,8 @@ final class TopicKeys {
                                 "0",
                                 atLeast(0),
                                 "The segment size without a lower bound. For testing only.")
-                        .unset()
-                        .concealed(),
+                        .withoutDefault()
+                        .asHidden(),
                 topic(
                                 "segment.ms",
                                 LONG,

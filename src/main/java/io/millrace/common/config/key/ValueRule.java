@@ -13,9 +13,9 @@ import java.util.regex.PatternSyntaxException;
 /**
  * A constraint on a config value in addition to its type. Immutable.
  *
- * @param allowed completes the sentence "must be …"; empty if every value is allowed
+ * @param validValues completes the sentence "must be …"; empty if every value is allowed
  */
-public record ValueRule(String allowed, Predicate<Object> holds) {
+public record ValueRule(String validValues, Predicate<Object> predicate) {
     private static final String BY_DURATION = "by_duration:";
 
     private static final List<String> CLIENT_LABELS = List.of(

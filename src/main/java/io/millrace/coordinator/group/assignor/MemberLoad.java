@@ -17,7 +17,7 @@ final class MemberLoad {
         this.member = member;
     }
 
-    boolean mayHave(TopicId topic) {
+    boolean isSubscribedTo(TopicId topic) {
         return member.topics().contains(topic);
     }
 
@@ -45,7 +45,7 @@ final class MemberLoad {
     }
 
     /** Returns whether the member is in one of these racks. */
-    boolean isIn(Set<String> racks) {
+    boolean isInRacks(Set<String> racks) {
         return member.rackId().map(racks::contains).orElse(false);
     }
 

@@ -13,7 +13,7 @@ import java.util.Set;
 
 /** Tracks partition ownership while a uniform assignment is computed. Confined to that computation. */
 final class Ownership {
-    private static final Comparator<MemberLoad> LEAST_FIRST =
+    private static final Comparator<MemberLoad> LEAST_LOADED_FIRST =
             Comparator.comparingInt(MemberLoad::count).thenComparing(MemberLoad::memberId);
 
     private final Map<TopicId, Integer> partitionCounts;
@@ -25,9 +25,9 @@ final class Ownership {
     }
 
     /** Lets a member keep its current partitions that still exist, are still subscribed, and have no other owner. */
-    void keep(MemberLoad memberLoad) {
+    void retainCurrent(MemberLoad memberLoad) {
         memberLoad.current().byTopic().forEach((topic, partitions) -> {
-            if (memberLoad.mayHave(topic)) {
+            if (memberLoad.isSubscribedTo(topic)) {
                 partitions.forEach(partition -> take(topic, partition, memberLoad));
             }
         });
@@ -45,7 +45,7 @@ final class Ownership {
      * Assigns each unowned partition to the least loaded member in a rack that has a replica of it. No member gets more
      * than an equal share this way, because balance takes priority over locality.
      */
-    void handOutNearby(Map<TopicId, List<MemberLoad>> subscribers, PartitionRacks racks, int memberCount) {
+    void assignRackAware(Map<TopicId, List<MemberLoad>> subscribers, PartitionRacks racks, int memberCount) {
         int total =
                 partitionCounts.values().stream().mapToInt(Integer::intValue).sum();
         int equalShare = total / Math.max(1, memberCount);
@@ -57,8 +57,8 @@ final class Ownership {
                     partition = taken.nextClearBit(partition + 1)) {
                 Set<String> near = racks.of(topic, partition);
                 Optional<MemberLoad> nearest = candidates.stream()
-                        .filter(memberLoad -> memberLoad.isIn(near))
-                        .min(LEAST_FIRST);
+                        .filter(memberLoad -> memberLoad.isInRacks(near))
+                        .min(LEAST_LOADED_FIRST);
                 if (nearest.isPresent() && nearest.get().count() < equalShare) {
                     take(topic, partition, nearest.get());
                 }
@@ -70,19 +70,19 @@ final class Ownership {
      * Assigns each unowned partition to the least loaded subscriber. Topics with few subscribers are the most
      * constrained and go first.
      */
-    void handOut(Map<TopicId, List<MemberLoad>> subscribers) {
+    void assignUnowned(Map<TopicId, List<MemberLoad>> subscribers) {
         partitionCounts.keySet().stream()
                 .sorted(Comparator.comparingInt((TopicId topic) ->
                                 subscribers.getOrDefault(topic, List.of()).size())
                         .thenComparing(TopicId::toString))
-                .forEach(topic -> handOut(topic, subscribers.getOrDefault(topic, List.of())));
+                .forEach(topic -> assignUnowned(topic, subscribers.getOrDefault(topic, List.of())));
     }
 
-    private void handOut(TopicId topic, List<MemberLoad> candidates) {
+    private void assignUnowned(TopicId topic, List<MemberLoad> candidates) {
         if (candidates.isEmpty()) {
             return;
         }
-        PriorityQueue<MemberLoad> leastFirst = new PriorityQueue<>(LEAST_FIRST);
+        PriorityQueue<MemberLoad> leastFirst = new PriorityQueue<>(LEAST_LOADED_FIRST);
         leastFirst.addAll(candidates);
         BitSet taken = owned.getOrDefault(topic, new BitSet());
         int count = partitionCounts.getOrDefault(topic, 0);
@@ -100,7 +100,7 @@ final class Ownership {
     void balance(List<MemberLoad> loads, Map<TopicId, List<MemberLoad>> subscribers) {
         long budget =
                 partitionCounts.values().stream().mapToLong(Integer::longValue).sum() * Math.max(1, loads.size());
-        while (loads.stream().sorted(LEAST_FIRST.reversed()).anyMatch(from -> moveOne(from, subscribers))) {
+        while (loads.stream().sorted(LEAST_LOADED_FIRST.reversed()).anyMatch(from -> moveOne(from, subscribers))) {
             Invariants.check(--budget >= 0, "the assignment does not converge");
         }
     }
@@ -111,7 +111,7 @@ final class Ownership {
                 continue;
             }
             Optional<MemberLoad> least =
-                    subscribers.getOrDefault(topic, List.of()).stream().min(LEAST_FIRST);
+                    subscribers.getOrDefault(topic, List.of()).stream().min(LEAST_LOADED_FIRST);
             if (least.isPresent() && least.get().count() + 1 < from.count()) {
                 least.get().add(topic, from.removeLast(topic));
                 return true;

@@ -77,7 +77,7 @@ public final class PartitionSet {
         return kept.build();
     }
 
-    public PartitionSet and(PartitionSet other) {
+    public PartitionSet intersect(PartitionSet other) {
         return filter(other::contains);
     }
 

@@ -1,7 +1,6 @@
 package io.millrace.coordinator.group.assignor;
 
 import io.millrace.common.PartitionId;
-
 import io.millrace.common.TopicId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,7 +19,6 @@ import java.util.TreeSet;
 public final class SimpleAssignor {
     public static final String NAME = "simple";
 
-
     /**
      * Computes the assignment by member ID.
      *
@@ -35,30 +33,30 @@ public final class SimpleAssignor {
         Map<String, Assignee> byId = new HashMap<>();
         members.forEach(member -> byId.put(member.memberId(), member));
         if (members.isEmpty() || sharers.isEmpty()) {
-            return sets(given);
+            return toPartitionSets(given);
         }
-        int mostSharers = ceil(members.size(), sharers.size());
-        int mostPlaces = ceil(sharers.size(), members.size());
-        keep(byId, sharers, given, mostSharers, mostPlaces);
+        int mostSharers = divideRoundingUp(members.size(), sharers.size());
+        int mostPlaces = divideRoundingUp(sharers.size(), members.size());
+        retainCurrent(byId, sharers, given, mostSharers, mostPlaces);
         sharers.forEach((place, own) -> {
             if (own.isEmpty()) {
-                give(place, own, given, byId);
+                assignToLeastLoaded(place, own, given, byId);
             }
         });
         given.forEach((id, own) -> {
             Assignee member = byId.get(id);
             if (own.isEmpty() && member != null) {
-                join(member, own, sharers);
+                assignLeastShared(member, own, sharers);
             }
         });
-        return sets(given);
+        return toPartitionSets(given);
     }
 
-    private static int ceil(int what, int over) {
+    private static int divideRoundingUp(int what, int over) {
         return (what + over - 1) / over;
     }
 
-    private static void keep(
+    private static void retainCurrent(
             Map<String, Assignee> members,
             Map<PartitionId, Set<String>> sharers,
             Map<String, List<PartitionId>> given,
@@ -81,8 +79,11 @@ public final class SimpleAssignor {
     }
 
     /** Assigns the partition to the member with the fewest partitions. */
-    private static void give(
-            PartitionId place, Set<String> sharers, Map<String, List<PartitionId>> given, Map<String, Assignee> members) {
+    private static void assignToLeastLoaded(
+            PartitionId place,
+            Set<String> sharers,
+            Map<String, List<PartitionId>> given,
+            Map<String, Assignee> members) {
         given.keySet().stream()
                 .filter(id ->
                         members.containsKey(id) && members.get(id).topics().contains(place.topicId()))
@@ -95,9 +96,10 @@ public final class SimpleAssignor {
     }
 
     /** Assigns the member the partition that the fewest members share. */
-    private static void join(Assignee member, List<PartitionId> own, Map<PartitionId, Set<String>> sharers) {
+    private static void assignLeastShared(
+            Assignee member, List<PartitionId> own, Map<PartitionId, Set<String>> sharers) {
         sharers.entrySet().stream()
-                .filter(entry -> member.topics().contains(entry.getKey().topic()))
+                .filter(entry -> member.topics().contains(entry.getKey().topicId()))
                 .min(Comparator.comparingInt(entry -> entry.getValue().size()))
                 .ifPresent(entry -> {
                     own.add(entry.getKey());
@@ -105,7 +107,7 @@ public final class SimpleAssignor {
                 });
     }
 
-    private static Map<String, PartitionSet> sets(Map<String, List<PartitionId>> given) {
+    private static Map<String, PartitionSet> toPartitionSets(Map<String, List<PartitionId>> given) {
         Map<String, PartitionSet> sets = new HashMap<>();
         given.forEach((id, own) -> {
             PartitionSet.Builder builder = PartitionSet.builder();

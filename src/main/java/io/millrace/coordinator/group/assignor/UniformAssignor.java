@@ -30,12 +30,12 @@ public final class UniformAssignor implements PartitionAssignor {
                 .forEach(topic -> subscribers.put(
                         topic,
                         loads.stream()
-                                .filter(memberLoad -> memberLoad.mayHave(topic))
+                                .filter(memberLoad -> memberLoad.isSubscribedTo(topic))
                                 .toList()));
         Ownership ownership = new Ownership(partitionCounts);
-        loads.forEach(ownership::keep);
-        ownership.handOutNearby(subscribers, racks, loads.size());
-        ownership.handOut(subscribers);
+        loads.forEach(ownership::retainCurrent);
+        ownership.assignRackAware(subscribers, racks, loads.size());
+        ownership.assignUnowned(subscribers);
         ownership.balance(loads, subscribers);
         Map<String, PartitionSet> targets = new HashMap<>();
         loads.forEach(memberLoad -> targets.put(memberLoad.memberId(), memberLoad.target()));

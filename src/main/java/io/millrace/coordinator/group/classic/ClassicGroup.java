@@ -9,14 +9,14 @@ import io.millrace.coordinator.HeapSizes;
 import io.millrace.coordinator.group.command.JoinGroup;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetFetch;
+import io.millrace.coordinator.group.common.Group;
+import io.millrace.coordinator.group.common.GroupSizes;
+import io.millrace.coordinator.group.common.RebalanceLog;
 import io.millrace.coordinator.group.event.ClassicGroupSnapshot;
 import io.millrace.coordinator.group.event.CommittedOffset;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.MemberProtocol;
 import io.millrace.coordinator.group.event.OpaqueBytes;
-import io.millrace.coordinator.group.common.Group;
-import io.millrace.coordinator.group.common.GroupSizes;
-import io.millrace.coordinator.group.common.RebalanceLog;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -81,7 +81,7 @@ public final class ClassicGroup implements Group {
     }
 
     /** Returns the size of the member that a join would update or replace, or empty for a new member. */
-    public OptionalLong sizeOfJoining(JoinGroup join) {
+    public OptionalLong existingMemberBytes(JoinGroup join) {
         return members.byId(join.memberId())
                 .or(() -> join.groupInstanceId().flatMap(members::byInstance))
                 .map(member -> OptionalLong.of(member.heapBytes() - GroupSizes.of(member.assignment())))
@@ -123,45 +123,45 @@ public final class ClassicGroup implements Group {
         }
         members.add(member);
         if (initialDelay != null) {
-            initialDelay = initialDelay.grown();
+            initialDelay = initialDelay.withNewMember();
         }
     }
 
     /** Starts the next generation with all current members. */
     void beginGeneration() {
         generationId++;
-        protocolName = ProtocolVotes.winner(members.all());
+        protocolName = ProtocolVotes.selectProtocol(members.all());
         readSubscriptions();
         members.pendingSyncs().clear();
         members.all().forEach(member -> members.pendingSyncs().add(member.id()));
         initialDelay = null;
-        become(GroupState.COMPLETING_REBALANCE, Amounts.count(members.count(), "member") + " joined");
+        transitionTo(GroupState.COMPLETING_REBALANCE, Amounts.count(members.count(), "member") + " joined");
     }
 
     /** Starts a rebalance in which every member must rejoin. */
     void beginRebalance(String reason) {
         members.pendingSyncs().clear();
-        become(GroupState.PREPARING_REBALANCE, reason);
+        transitionTo(GroupState.PREPARING_REBALANCE, reason);
     }
 
     /** Sets the initial delay, during which the rebalance waits for additional members. */
-    void gather(InitialRebalanceDelay newGathering) {
+    void setInitialDelay(InitialRebalanceDelay newGathering) {
         initialDelay = newGathering;
     }
 
-    private void become(GroupState next, String reason) {
-        Invariants.check(state.canBecome(next), "group %s cannot transition from %s to %s", groupId, state, next);
+    private void transitionTo(GroupState next, String reason) {
+        Invariants.check(state.canTransitionTo(next), "group %s cannot transition from %s to %s", groupId, state, next);
         log.info("Group {} generation {}: {} -> {}: {}", groupId, generationId, state, next, reason);
         state = next;
     }
 
     /** Returns whether these protocols are compatible with those of the current members. */
-    boolean supports(String joinProtocolType, List<MemberProtocol> protocols) {
+    boolean supportsProtocols(String joinProtocolType, List<MemberProtocol> protocols) {
         if (members.isEmpty()) {
             return !joinProtocolType.isEmpty() && !protocols.isEmpty();
         }
         return protocolType.equals(joinProtocolType)
-                && ProtocolVotes.agree(members.all().stream().map(ClassicMember::protocols), protocols);
+                && ProtocolVotes.hasCommonProtocol(members.all().stream().map(ClassicMember::protocols), protocols);
     }
 
     public ClassicMembers members() {
@@ -223,12 +223,13 @@ public final class ClassicGroup implements Group {
     }
 
     @Override
-    public Optional<OperationError> admitPosition(OffsetCommit commit, OffsetCommit.Position position) {
+    public Optional<OperationError> validatePartitionCommit(
+            OffsetCommit commit, OffsetCommit.PartitionOffset position) {
         return Optional.empty(); // The generation check covers all partitions.
     }
 
     @Override
-    public Optional<OperationError> admitCommit(OffsetCommit commit) {
+    public Optional<OperationError> validateOffsetCommit(OffsetCommit commit) {
         if (commit.generationId() < 0 && state == GroupState.EMPTY) {
             return Optional.empty();
         }
@@ -238,41 +239,42 @@ public final class ClassicGroup implements Group {
             return state == GroupState.EMPTY
                             || commit.transaction().isPresent() // Old versions of the request carry no member ID.
                     ? Optional.empty()
-                    : refusal(
+                    : error(
                             Reason.UNKNOWN_MEMBER_ID,
                             "Group " + groupId + " has active members. Only a member can commit offsets for it.");
         }
-        if (ClassicMemberValidator.ofMember(this, commit.memberId(), commit.groupInstanceId(), commit.generationId())
+        if (ClassicMemberValidator.validateMember(
+                        this, commit.memberId(), commit.groupInstanceId(), commit.generationId())
                 instanceof Outcome.Refused<ClassicMember> stranger) {
-            return Optional.of(stranger.refusal());
+            return Optional.of(stranger.error());
         }
         return state == GroupState.COMPLETING_REBALANCE && commit.transaction().isEmpty()
-                ? refusal(
+                ? error(
                         Reason.REBALANCE_IN_PROGRESS,
                         "Group " + groupId + " is rebalancing. Retry the commit after the rebalance completes.")
                 : Optional.empty();
     }
 
     @Override
-    public Optional<OperationError> admitFetch(OffsetFetch fetch) {
+    public Optional<OperationError> validateOffsetFetch(OffsetFetch fetch) {
         return Optional.empty();
     }
 
     @Override
-    public Optional<OperationError> admitOffsetDelete() {
+    public Optional<OperationError> validateOffsetDelete() {
         if (state == GroupState.EMPTY || protocolType.equals(ConsumerSubscription.PROTOCOL_TYPE)) {
             return Optional.empty();
         }
-        return refusal(
+        return error(
                 Reason.NON_EMPTY_GROUP,
                 "Cannot delete offsets of group " + groupId + " because the group is not empty.");
     }
 
     @Override
-    public Optional<OperationError> admitDelete() {
+    public Optional<OperationError> validateDeleteGroup() {
         return state == GroupState.EMPTY
                 ? Optional.empty()
-                : refusal(
+                : error(
                         Reason.NON_EMPTY_GROUP,
                         "Group " + groupId + " is not empty. Stop its members before deleting it.");
     }
@@ -295,11 +297,11 @@ public final class ClassicGroup implements Group {
     }
 
     @Override
-    public List<GroupEvent> forgetting() {
+    public List<GroupEvent> tombstones() {
         return List.of(new GroupEvent.ClassicGroupForgotten(groupId));
     }
 
-    private static Optional<OperationError> refusal(Reason reason, String message) {
+    private static Optional<OperationError> error(Reason reason, String message) {
         return Optional.of(new OperationError(reason, message));
     }
 }

@@ -6,11 +6,11 @@ import io.millrace.common.Outcome;
 import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.group.command.JoinGroup;
-import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.common.GroupSettings;
 import io.millrace.coordinator.group.common.GroupTimer;
 import io.millrace.coordinator.group.common.MemberIds;
 import io.millrace.coordinator.group.common.RebalanceCause;
+import io.millrace.coordinator.group.event.GroupEvent;
 import java.util.Optional;
 
 /** Handles JoinGroup for classic groups, from new and existing members. Stateless; mutates the groups of its worker. */
@@ -19,7 +19,7 @@ public final class ClassicJoin {
      * How long a new member's first join may stay pending. Without this timeout, a client that has gone away would
      * never be detected.
      */
-    public static final int FIRST_JOIN_PATIENCE_MS = 300_000;
+    public static final int NEW_MEMBER_JOIN_TIMEOUT_MS = 300_000;
 
     private final GroupSettings.Classic settings;
     private final ClassicRebalance rebalance;
@@ -38,28 +38,28 @@ public final class ClassicJoin {
             JoinGroup join,
             ReplyToken<JoinGroup.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
-        if (!hasRoom(group, join.memberId())) {
-            decisionBuilder.refuse(
+        if (!acceptsMember(group, join.memberId())) {
+            decisionBuilder.reject(
                     replyTo,
                     Reason.GROUP_MAX_SIZE_REACHED,
                     "Group " + group.groupId() + " has " + group.members().count() + " members, and the maximum is "
                             + settings.maxSize() + " (group.max.size).");
-        } else if (!group.supports(join.protocolType(), join.protocols())) {
-            decisionBuilder.refuse(
+        } else if (!group.supportsProtocols(join.protocolType(), join.protocols())) {
+            decisionBuilder.reject(
                     replyTo,
                     Reason.INCONSISTENT_GROUP_PROTOCOL,
                     "The member's protocols are incompatible with those of the existing members of group "
                             + group.groupId()
                             + ". All members must use the same protocol type and have an assignor in common.");
         } else if (join.memberId().isEmpty()) {
-            joinAsStranger(group, join, replyTo, decisionBuilder);
+            joinNewMember(group, join, replyTo, decisionBuilder);
         } else {
-            joinAsMember(group, join, replyTo, decisionBuilder);
+            joinExistingMember(group, join, replyTo, decisionBuilder);
         }
     }
 
     /** Rejects a request that is invalid for any group. */
-    public Optional<OperationError> admit(JoinGroup join) {
+    public Optional<OperationError> validate(JoinGroup join) {
         boolean inRange = join.sessionTimeoutMs() >= settings.minSessionTimeoutMs()
                 && join.sessionTimeoutMs() <= settings.maxSessionTimeoutMs();
         if (inRange) {
@@ -73,7 +73,7 @@ public final class ClassicJoin {
     }
 
     /** During a rebalance the first members to join are kept, so that an oversized group shrinks to the limit. */
-    private boolean hasRoom(ClassicGroup group, String memberId) {
+    private boolean acceptsMember(ClassicGroup group, String memberId) {
         Optional<ClassicMember> known = group.members().byId(memberId);
         return switch (group.state()) {
             case EMPTY -> true;
@@ -86,18 +86,18 @@ public final class ClassicJoin {
     }
 
     /** Starts a rebalance to shrink a loaded group that exceeds the maximum size. */
-    public void loaded(ClassicGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
+    public void onLoaded(ClassicGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
         int count = group.members().count();
         if (count > settings.maxSize()) {
             rebalance.membershipChanged(
                     group,
-                    RebalanceCause.wish(
+                    RebalanceCause.requested(
                             "the group size of " + count + " exceeds group.max.size (" + settings.maxSize() + ")"),
                     decisionBuilder);
         }
     }
 
-    private void joinAsStranger(
+    private void joinNewMember(
             ClassicGroup group,
             JoinGroup join,
             ReplyToken<JoinGroup.Reply> replyTo,
@@ -110,13 +110,13 @@ public final class ClassicJoin {
         } else if (join.groupInstanceId().isEmpty() && join.memberIdRequired()) {
             group.members().addPending(memberId);
             decisionBuilder.schedule(new GroupTimer.Session(group.groupId(), memberId), join.sessionTimeoutMs());
-            decisionBuilder.answer(replyTo, new JoinGroup.MemberIdAssigned(memberId));
+            decisionBuilder.respond(replyTo, new JoinGroup.MemberIdAssigned(memberId));
         } else {
             add(group, memberId, join, replyTo, decisionBuilder);
         }
     }
 
-    private void joinAsMember(
+    private void joinExistingMember(
             ClassicGroup group,
             JoinGroup join,
             ReplyToken<JoinGroup.Reply> replyTo,
@@ -126,11 +126,11 @@ public final class ClassicJoin {
             return;
         }
         Outcome<ClassicMember> admission =
-                ClassicMemberValidator.ofMember(group, join.memberId(), join.groupInstanceId());
+                ClassicMemberValidator.validateMember(group, join.memberId(), join.groupInstanceId());
         if (admission instanceof Outcome.Done<ClassicMember> known) {
             rejoin(group, known.value(), join, replyTo, decisionBuilder);
         } else if (admission instanceof Outcome.Refused<ClassicMember> refused) {
-            decisionBuilder.refuse(replyTo, refused.refusal());
+            decisionBuilder.reject(replyTo, refused.error());
         }
     }
 
@@ -142,10 +142,10 @@ public final class ClassicJoin {
             DecisionBuilder<GroupEvent> decisionBuilder) {
         ClassicMember member = ClassicMember.joining(memberId, join);
         group.add(member, join.protocolType());
-        member.park(replyTo, decisionBuilder);
-        member.heard(decisionBuilder.nowMs());
-        decisionBuilder.schedule(new GroupTimer.Session(group.groupId(), memberId), FIRST_JOIN_PATIENCE_MS);
-        rebalance.membershipChanged(group, because("member " + memberId + " joined", join), decisionBuilder);
+        member.deferJoin(replyTo, decisionBuilder);
+        member.markSeen(decisionBuilder.nowMs());
+        decisionBuilder.schedule(new GroupTimer.Session(group.groupId(), memberId), NEW_MEMBER_JOIN_TIMEOUT_MS);
+        rebalance.membershipChanged(group, rebalanceCause("member " + memberId + " joined", join), decisionBuilder);
     }
 
     /**
@@ -165,16 +165,16 @@ public final class ClassicJoin {
             case EMPTY, PREPARING_REBALANCE -> false;
         };
         if (answersNow) {
-            decisionBuilder.answer(replyTo, ClassicRebalance.joined(group, member, false));
+            decisionBuilder.respond(replyTo, ClassicRebalance.joinResponse(group, member, false));
             return;
         }
         group.members().update(member, join);
-        member.park(replyTo, decisionBuilder);
+        member.deferJoin(replyTo, decisionBuilder);
         String what = unchanged ? " rejoined" : " changed its subscription";
-        rebalance.membershipChanged(group, because("member " + member.id() + what, join), decisionBuilder);
+        rebalance.membershipChanged(group, rebalanceCause("member " + member.id() + what, join), decisionBuilder);
     }
 
-    static RebalanceCause because(String what, JoinGroup join) {
-        return RebalanceCause.wish(join.reason().isEmpty() ? what : what + " (" + join.reason() + ")");
+    static RebalanceCause rebalanceCause(String what, JoinGroup join) {
+        return RebalanceCause.requested(join.reason().isEmpty() ? what : what + " (" + join.reason() + ")");
     }
 }

@@ -5,10 +5,10 @@ import io.millrace.common.Outcome;
 import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.group.command.LeaveGroup;
-import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.common.GroupErrors;
 import io.millrace.coordinator.group.common.PollTimeoutDetector;
 import io.millrace.coordinator.group.common.RebalanceCause;
+import io.millrace.coordinator.group.event.GroupEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,21 +29,21 @@ public final class ClassicLeave {
             LeaveGroup leave,
             ReplyToken<LeaveGroup.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
-        List<LeaveGroup.LeftMember> left = new ArrayList<>(leave.members().size());
+        List<LeaveGroup.MemberResult> left = new ArrayList<>(leave.members().size());
         for (LeaveGroup.LeavingMember leaving : leave.members()) {
-            left.add(new LeaveGroup.LeftMember(
+            left.add(new LeaveGroup.MemberResult(
                     leaving.memberId(), leaving.groupInstanceId(), leaveOne(group, leaving, decisionBuilder)));
         }
-        decisionBuilder.answer(replyTo, new LeaveGroup.Reply(left));
+        decisionBuilder.respond(replyTo, new LeaveGroup.Reply(left));
     }
 
     /** Returns the response for a group that does not exist: every member is unknown. */
-    public static LeaveGroup.Reply ofUnknownGroup(LeaveGroup leave) {
+    public static LeaveGroup.Reply unknownGroupResponse(LeaveGroup leave) {
         return new LeaveGroup.Reply(leave.members().stream()
-                .map(leaving -> new LeaveGroup.LeftMember(
+                .map(leaving -> new LeaveGroup.MemberResult(
                         leaving.memberId(),
                         leaving.groupInstanceId(),
-                        Optional.of(GroupErrors.stranger(leave.groupId(), leaving.memberId()))))
+                        Optional.of(GroupErrors.unknownMember(leave.groupId(), leaving.memberId()))))
                 .toList());
     }
 
@@ -55,22 +55,22 @@ public final class ClassicLeave {
         }
         Outcome<ClassicMember> admission = find(group, leaving);
         if (admission instanceof Outcome.Done<ClassicMember> member) {
-            RebalanceCause cause = PollTimeoutDetector.left(member.value().id(), leaving.reason());
+            RebalanceCause cause = PollTimeoutDetector.onLeave(member.value().id(), leaving.reason());
             removal.remove(group, member.value(), cause, decisionBuilder);
             return Optional.empty();
         }
-        return Optional.of(((Outcome.Refused<ClassicMember>) admission).refusal());
+        return Optional.of(((Outcome.Refused<ClassicMember>) admission).error());
     }
 
     /** An administrator knows only the instance id. */
     private static Outcome<ClassicMember> find(ClassicGroup group, LeaveGroup.LeavingMember leaving) {
         if (!leaving.memberId().isEmpty()) {
-            return ClassicMemberValidator.ofMember(group, leaving.memberId(), leaving.groupInstanceId());
+            return ClassicMemberValidator.validateMember(group, leaving.memberId(), leaving.groupInstanceId());
         }
         return leaving.groupInstanceId()
                 .flatMap(group.members()::byInstance)
                 .map(Outcome::done)
-                .orElseGet(() -> new Outcome.Refused<>(GroupErrors.stranger(
+                .orElseGet(() -> new Outcome.Refused<>(GroupErrors.unknownMember(
                         group.groupId(), leaving.groupInstanceId().orElse(""))));
     }
 }

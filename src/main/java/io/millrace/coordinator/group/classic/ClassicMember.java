@@ -6,6 +6,7 @@ import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.group.command.JoinGroup;
 import io.millrace.coordinator.group.command.SyncGroup;
+import io.millrace.coordinator.group.common.GroupSizes;
 import io.millrace.coordinator.group.event.ClassicGroupSnapshot;
 import io.millrace.coordinator.group.event.ClassicMemberMetadata;
 import io.millrace.coordinator.group.event.ClientIdentity;
@@ -13,7 +14,6 @@ import io.millrace.coordinator.group.event.ConsumerMemberSpec;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.MemberProtocol;
 import io.millrace.coordinator.group.event.OpaqueBytes;
-import io.millrace.coordinator.group.common.GroupSizes;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -31,12 +31,12 @@ public final class ClassicMember {
     private int sessionTimeoutMs;
     private List<MemberProtocol> protocols;
     private OpaqueBytes assignment = OpaqueBytes.EMPTY;
-    private boolean unheard;
+    private boolean isNew;
     /** The wall-clock time at which the member was last seen, or 0 if never. */
-    private long lastHeardMs;
+    private long lastSeenMs;
 
-    private @Nullable ReplyToken<JoinGroup.Reply> parkedJoin;
-    private @Nullable ReplyToken<SyncGroup.Reply> parkedSync;
+    private @Nullable ReplyToken<JoinGroup.Reply> awaitingJoin;
+    private @Nullable ReplyToken<SyncGroup.Reply> awaitingSync;
 
     private ClassicMember(
             String id,
@@ -62,7 +62,7 @@ public final class ClassicMember {
                 join.rebalanceTimeoutMs(),
                 join.sessionTimeoutMs(),
                 join.protocols());
-        member.unheard = true;
+        member.isNew = true;
         return member;
     }
 
@@ -110,37 +110,37 @@ public final class ClassicMember {
     }
 
     /** Defers the join response until the generation starts. */
-    void park(ReplyToken<JoinGroup.Reply> join, DecisionBuilder<GroupEvent> decisionBuilder) {
-        refuseJoin(
+    void deferJoin(ReplyToken<JoinGroup.Reply> join, DecisionBuilder<GroupEvent> decisionBuilder) {
+        rejectJoin(
                 OperationError.Reason.REBALANCE_IN_PROGRESS,
                 "The request was superseded by a newer JoinGroup request from member " + id + ".",
                 decisionBuilder);
-        parkedJoin = join;
+        awaitingJoin = join;
     }
 
     /** Completes the pending join, if any. */
-    void answerJoin(JoinGroup.Reply reply, DecisionBuilder<GroupEvent> decisionBuilder) {
-        if (parkedJoin != null) {
-            decisionBuilder.answer(parkedJoin, reply);
-            parkedJoin = null;
-            unheard = false;
+    void completeJoin(JoinGroup.Reply reply, DecisionBuilder<GroupEvent> decisionBuilder) {
+        if (awaitingJoin != null) {
+            decisionBuilder.respond(awaitingJoin, reply);
+            awaitingJoin = null;
+            isNew = false;
         }
     }
 
-    public void refuseJoin(OperationError.Reason reason, String message, DecisionBuilder<GroupEvent> decisionBuilder) {
-        if (parkedJoin != null) {
-            decisionBuilder.refuse(parkedJoin, reason, message);
-            parkedJoin = null;
+    public void rejectJoin(OperationError.Reason reason, String message, DecisionBuilder<GroupEvent> decisionBuilder) {
+        if (awaitingJoin != null) {
+            decisionBuilder.reject(awaitingJoin, reason, message);
+            awaitingJoin = null;
         }
     }
 
     /** Defers the sync response until the leader provides the assignment. */
-    void parkSync(ReplyToken<SyncGroup.Reply> sync, DecisionBuilder<GroupEvent> decisionBuilder) {
-        refuseSync(
+    void deferSync(ReplyToken<SyncGroup.Reply> sync, DecisionBuilder<GroupEvent> decisionBuilder) {
+        rejectSync(
                 OperationError.Reason.REBALANCE_IN_PROGRESS,
                 "The request was superseded by a newer SyncGroup request from member " + id + ".",
                 decisionBuilder);
-        parkedSync = sync;
+        awaitingSync = sync;
     }
 
     /**
@@ -148,12 +148,12 @@ public final class ClassicMember {
      *
      * @return whether a sync was pending
      */
-    boolean answerSync(SyncGroup.Reply reply, DecisionBuilder<GroupEvent> decisionBuilder) {
-        if (parkedSync == null) {
+    boolean completeSync(SyncGroup.Reply reply, DecisionBuilder<GroupEvent> decisionBuilder) {
+        if (awaitingSync == null) {
             return false;
         }
-        decisionBuilder.answer(parkedSync, reply);
-        parkedSync = null;
+        decisionBuilder.respond(awaitingSync, reply);
+        awaitingSync = null;
         return true;
     }
 
@@ -163,13 +163,13 @@ public final class ClassicMember {
      * @return whether a sync was pending
      */
     @CanIgnoreReturnValue
-    public boolean refuseSync(
+    public boolean rejectSync(
             OperationError.Reason reason, String message, DecisionBuilder<GroupEvent> decisionBuilder) {
-        if (parkedSync == null) {
+        if (awaitingSync == null) {
             return false;
         }
-        decisionBuilder.refuse(parkedSync, reason, message);
-        parkedSync = null;
+        decisionBuilder.reject(awaitingSync, reason, message);
+        awaitingSync = null;
         return true;
     }
 
@@ -177,21 +177,21 @@ public final class ClassicMember {
      * Returns whether the member is exempt from session expiry because it is awaiting a response. A new member's first
      * join does not count, because the client may have gone away undetected.
      */
-    boolean mayBeSilent() {
-        return !unheard && (parkedJoin != null || parkedSync != null);
+    boolean isAwaitingResponse() {
+        return !isNew && (awaitingJoin != null || awaitingSync != null);
     }
 
-    void heard(long nowMs) {
-        lastHeardMs = nowMs;
+    void markSeen(long nowMs) {
+        lastSeenMs = nowMs;
     }
 
-    public long lastHeardMs() {
-        return lastHeardMs;
+    public long lastSeenMs() {
+        return lastSeenMs;
     }
 
     /** Returns whether the member has joined and is waiting for the next generation. */
     public boolean hasJoined() {
-        return parkedJoin != null;
+        return awaitingJoin != null;
     }
 
     public String id() {

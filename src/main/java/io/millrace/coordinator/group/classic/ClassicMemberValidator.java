@@ -14,7 +14,7 @@ import java.util.Optional;
 public final class ClassicMemberValidator {
     private ClassicMemberValidator() {}
 
-    static Outcome<ClassicMember> ofMember(ClassicGroup group, String memberId, Optional<String> instanceId) {
+    static Outcome<ClassicMember> validateMember(ClassicGroup group, String memberId, Optional<String> instanceId) {
         if (instanceId.isPresent()) {
             Optional<ClassicMember> holder = group.members().byInstance(instanceId.get());
             if (holder.isPresent() && !holder.get().id().equals(memberId)) {
@@ -25,19 +25,19 @@ public final class ClassicMemberValidator {
                                 + ". Two consumers use the same group.instance.id, or the consumer was restarted.");
             }
             if (holder.isEmpty()) {
-                return new Outcome.Refused<>(GroupErrors.stranger(group.groupId(), memberId));
+                return new Outcome.Refused<>(GroupErrors.unknownMember(group.groupId(), memberId));
             }
         }
         return group.members()
                 .byId(memberId)
                 .map(Outcome::done)
-                .orElseGet(() -> new Outcome.Refused<>(GroupErrors.stranger(group.groupId(), memberId)));
+                .orElseGet(() -> new Outcome.Refused<>(GroupErrors.unknownMember(group.groupId(), memberId)));
     }
 
     /** Validates the member and also its generation. */
-    static Outcome<ClassicMember> ofMember(
+    static Outcome<ClassicMember> validateMember(
             ClassicGroup group, String memberId, Optional<String> instanceId, int generationId) {
-        Outcome<ClassicMember> admission = ofMember(group, memberId, instanceId);
+        Outcome<ClassicMember> admission = validateMember(group, memberId, instanceId);
         if (admission instanceof Outcome.Done && generationId != group.generationId()) {
             return Outcome.refused(
                     Reason.ILLEGAL_GENERATION,

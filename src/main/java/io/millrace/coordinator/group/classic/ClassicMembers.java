@@ -2,8 +2,8 @@ package io.millrace.coordinator.group.classic;
 
 import io.millrace.common.Invariants;
 import io.millrace.coordinator.group.command.JoinGroup;
-import io.millrace.coordinator.group.event.ClassicGroupSnapshot;
 import io.millrace.coordinator.group.common.GroupSizes;
+import io.millrace.coordinator.group.event.ClassicGroupSnapshot;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -109,7 +109,7 @@ public final class ClassicMembers {
         return joined.isPresent();
     }
 
-    boolean everybodyJoined() {
+    boolean hasAllMembersJoined() {
         return pendingJoins.isEmpty() && byId.values().stream().allMatch(ClassicMember::hasJoined);
     }
 

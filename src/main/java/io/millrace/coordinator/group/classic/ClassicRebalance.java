@@ -3,10 +3,10 @@ package io.millrace.coordinator.group.classic;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.group.command.JoinGroup;
-import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.common.GroupSettings;
 import io.millrace.coordinator.group.common.GroupTimer;
 import io.millrace.coordinator.group.common.RebalanceCause;
+import io.millrace.coordinator.group.event.GroupEvent;
 import java.util.List;
 
 /**
@@ -30,18 +30,18 @@ public final class ClassicRebalance {
     /** Handles a membership change: starts a rebalance, or tries to complete the one in progress. */
     public void membershipChanged(
             ClassicGroup group, RebalanceCause cause, DecisionBuilder<GroupEvent> decisionBuilder) {
-        group.history().note(cause, decisionBuilder.nowMs());
+        group.history().recordCause(cause, decisionBuilder.nowMs());
         if (group.state() == GroupState.PREPARING_REBALANCE) {
-            completeIfEverybodyJoined(group, decisionBuilder);
+            maybeCompleteJoinPhase(group, decisionBuilder);
         } else {
-            begin(group, cause.text(), decisionBuilder);
+            prepareRebalance(group, cause.text(), decisionBuilder);
         }
     }
 
-    private void begin(ClassicGroup group, String reason, DecisionBuilder<GroupEvent> decisionBuilder) {
+    private void prepareRebalance(ClassicGroup group, String reason, DecisionBuilder<GroupEvent> decisionBuilder) {
         boolean first = group.state() == GroupState.EMPTY;
         for (ClassicMember member : List.copyOf(group.members().all())) {
-            if (member.refuseSync(
+            if (member.rejectSync(
                     Reason.REBALANCE_IN_PROGRESS,
                     "Group " + group.groupId() + " started another rebalance: " + reason + ".",
                     decisionBuilder)) {
@@ -51,21 +51,21 @@ public final class ClassicRebalance {
         decisionBuilder.cancel(new GroupTimer.SyncPhase(group.groupId()));
         group.beginRebalance(reason);
         if (first) {
-            gather(
+            startInitialDelay(
                     group,
                     InitialRebalanceDelay.begin(
                             settings.initialRebalanceDelayMs(), group.members().rebalanceTimeoutMs()),
                     decisionBuilder);
-        } else if (group.members().everybodyJoined()) {
-            complete(group, decisionBuilder);
+        } else if (group.members().hasAllMembersJoined()) {
+            completeJoinPhase(group, decisionBuilder);
         } else {
             waitForMembers(group, decisionBuilder);
         }
     }
 
-    private static void gather(
+    private static void startInitialDelay(
             ClassicGroup group, InitialRebalanceDelay initialDelay, DecisionBuilder<GroupEvent> decisionBuilder) {
-        group.gather(initialDelay);
+        group.setInitialDelay(initialDelay);
         decisionBuilder.schedule(new GroupTimer.JoinPhase(group.groupId()), initialDelay.delayMs());
     }
 
@@ -78,30 +78,34 @@ public final class ClassicRebalance {
      * Completes the join phase once all members have joined, except during the initial delay, which also waits for new
      * members.
      */
-    void completeIfEverybodyJoined(ClassicGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
+    void maybeCompleteJoinPhase(ClassicGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
         if (group.state() == GroupState.PREPARING_REBALANCE
                 && group.initialDelay().isEmpty()
-                && group.members().everybodyJoined()) {
-            complete(group, decisionBuilder);
+                && group.members().hasAllMembersJoined()) {
+            completeJoinPhase(group, decisionBuilder);
         }
     }
 
     /** Handles the expiry of the join phase. */
-    public void onJoinPhaseOver(ClassicGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
+    public void onJoinTimeout(ClassicGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
         if (group.state() != GroupState.PREPARING_REBALANCE) {
             return;
         }
-        boolean goesOn = group.initialDelay().map(InitialRebalanceDelay::goesOn).orElse(false);
+        boolean goesOn =
+                group.initialDelay().map(InitialRebalanceDelay::shouldExtend).orElse(false);
         if (goesOn) {
-            gather(group, group.initialDelay().orElseThrow().next(settings.initialRebalanceDelayMs()), decisionBuilder);
+            startInitialDelay(
+                    group,
+                    group.initialDelay().orElseThrow().next(settings.initialRebalanceDelayMs()),
+                    decisionBuilder);
         } else {
-            complete(group, decisionBuilder);
+            completeJoinPhase(group, decisionBuilder);
         }
     }
 
-    private void complete(ClassicGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
+    private void completeJoinPhase(ClassicGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
         decisionBuilder.cancel(new GroupTimer.JoinPhase(group.groupId()));
-        removeAbsent(group, decisionBuilder);
+        removeUnjoinedMembers(group, decisionBuilder);
         if (group.members().isEmpty()) {
             decisionBuilder.emit(
                     new GroupEvent.ClassicGroupStored(group.groupId(), group.emptySnapshot(decisionBuilder.nowMs())));
@@ -115,12 +119,12 @@ public final class ClassicRebalance {
     }
 
     /** Static members may be restarting, so they are kept until their session expires. */
-    private static void removeAbsent(ClassicGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
+    private static void removeUnjoinedMembers(ClassicGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
         for (ClassicMember member : List.copyOf(group.members().all())) {
             if (!member.hasJoined() && member.instanceId().isEmpty()) {
                 group.history()
-                        .note(
-                                RebalanceCause.trouble(
+                        .recordCause(
+                                RebalanceCause.failure(
                                         "member " + member.id() + " did not rejoin within the rebalance timeout"),
                                 decisionBuilder.nowMs());
                 group.members().remove(member);
@@ -132,7 +136,7 @@ public final class ClassicRebalance {
     private static void beginGeneration(ClassicGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
         group.beginGeneration();
         for (ClassicMember member : group.members().all()) {
-            member.answerJoin(joined(group, member, false), decisionBuilder);
+            member.completeJoin(joinResponse(group, member, false), decisionBuilder);
             startSession(group, member, decisionBuilder);
         }
         decisionBuilder.schedule(
@@ -140,7 +144,7 @@ public final class ClassicRebalance {
     }
 
     /** Builds the join response for the current generation. Only the leader receives the member list. */
-    static JoinGroup.Joined joined(ClassicGroup group, ClassicMember member, boolean skipAssignment) {
+    static JoinGroup.Joined joinResponse(ClassicGroup group, ClassicMember member, boolean skipAssignment) {
         boolean leads = group.members().isLeader(member);
         return new JoinGroup.Joined(
                 group.generationId(),
@@ -149,10 +153,10 @@ public final class ClassicRebalance {
                 group.members().leaderId(),
                 skipAssignment,
                 member.id(),
-                leads ? everybody(group) : List.of());
+                leads ? joinedMembers(group) : List.of());
     }
 
-    private static List<JoinGroup.JoinedMember> everybody(ClassicGroup group) {
+    private static List<JoinGroup.JoinedMember> joinedMembers(ClassicGroup group) {
         return group.members().all().stream()
                 .map(member -> new JoinGroup.JoinedMember(
                         member.id(), member.instanceId(), member.subscription(group.protocolName())))
@@ -162,7 +166,7 @@ public final class ClassicRebalance {
     /** Restarts a member's session timeout. */
     public static void startSession(
             ClassicGroup group, ClassicMember member, DecisionBuilder<GroupEvent> decisionBuilder) {
-        member.heard(decisionBuilder.nowMs());
+        member.markSeen(decisionBuilder.nowMs());
         decisionBuilder.schedule(new GroupTimer.Session(group.groupId(), member.id()), member.sessionTimeoutMs());
     }
 }

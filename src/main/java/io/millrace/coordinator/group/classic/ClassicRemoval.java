@@ -2,10 +2,10 @@ package io.millrace.coordinator.group.classic;
 
 import io.millrace.common.OperationError;
 import io.millrace.coordinator.DecisionBuilder;
-import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.common.GroupErrors;
 import io.millrace.coordinator.group.common.GroupTimer;
 import io.millrace.coordinator.group.common.RebalanceCause;
+import io.millrace.coordinator.group.event.GroupEvent;
 
 /** Removes a member, for any reason, and completes its pending responses. Stateless. */
 public final class ClassicRemoval {
@@ -27,9 +27,9 @@ public final class ClassicRemoval {
 
     /** Removes a member. The caller is responsible for the rebalance. */
     void detach(ClassicGroup group, ClassicMember member, DecisionBuilder<GroupEvent> decisionBuilder) {
-        OperationError gone = GroupErrors.stranger(group.groupId(), member.id());
-        member.refuseJoin(gone.reason(), gone.message(), decisionBuilder);
-        member.refuseSync(gone.reason(), gone.message(), decisionBuilder);
+        OperationError gone = GroupErrors.unknownMember(group.groupId(), member.id());
+        member.rejectJoin(gone.reason(), gone.message(), decisionBuilder);
+        member.rejectSync(gone.reason(), gone.message(), decisionBuilder);
         group.members().remove(member);
         decisionBuilder.cancel(new GroupTimer.Session(group.groupId(), member.id()));
     }
@@ -38,6 +38,6 @@ public final class ClassicRemoval {
     void removePending(ClassicGroup group, String memberId, DecisionBuilder<GroupEvent> decisionBuilder) {
         group.members().removePending(memberId);
         decisionBuilder.cancel(new GroupTimer.Session(group.groupId(), memberId));
-        rebalance.completeIfEverybodyJoined(group, decisionBuilder);
+        rebalance.maybeCompleteJoinPhase(group, decisionBuilder);
     }
 }

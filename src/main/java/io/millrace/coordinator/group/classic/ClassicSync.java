@@ -6,10 +6,10 @@ import io.millrace.common.text.Amounts;
 import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.group.command.SyncGroup;
-import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.common.GroupErrors;
 import io.millrace.coordinator.group.common.GroupTimer;
 import io.millrace.coordinator.group.common.RebalanceCause;
+import io.millrace.coordinator.group.event.GroupEvent;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,11 +32,11 @@ public final class ClassicSync {
             SyncGroup sync,
             ReplyToken<SyncGroup.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
-        Outcome<ClassicMember> admission =
-                ClassicMemberValidator.ofMember(group, sync.memberId(), sync.groupInstanceId(), sync.generationId());
+        Outcome<ClassicMember> admission = ClassicMemberValidator.validateMember(
+                group, sync.memberId(), sync.groupInstanceId(), sync.generationId());
         if (admission instanceof Outcome.Done<ClassicMember> known) {
-            if (!speaksTheProtocol(group, sync)) {
-                decisionBuilder.refuse(
+            if (!matchesProtocol(group, sync)) {
+                decisionBuilder.reject(
                         replyTo,
                         Reason.INCONSISTENT_GROUP_PROTOCOL,
                         "Group " + group.groupId() + " uses protocol " + group.protocolType() + "/"
@@ -45,11 +45,11 @@ public final class ClassicSync {
                 syncMember(group, known.value(), sync, replyTo, decisionBuilder);
             }
         } else if (admission instanceof Outcome.Refused<ClassicMember> refused) {
-            decisionBuilder.refuse(replyTo, refused.refusal());
+            decisionBuilder.reject(replyTo, refused.error());
         }
     }
 
-    private static boolean speaksTheProtocol(ClassicGroup group, SyncGroup sync) {
+    private static boolean matchesProtocol(ClassicGroup group, SyncGroup sync) {
         return matches(sync.protocolType(), group.protocolType()) && matches(sync.protocolName(), group.protocolName());
     }
 
@@ -64,28 +64,29 @@ public final class ClassicSync {
             ReplyToken<SyncGroup.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
         switch (group.state()) {
-            case EMPTY -> decisionBuilder.refuse(replyTo, GroupErrors.stranger(group.groupId(), sync.memberId()));
+            case EMPTY -> decisionBuilder.reject(replyTo, GroupErrors.unknownMember(group.groupId(), sync.memberId()));
             case PREPARING_REBALANCE ->
-                decisionBuilder.refuse(
+                decisionBuilder.reject(
                         replyTo,
                         Reason.REBALANCE_IN_PROGRESS,
                         "Group " + group.groupId() + " started another rebalance. The member must rejoin the group.");
             case COMPLETING_REBALANCE -> {
-                member.parkSync(replyTo, decisionBuilder);
-                arrived(group, member, decisionBuilder);
+                member.deferSync(replyTo, decisionBuilder);
+                markSynced(group, member, decisionBuilder);
                 if (group.members().isLeader(member)) {
                     storeAssignment(group, sync, decisionBuilder);
                 }
             }
             case STABLE -> {
-                arrived(group, member, decisionBuilder);
-                decisionBuilder.answer(replyTo, assignmentOf(group, member));
+                markSynced(group, member, decisionBuilder);
+                decisionBuilder.respond(replyTo, assignmentOf(group, member));
                 ClassicRebalance.startSession(group, member, decisionBuilder);
             }
         }
     }
 
-    private static void arrived(ClassicGroup group, ClassicMember member, DecisionBuilder<GroupEvent> decisionBuilder) {
+    private static void markSynced(
+            ClassicGroup group, ClassicMember member, DecisionBuilder<GroupEvent> decisionBuilder) {
         Set<String> pending = group.members().pendingSyncs();
         if (pending.remove(member.id()) && pending.isEmpty()) {
             decisionBuilder.cancel(new GroupTimer.SyncPhase(group.groupId()));
@@ -98,7 +99,7 @@ public final class ClassicSync {
                 group.groupId(), group.snapshot(sync.assignments(), decisionBuilder.nowMs())));
         group.history().finish(group.generationId(), group.members().count(), decisionBuilder.nowMs());
         for (ClassicMember member : group.members().all()) {
-            if (member.answerSync(assignmentOf(group, member), decisionBuilder)) {
+            if (member.completeSync(assignmentOf(group, member), decisionBuilder)) {
                 ClassicRebalance.startSession(group, member, decisionBuilder);
             }
         }
@@ -109,7 +110,7 @@ public final class ClassicSync {
     }
 
     /** Handles the expiry of the sync phase by removing the members that have not sent SyncGroup. */
-    public void onSyncPhaseOver(ClassicGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
+    public void onSyncTimeout(ClassicGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
         List<ClassicMember> absent = group.members().all().stream()
                 .filter(member -> group.members().pendingSyncs().contains(member.id()))
                 .toList();
@@ -118,15 +119,15 @@ public final class ClassicSync {
         }
         for (ClassicMember member : absent) {
             group.history()
-                    .note(
-                            RebalanceCause.trouble(
+                    .recordCause(
+                            RebalanceCause.failure(
                                     "member " + member.id() + " did not send a SyncGroup request in time"),
                             decisionBuilder.nowMs());
             removal.detach(group, member, decisionBuilder);
         }
         rebalance.membershipChanged(
                 group,
-                RebalanceCause.trouble(
+                RebalanceCause.failure(
                         Amounts.count(absent.size(), "member") + " did not send a SyncGroup request in time and "
                                 + (absent.size() == 1 ? "was" : "were") + " removed"),
                 decisionBuilder);

@@ -30,7 +30,7 @@ public enum GroupState {
         return label;
     }
 
-    boolean canBecome(GroupState next) {
+    boolean canTransitionTo(GroupState next) {
         return switch (next) {
             case EMPTY, COMPLETING_REBALANCE -> this == PREPARING_REBALANCE;
             case PREPARING_REBALANCE -> this != PREPARING_REBALANCE;

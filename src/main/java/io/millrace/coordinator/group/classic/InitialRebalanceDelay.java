@@ -5,20 +5,20 @@ package io.millrace.coordinator.group.classic;
  *
  * @param delayMs the current delay
  * @param remainingMs the maximum further extension
- * @param grew whether a member joined during this delay
+ * @param newMemberAdded whether a member joined during this delay
  */
-record InitialRebalanceDelay(int delayMs, int remainingMs, boolean grew) {
+record InitialRebalanceDelay(int delayMs, int remainingMs, boolean newMemberAdded) {
     static InitialRebalanceDelay begin(int initialDelayMs, int rebalanceTimeoutMs) {
         return new InitialRebalanceDelay(initialDelayMs, Math.max(rebalanceTimeoutMs - initialDelayMs, 0), false);
     }
 
-    InitialRebalanceDelay grown() {
+    InitialRebalanceDelay withNewMember() {
         return new InitialRebalanceDelay(delayMs, remainingMs, true);
     }
 
     /** Returns whether another delay follows this one. */
-    boolean goesOn() {
-        return grew && remainingMs > 0;
+    boolean shouldExtend() {
+        return newMemberAdded && remainingMs > 0;
     }
 
     InitialRebalanceDelay next(int initialDelayMs) {

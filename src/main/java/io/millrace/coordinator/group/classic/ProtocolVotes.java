@@ -15,14 +15,14 @@ public final class ProtocolVotes {
     private ProtocolVotes() {}
 
     /** Returns whether all other members support at least one of these protocols. */
-    public static boolean agree(Stream<List<MemberProtocol>> others, List<MemberProtocol> protocols) {
+    public static boolean hasCommonProtocol(Stream<List<MemberProtocol>> others, List<MemberProtocol> protocols) {
         Set<String> common = names(protocols);
         others.forEach(other -> common.retainAll(names(other)));
         return !common.isEmpty();
     }
 
     /** Returns the protocol of the next generation. A tie goes to the protocol whose first voter joined first. */
-    public static String winner(Collection<ClassicMember> members) {
+    public static String selectProtocol(Collection<ClassicMember> members) {
         Set<String> candidates = names(members.iterator().next().protocols());
         members.forEach(member -> candidates.retainAll(names(member.protocols())));
         Invariants.check(!candidates.isEmpty(), "the members of a group have no protocol in common");

@@ -4,9 +4,9 @@ import io.millrace.common.OperationError.Reason;
 import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.group.command.JoinGroup;
+import io.millrace.coordinator.group.common.GroupTimer;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.OpaqueBytes;
-import io.millrace.coordinator.group.common.GroupTimer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,27 +29,29 @@ final class StaticMemberReplacement {
             JoinGroup join,
             ReplyToken<JoinGroup.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
-        ClassicMember member = takePlace(group, old, newId, join, decisionBuilder);
+        ClassicMember member = replaceMember(group, old, newId, join, decisionBuilder);
         if (group.state() == GroupState.STABLE
-                && ProtocolVotes.winner(group.members().all()).equals(group.protocolName())) {
+                && ProtocolVotes.selectProtocol(group.members().all()).equals(group.protocolName())) {
             keepGeneration(group, old, member, join, replyTo, decisionBuilder);
         } else {
-            member.park(replyTo, decisionBuilder);
+            member.deferJoin(replyTo, decisionBuilder);
             String instance = join.groupInstanceId().orElseThrow();
             rebalance.membershipChanged(
-                    group, ClassicJoin.because("static member " + instance + " was restarted", join), decisionBuilder);
+                    group,
+                    ClassicJoin.rebalanceCause("static member " + instance + " was restarted", join),
+                    decisionBuilder);
         }
     }
 
-    private static ClassicMember takePlace(
+    private static ClassicMember replaceMember(
             ClassicGroup group,
             ClassicMember old,
             String newId,
             JoinGroup join,
             DecisionBuilder<GroupEvent> decisionBuilder) {
         String fenced = "Member " + old.id() + " was fenced by a newer member with the same group.instance.id.";
-        old.refuseJoin(Reason.FENCED_INSTANCE_ID, fenced, decisionBuilder);
-        old.refuseSync(Reason.FENCED_INSTANCE_ID, fenced, decisionBuilder);
+        old.rejectJoin(Reason.FENCED_INSTANCE_ID, fenced, decisionBuilder);
+        old.rejectSync(Reason.FENCED_INSTANCE_ID, fenced, decisionBuilder);
         ClassicMember member = old.restarted(newId, join);
         group.members().replace(old, member);
         decisionBuilder.cancel(new GroupTimer.Session(group.groupId(), old.id()));
@@ -74,8 +76,8 @@ final class StaticMemberReplacement {
         decisionBuilder.emit(new GroupEvent.ClassicGroupStored(
                 group.groupId(), group.snapshot(assignments, decisionBuilder.nowMs())));
         boolean leads = group.members().isLeader(member);
-        JoinGroup.Joined joined = ClassicRebalance.joined(group, member, leads);
-        decisionBuilder.answer(
+        JoinGroup.Joined joined = ClassicRebalance.joinResponse(group, member, leads);
+        decisionBuilder.respond(
                 replyTo, join.canSkipAssignment() ? joined : asFollower(joined, leads ? old.id() : joined.leaderId()));
     }
 

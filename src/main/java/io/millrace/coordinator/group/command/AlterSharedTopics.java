@@ -19,8 +19,8 @@ public record AlterSharedTopics(String groupId, List<SharedTopic> added, List<To
     public record Reply(List<SharedTopic> initialized) {}
 
     @Override
-    public void decideOn(
+    public void dispatch(
             GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
-        decisions.changeShares(this, replyTo, decisionBuilder);
+        decisions.alterSharedTopics(this, replyTo, decisionBuilder);
     }
 }

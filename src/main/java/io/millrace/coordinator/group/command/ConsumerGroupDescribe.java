@@ -39,7 +39,7 @@ public record ConsumerGroupDescribe(String groupId) implements GroupCommand<Cons
             boolean classic) {}
 
     @Override
-    public void decideOn(
+    public void dispatch(
             GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
         decisions.describeConsumer(this, replyTo, decisionBuilder);
     }

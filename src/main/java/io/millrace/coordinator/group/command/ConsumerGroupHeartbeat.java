@@ -74,7 +74,7 @@ public record ConsumerGroupHeartbeat(
             String memberId, int memberEpoch, int heartbeatIntervalMs, Optional<List<TopicPartitions>> assignment) {}
 
     @Override
-    public void decideOn(
+    public void dispatch(
             GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
         decisions.consumerHeartbeat(this, replyTo, decisionBuilder);
     }

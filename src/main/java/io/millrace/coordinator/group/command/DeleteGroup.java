@@ -11,7 +11,7 @@ public record DeleteGroup(String groupId) implements GroupCommand<DeleteGroup.Re
     public record Reply() {}
 
     @Override
-    public void decideOn(
+    public void dispatch(
             GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
         decisions.delete(this, replyTo, decisionBuilder);
     }

@@ -21,8 +21,8 @@ public record DeletePartitionOffsets(List<Deleted> partitions) implements GroupC
     public record Reply(int count) {}
 
     @Override
-    public void decideOn(
+    public void dispatch(
             GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
-        decisions.forget(this, replyTo, decisionBuilder);
+        decisions.deletePartitionOffsets(this, replyTo, decisionBuilder);
     }
 }

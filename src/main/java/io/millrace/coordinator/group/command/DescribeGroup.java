@@ -29,7 +29,7 @@ public record DescribeGroup(String groupId) implements GroupCommand<DescribeGrou
             OpaqueBytes assignment) {}
 
     @Override
-    public void decideOn(
+    public void dispatch(
             GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
         decisions.describe(this, replyTo, decisionBuilder);
     }

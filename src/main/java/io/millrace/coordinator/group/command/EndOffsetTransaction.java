@@ -7,12 +7,12 @@ import io.millrace.coordinator.group.event.GroupEvent;
 /**
  * Ends a producer's transaction, committing or discarding its pending offsets. Immutable.
  *
- * @param producerEpoch the epoch of the transaction, or the next epoch if {@code bumped}
+ * @param producerEpoch the epoch of the transaction, or the next epoch if {@code epochBumped}
  * @param coordinatorEpoch the epoch of the transaction coordinator
- * @param bumped whether the epoch distinguishes this marker from those of the producer's other transactions (KIP-890)
+ * @param epochBumped whether the epoch distinguishes this marker from those of the producer's other transactions (KIP-890)
  */
 public record EndOffsetTransaction(
-        long producerId, short producerEpoch, int coordinatorEpoch, boolean commit, boolean bumped)
+        long producerId, short producerEpoch, int coordinatorEpoch, boolean commit, boolean epochBumped)
         implements GroupCommand<EndOffsetTransaction.Reply> {
 
     /** The coordinator has recorded the end of the transaction. */
@@ -23,13 +23,13 @@ public record EndOffsetTransaction(
      * some.
      */
     @Override
-    public boolean needsLatest() {
+    public boolean needsLeadershipCheck() {
         return true;
     }
 
     @Override
-    public void decideOn(
+    public void dispatch(
             GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
-        decisions.endOffsets(this, replyTo, decisionBuilder);
+        decisions.endOffsetTransaction(this, replyTo, decisionBuilder);
     }
 }

@@ -38,5 +38,5 @@ public sealed interface GroupCommand<R> extends Command<R>
                 StreamsGroupHeartbeat,
                 StreamsGroupDescribe {
     /** Dispatches this command to its handler method. */
-    void decideOn(GroupCommandHandler decisions, ReplyToken<R> replyTo, DecisionBuilder<GroupEvent> decisionBuilder);
+    void dispatch(GroupCommandHandler decisions, ReplyToken<R> replyTo, DecisionBuilder<GroupEvent> decisionBuilder);
 }

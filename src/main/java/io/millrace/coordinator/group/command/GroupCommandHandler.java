@@ -14,27 +14,29 @@ public interface GroupCommandHandler {
 
     void leave(LeaveGroup command, ReplyToken<LeaveGroup.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder);
 
-    void commit(
+    void commitOffsets(
             OffsetCommit command, ReplyToken<OffsetCommit.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder);
 
-    void verified(
+    void onTransactionVerified(
             TransactionVerified command,
             ReplyToken<TransactionVerified.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder);
 
-    void endOffsets(
+    void endOffsetTransaction(
             EndOffsetTransaction command,
             ReplyToken<EndOffsetTransaction.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder);
 
-    void fetch(OffsetFetch command, ReplyToken<OffsetFetch.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder);
+    void fetchOffsets(
+            OffsetFetch command, ReplyToken<OffsetFetch.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder);
 
-    void skip(SkipRecords command, ReplyToken<SkipRecords.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder);
+    void skipRecords(
+            SkipRecords command, ReplyToken<SkipRecords.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder);
 
     void deleteOffsets(
             OffsetDelete command, ReplyToken<OffsetDelete.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder);
 
-    void forget(
+    void deletePartitionOffsets(
             DeletePartitionOffsets command,
             ReplyToken<DeletePartitionOffsets.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder);
@@ -76,17 +78,17 @@ public interface GroupCommandHandler {
             ReplyToken<ShareGroupDescribe.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder);
 
-    void changeShares(
+    void alterSharedTopics(
             AlterSharedTopics command,
             ReplyToken<AlterSharedTopics.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder);
 
-    void sharesInitialized(
+    void onShareStateInitialized(
             ShareStateInitialized command,
             ReplyToken<ShareStateInitialized.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder);
 
-    void sharesForgotten(
+    void onShareStateDeleted(
             ShareStateDeleted command,
             ReplyToken<ShareStateDeleted.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder);

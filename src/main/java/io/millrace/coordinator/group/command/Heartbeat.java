@@ -13,7 +13,7 @@ public record Heartbeat(String groupId, String memberId, Optional<String> groupI
     public record Reply() {}
 
     @Override
-    public void decideOn(
+    public void dispatch(
             GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
         decisions.heartbeat(this, replyTo, decisionBuilder);
     }

@@ -64,7 +64,7 @@ public record JoinGroup(
     public record JoinedMember(String memberId, Optional<String> groupInstanceId, OpaqueBytes metadata) {}
 
     @Override
-    public void decideOn(
+    public void dispatch(
             GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
         decisions.join(this, replyTo, decisionBuilder);
     }

@@ -18,13 +18,13 @@ public record LeaveGroup(String groupId, List<LeavingMember> members) implements
     public record LeavingMember(String memberId, Optional<String> groupInstanceId, String reason) {}
 
     /** The result for each member, in request order. */
-    public record Reply(List<LeftMember> members) {}
+    public record Reply(List<MemberResult> members) {}
 
     /** The result for one member. No error means that it was removed. */
-    public record LeftMember(String memberId, Optional<String> groupInstanceId, Optional<OperationError> refusal) {}
+    public record MemberResult(String memberId, Optional<String> groupInstanceId, Optional<OperationError> error) {}
 
     @Override
-    public void decideOn(
+    public void dispatch(
             GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
         decisions.leave(this, replyTo, decisionBuilder);
     }

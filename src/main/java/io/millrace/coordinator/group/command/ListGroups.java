@@ -26,7 +26,7 @@ public record ListGroups(Set<String> states, Set<String> types) implements Group
     public record ListedGroup(String groupId, String protocolType, String state, String type) {}
 
     @Override
-    public void decideOn(
+    public void dispatch(
             GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
         decisions.list(this, replyTo, decisionBuilder);
     }

@@ -27,11 +27,11 @@ public record OffsetCommit(
         Optional<Long> retentionMs,
         Optional<OffsetTransaction> transaction,
         boolean supportsMemberEpochs,
-        List<Position> positions)
+        List<PartitionOffset> offsets)
         implements GroupCommand<OffsetCommit.Reply> {
 
     public OffsetCommit {
-        positions = List.copyOf(positions);
+        offsets = List.copyOf(offsets);
     }
 
     /** Creates a non-transactional commit. */
@@ -42,7 +42,7 @@ public record OffsetCommit(
             int generationId,
             Optional<Long> retentionMs,
             boolean supportsMemberEpochs,
-            List<Position> positions) {
+            List<PartitionOffset> offsets) {
         this(
                 groupId,
                 memberId,
@@ -51,27 +51,28 @@ public record OffsetCommit(
                 retentionMs,
                 Optional.empty(),
                 supportsMemberEpochs,
-                positions);
+                offsets);
     }
 
     /** The offset to commit for one partition. */
-    public record Position(TopicId topicId, TopicPartition partition, long offset, int leaderEpoch, String metadata) {}
+    public record PartitionOffset(
+            TopicId topicId, TopicPartition partition, long offset, int leaderEpoch, String metadata) {}
 
     /** The result for each partition, in request order. */
-    public record Reply(List<StoredPosition> positions) {}
+    public record Reply(List<PartitionResult> partitions) {}
 
     /** The result for one partition. No error means that the offset was stored. */
-    public record StoredPosition(TopicPartition partition, Optional<OperationError> refusal) {}
+    public record PartitionResult(TopicPartition partition, Optional<OperationError> error) {}
 
     /** A transaction state error is fatal to the producer, so it must not be based on stale state. */
     @Override
-    public boolean needsLatest() {
+    public boolean needsLeadershipCheck() {
         return true;
     }
 
     @Override
-    public void decideOn(
+    public void dispatch(
             GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
-        decisions.commit(this, replyTo, decisionBuilder);
+        decisions.commitOffsets(this, replyTo, decisionBuilder);
     }
 }

@@ -20,10 +20,10 @@ public record OffsetDelete(String groupId, List<TopicPartition> partitions)
     public record Reply(List<DeletedOffset> partitions) {}
 
     /** The result for one partition. No error means that it no longer has a committed offset. */
-    public record DeletedOffset(TopicPartition partition, Optional<OperationError> refusal) {}
+    public record DeletedOffset(TopicPartition partition, Optional<OperationError> error) {}
 
     @Override
-    public void decideOn(
+    public void dispatch(
             GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
         decisions.deleteOffsets(this, replyTo, decisionBuilder);
     }

@@ -35,25 +35,21 @@ public record OffsetFetch(
     }
 
     /** The requested partitions in request order, or all partitions with a committed offset. */
-    public record Reply(List<FetchedPosition> positions) {}
+    public record Reply(List<FetchedOffset> offsets) {}
 
     /** A committed offset. The offset is {@link #NO_OFFSET} if there is none or on error. */
-    public record FetchedPosition(
-            TopicPartition partition,
-            long offset,
-            int leaderEpoch,
-            String metadata,
-            Optional<OperationError> refusal) {}
+    public record FetchedOffset(
+            TopicPartition partition, long offset, int leaderEpoch, String metadata, Optional<OperationError> error) {}
 
     /** A consumer that resumes from a stale offset would reprocess records that it has already committed. */
     @Override
-    public boolean needsLatest() {
+    public boolean needsLeadershipCheck() {
         return true;
     }
 
     @Override
-    public void decideOn(
+    public void dispatch(
             GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
-        decisions.fetch(this, replyTo, decisionBuilder);
+        decisions.fetchOffsets(this, replyTo, decisionBuilder);
     }
 }

@@ -15,7 +15,7 @@ public record RebalanceHistory(String groupId) implements GroupCommand<Rebalance
     public record Reply(List<Rebalance> rebalances, long count) {}
 
     @Override
-    public void decideOn(
+    public void dispatch(
             GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
         decisions.history(this, replyTo, decisionBuilder);
     }

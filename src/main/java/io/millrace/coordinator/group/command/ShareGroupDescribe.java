@@ -34,7 +34,7 @@ public record ShareGroupDescribe(String groupId) implements GroupCommand<ShareGr
             List<TopicPartitions> assignment) {}
 
     @Override
-    public void decideOn(
+    public void dispatch(
             GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
         decisions.describeShare(this, replyTo, decisionBuilder);
     }

@@ -24,10 +24,10 @@ public record ShareGroupHeartbeat(
         Optional<List<String>> subscribedTopicNames)
         implements GroupCommand<ShareGroupHeartbeat.Reply> {
     /** The member epoch of a join request. */
-    public static final int JOINS = 0;
+    public static final int JOIN_EPOCH = 0;
 
     /** The member epoch of a leave request. */
-    public static final int LEAVES = -1;
+    public static final int LEAVE_EPOCH = -1;
 
     public ShareGroupHeartbeat {
         subscribedTopicNames = subscribedTopicNames.map(List::copyOf);
@@ -52,7 +52,7 @@ public record ShareGroupHeartbeat(
             String memberId, int memberEpoch, int heartbeatIntervalMs, Optional<List<TopicPartitions>> assignment) {}
 
     @Override
-    public void decideOn(
+    public void dispatch(
             GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
         decisions.shareHeartbeat(this, replyTo, decisionBuilder);
     }

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** The result of {@link DeleteShareState}. An error means that not all of the state was deleted. Immutable. */
-public record ShareStateDeleted(String groupId, List<SharedTopic> topics, Optional<OperationError> refusal)
+public record ShareStateDeleted(String groupId, List<SharedTopic> topics, Optional<OperationError> error)
         implements GroupCommand<ShareStateDeleted.Reply> {
     public record Reply() {}
 
     @Override
-    public void decideOn(
+    public void dispatch(
             GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
-        decisions.sharesForgotten(this, replyTo, decisionBuilder);
+        decisions.onShareStateDeleted(this, replyTo, decisionBuilder);
     }
 }

@@ -11,15 +11,15 @@ import java.util.Optional;
 /**
  * The result of {@link InitializeShareState}. Immutable.
  *
- * @param refusal empty if all partitions are initialized and can be assigned; otherwise they are retried
+ * @param error empty if all partitions are initialized and can be assigned; otherwise they are retried
  */
-public record ShareStateInitialized(String groupId, List<SharedTopic> topics, Optional<OperationError> refusal)
+public record ShareStateInitialized(String groupId, List<SharedTopic> topics, Optional<OperationError> error)
         implements GroupCommand<ShareStateInitialized.Reply> {
     public record Reply() {}
 
     @Override
-    public void decideOn(
+    public void dispatch(
             GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
-        decisions.sharesInitialized(this, replyTo, decisionBuilder);
+        decisions.onShareStateInitialized(this, replyTo, decisionBuilder);
     }
 }

@@ -18,8 +18,8 @@ public record SkipRecords(String groupId, TopicId topicId, TopicPartition partit
     public record Reply(long offset) {}
 
     @Override
-    public void decideOn(
+    public void dispatch(
             GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
-        decisions.skip(this, replyTo, decisionBuilder);
+        decisions.skipRecords(this, replyTo, decisionBuilder);
     }
 }

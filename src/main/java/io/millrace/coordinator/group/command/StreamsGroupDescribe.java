@@ -36,7 +36,7 @@ public record StreamsGroupDescribe(String groupId) implements GroupCommand<Strea
      *
      * @param running the tasks that it may still be running, including those pending revocation
      * @param offsets the task offsets that it has reported
-     * @param ends the changelog end offsets of those tasks
+     * @param endOffsets the changelog end offsets of those tasks
      */
     public record DescribedMember(
             String memberId,
@@ -45,17 +45,17 @@ public record StreamsGroupDescribe(String groupId) implements GroupCommand<Strea
             Tasks running,
             Tasks target,
             Map<TaskId, Long> offsets,
-            Map<TaskId, Long> ends) {}
+            Map<TaskId, Long> endOffsets) {}
 
     /**
      * A reassignment of an active task, with its reason.
      *
      * @param from empty if the task had no owner
      */
-    public record TaskMove(TaskId task, Optional<String> from, String to, long atMs, String why) {}
+    public record TaskMove(TaskId task, Optional<String> from, String to, long atMs, String reason) {}
 
     @Override
-    public void decideOn(
+    public void dispatch(
             GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
         decisions.describeStreams(this, replyTo, decisionBuilder);
     }

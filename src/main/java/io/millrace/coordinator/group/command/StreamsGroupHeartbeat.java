@@ -42,12 +42,12 @@ public record StreamsGroupHeartbeat(
         Optional<Endpoint> endpoint,
         Optional<SortedMap<String, String>> tags,
         int knownEndpoints,
-        StateProgress progress,
+        TaskOffsets progress,
         boolean shutdown,
         boolean topicsFirst)
         implements GroupCommand<StreamsGroupHeartbeat.Reply> {
     /** Returns this heartbeat for resubmission after the attempt to create the missing topics. */
-    public StreamsGroupHeartbeat behindTopics() {
+    public StreamsGroupHeartbeat afterTopicCreation() {
         return new StreamsGroupHeartbeat(
                 groupId,
                 memberId,
@@ -68,28 +68,28 @@ public record StreamsGroupHeartbeat(
     }
 
     /** The member epoch of a join request. */
-    public static final int JOINS = 0;
+    public static final int JOIN_EPOCH = 0;
 
     /** The member epoch of a leave request. */
-    public static final int LEAVES = -1;
+    public static final int LEAVE_EPOCH = -1;
 
     /**
      * Offsets summed over the changelogs of each task.
      *
      * @param offsets how far the member has restored each task's state
-     * @param ends the changelog end offsets
+     * @param endOffsets the changelog end offsets
      */
-    public record StateProgress(Optional<Map<TaskId, Long>> offsets, Optional<Map<TaskId, Long>> ends) {
-        public static final StateProgress UNCHANGED = new StateProgress(Optional.empty(), Optional.empty());
+    public record TaskOffsets(Optional<Map<TaskId, Long>> offsets, Optional<Map<TaskId, Long>> endOffsets) {
+        public static final TaskOffsets UNCHANGED = new TaskOffsets(Optional.empty(), Optional.empty());
 
-        public StateProgress {
+        public TaskOffsets {
             offsets = offsets.map(Map::copyOf);
-            ends = ends.map(Map::copyOf);
+            endOffsets = endOffsets.map(Map::copyOf);
         }
     }
 
     /** A condition that keeps a group from working normally. */
-    public enum Hindrance {
+    public enum StatusCode {
         STALE_TOPOLOGY,
         MISSING_SOURCE_TOPICS,
         INCORRECTLY_PARTITIONED_TOPICS,
@@ -100,7 +100,7 @@ public record StreamsGroupHeartbeat(
     }
 
     /** A status code with a human-readable detail. */
-    public record Status(Hindrance hindrance, String detail) {}
+    public record Status(StatusCode code, String detail) {}
 
     /** The partitions that can be queried at an endpoint, by topic. */
     public record EndpointPartitions(
@@ -130,19 +130,19 @@ public record StreamsGroupHeartbeat(
         }
 
         /** Returns a response that only reports the topics to create first. */
-        public static Reply missing(String memberId, List<InternalTopic> topics) {
+        public static Reply forMissingTopics(String memberId, List<InternalTopic> topics) {
             return new Reply(memberId, 0, 0, 0, 0, List.of(), Optional.empty(), 0, Optional.empty(), topics);
         }
 
         /** Returns the response for a leaving member. */
-        public static Reply farewell(String memberId, int memberEpoch) {
+        public static Reply forLeavingMember(String memberId, int memberEpoch) {
             return new Reply(
                     memberId, memberEpoch, 0, 0, 0, List.of(), Optional.empty(), 0, Optional.empty(), List.of());
         }
     }
 
     @Override
-    public void decideOn(
+    public void dispatch(
             GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
         decisions.streamsHeartbeat(this, replyTo, decisionBuilder);
     }

@@ -33,7 +33,7 @@ public record SyncGroup(
     public record Reply(String protocolType, String protocolName, OpaqueBytes assignment) {}
 
     @Override
-    public void decideOn(
+    public void dispatch(
             GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
         decisions.sync(this, replyTo, decisionBuilder);
     }

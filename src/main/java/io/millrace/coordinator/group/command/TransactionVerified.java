@@ -9,17 +9,17 @@ import java.util.Optional;
 /**
  * The transaction coordinator's response to {@link VerifyTransaction}. Immutable.
  *
- * @param refusal the error if this shard's partition is not part of the transaction
+ * @param error the error if this shard's partition is not part of the transaction
  */
-public record TransactionVerified(long producerId, short producerEpoch, long attempt, Optional<OperationError> refusal)
+public record TransactionVerified(long producerId, short producerEpoch, long attempt, Optional<OperationError> error)
         implements GroupCommand<TransactionVerified.Reply> {
 
     /** An empty acknowledgment. */
     public record Reply() {}
 
     @Override
-    public void decideOn(
+    public void dispatch(
             GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
-        decisions.verified(this, replyTo, decisionBuilder);
+        decisions.onTransactionVerified(this, replyTo, decisionBuilder);
     }
 }

@@ -25,7 +25,7 @@ public record ViewGroups(List<String> groupIds) implements GroupCommand<ViewGrou
      *
      * @param state Kafka's name for the state
      * @param type Kafka's name for the group type
-     * @param positions every partition that the group has committed, owns or subscribes to
+     * @param partitions every partition that the group has committed, owns or subscribes to
      * @param rebalanceCount the number of rebalances since this broker became the coordinator
      * @param rebalances the most recent rebalances, oldest first
      */
@@ -35,38 +35,38 @@ public record ViewGroups(List<String> groupIds) implements GroupCommand<ViewGrou
             String type,
             String protocolType,
             List<MemberView> members,
-            List<PositionView> positions,
+            List<PartitionView> partitions,
             long rebalanceCount,
             List<Rebalance> rebalances) {
         public GroupView {
             members = List.copyOf(members);
-            positions = List.copyOf(positions);
+            partitions = List.copyOf(partitions);
             rebalances = List.copyOf(rebalances);
         }
 
         /** The cost of monitoring the group, in partitions. */
         public int weight() {
-            return 4 + members.size() + positions.size();
+            return 4 + members.size() + partitions.size();
         }
     }
 
     /**
      * A view of one member.
      *
-     * @param lastHeardMs the wall-clock time at which it was last seen; empty if not seen since this broker became the
+     * @param lastSeenMs the wall-clock time at which it was last seen; empty if not seen since this broker became the
      *     coordinator
-     * @param awaited whether the other members are blocked until it rejoins
+     * @param blocksRebalance whether the other members are blocked until it rejoins
      */
     public record MemberView(
             String memberId,
             Optional<String> instanceId,
             ClientIdentity client,
-            Optional<Long> lastHeardMs,
-            boolean awaited) {
+            Optional<Long> lastSeenMs,
+            boolean blocksRebalance) {
         /** Creates a view of a member that blocks no other member. */
         public MemberView(
-                String memberId, Optional<String> instanceId, ClientIdentity client, Optional<Long> lastHeardMs) {
-            this(memberId, instanceId, client, lastHeardMs, false);
+                String memberId, Optional<String> instanceId, ClientIdentity client, Optional<Long> lastSeenMs) {
+            this(memberId, instanceId, client, lastSeenMs, false);
         }
     }
 
@@ -77,11 +77,11 @@ public record ViewGroups(List<String> groupIds) implements GroupCommand<ViewGrou
      * @param committed empty if no offset is committed
      * @param ownerId the consuming member; empty if there is none or only the clients know it
      */
-    public record PositionView(
+    public record PartitionView(
             TopicId topicId, TopicPartition partition, Optional<CommittedOffset> committed, Optional<String> ownerId) {}
 
     @Override
-    public void decideOn(
+    public void dispatch(
             GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
         decisions.view(this, replyTo, decisionBuilder);
     }

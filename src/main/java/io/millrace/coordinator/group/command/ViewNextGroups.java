@@ -38,7 +38,7 @@ public record ViewNextGroups(long round, Queue queue, int maxWeight, List<String
     public record Reply(List<GroupView> groups, List<String> removed, Optional<Set<String>> loaded, Set<Queue> due) {}
 
     @Override
-    public void decideOn(
+    public void dispatch(
             GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
         decisions.viewNext(this, replyTo, decisionBuilder);
     }

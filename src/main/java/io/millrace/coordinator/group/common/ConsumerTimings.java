@@ -15,12 +15,12 @@ public interface ConsumerTimings {
     int assignmentIntervalMs(String groupId);
 
     /** Returns fixed timings for all groups, with no minimum interval between assignments. */
-    static ConsumerTimings same(int sessionTimeoutMs, int heartbeatIntervalMs) {
-        return same(sessionTimeoutMs, heartbeatIntervalMs, 0);
+    static ConsumerTimings fixed(int sessionTimeoutMs, int heartbeatIntervalMs) {
+        return fixed(sessionTimeoutMs, heartbeatIntervalMs, 0);
     }
 
     /** Returns fixed timings for all groups. */
-    static ConsumerTimings same(int sessionTimeoutMs, int heartbeatIntervalMs, int assignmentIntervalMs) {
+    static ConsumerTimings fixed(int sessionTimeoutMs, int heartbeatIntervalMs, int assignmentIntervalMs) {
         return new ConsumerTimings() {
             @Override
             public int sessionTimeoutMs(String groupId) {

@@ -28,17 +28,17 @@ public interface Group {
     boolean isSubscribedTo(String topic);
 
     /** Rejects an offset commit from an unknown or fenced member. */
-    Optional<OperationError> admitCommit(OffsetCommit commit);
+    Optional<OperationError> validateOffsetCommit(OffsetCommit commit);
 
-    /** Validates one partition of a commit that has passed {@link #admitCommit}. */
-    Optional<OperationError> admitPosition(OffsetCommit commit, OffsetCommit.Position position);
+    /** Validates one partition of a commit that has passed {@link #validateOffsetCommit}. */
+    Optional<OperationError> validatePartitionCommit(OffsetCommit commit, OffsetCommit.PartitionOffset position);
 
     /** Rejects an offset fetch from a client that wrongly claims membership. */
-    Optional<OperationError> admitFetch(OffsetFetch fetch);
+    Optional<OperationError> validateOffsetFetch(OffsetFetch fetch);
 
-    Optional<OperationError> admitOffsetDelete();
+    Optional<OperationError> validateOffsetDelete();
 
-    Optional<OperationError> admitDelete();
+    Optional<OperationError> validateDeleteGroup();
 
     /** Returns the wall-clock time since which a committed offset has been unused, or empty if it is in use. */
     Optional<Long> unusedSinceMs(CommittedOffset committed);
@@ -47,7 +47,7 @@ public interface Group {
     boolean isAbandoned();
 
     /** Returns the tombstone events that delete the group. Its offsets are deleted by separate events. */
-    List<GroupEvent> forgetting();
+    List<GroupEvent> tombstones();
 
     RebalanceLog history();
 
@@ -60,7 +60,7 @@ public interface Group {
     long heapBytes();
 
     /** Drops most diagnostic state. Called when groups have reached their heap limit. */
-    default void shed() {
-        history().shed();
+    default void trimDiagnostics() {
+        history().trim();
     }
 }

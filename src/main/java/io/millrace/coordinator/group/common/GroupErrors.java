@@ -9,7 +9,7 @@ public final class GroupErrors {
     private GroupErrors() {}
 
     /** Returns the error for an unknown member. */
-    public static OperationError stranger(String groupId, String memberId) {
+    public static OperationError unknownMember(String groupId, String memberId) {
         return new OperationError(
                 Reason.UNKNOWN_MEMBER_ID,
                 "Member '" + memberId + "' is not a member of group " + groupId
@@ -17,13 +17,13 @@ public final class GroupErrors {
     }
 
     /** Rejects an empty group ID. */
-    public static Optional<OperationError> ofEmptyId(String groupId) {
+    public static Optional<OperationError> validateGroupId(String groupId) {
         return groupId.isEmpty()
                 ? Optional.of(new OperationError(Reason.INVALID_GROUP_ID, "GroupId can't be empty."))
                 : Optional.empty();
     }
 
-    public static OperationError noGroup(String groupId) {
+    public static OperationError groupNotFound(String groupId) {
         return new OperationError(Reason.GROUP_ID_NOT_FOUND, "Group " + groupId + " not found.");
     }
 }

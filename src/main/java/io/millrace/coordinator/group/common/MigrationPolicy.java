@@ -19,12 +19,12 @@ public enum MigrationPolicy {
     /** Only groups without members change their protocol. */
     DISABLED(false, false);
 
-    private final boolean upgrades;
-    private final boolean downgrades;
+    private final boolean allowsUpgrade;
+    private final boolean allowsDowngrade;
 
-    MigrationPolicy(boolean upgrades, boolean downgrades) {
-        this.upgrades = upgrades;
-        this.downgrades = downgrades;
+    MigrationPolicy(boolean allowsUpgrade, boolean allowsDowngrade) {
+        this.allowsUpgrade = allowsUpgrade;
+        this.allowsDowngrade = allowsDowngrade;
     }
 
     /** Parses a config value. */
@@ -32,11 +32,11 @@ public enum MigrationPolicy {
         return valueOf(name.toUpperCase(Locale.ROOT));
     }
 
-    public boolean upgrades() {
-        return upgrades;
+    public boolean allowsUpgrade() {
+        return allowsUpgrade;
     }
 
-    public boolean downgrades() {
-        return downgrades;
+    public boolean allowsDowngrade() {
+        return allowsDowngrade;
     }
 }

@@ -15,35 +15,35 @@ public final class PollTimeoutDetector {
     /** The leave reason that a classic member sends after a poll timeout (KIP-800). */
     private static final String POLL_TIMEOUT = "poll timeout has expired";
 
-    private final Set<String> gone = new LinkedHashSet<>();
+    private final Set<String> departedMembers = new LinkedHashSet<>();
     private long heapBytes;
 
     /** Records that a member left, and returns the rebalance cause. */
-    public RebalanceCause left(String memberId) {
+    public RebalanceCause onLeave(String memberId) {
         keepLatest(MAX_REMEMBERED - 1);
-        heapBytes += gone.add(memberId) ? sizeOf(memberId) : 0;
-        return RebalanceCause.wish("member " + memberId + " left");
+        heapBytes += departedMembers.add(memberId) ? sizeOf(memberId) : 0;
+        return RebalanceCause.requested("member " + memberId + " left");
     }
 
     /** Returns the rebalance cause for a joining member. */
-    public RebalanceCause joined(String memberId) {
-        boolean cameBack = gone.remove(memberId);
+    public RebalanceCause onJoin(String memberId) {
+        boolean cameBack = departedMembers.remove(memberId);
         heapBytes -= cameBack ? sizeOf(memberId) : 0;
         return cameBack
-                ? RebalanceCause.trouble("member " + memberId
+                ? RebalanceCause.failure("member " + memberId
                         + " left and rejoined, which typically means that it exceeded max.poll.interval.ms")
-                : RebalanceCause.wish("member " + memberId + " joined");
+                : RebalanceCause.requested("member " + memberId + " joined");
     }
 
     /** Returns the rebalance cause for a classic member that leaves, with an optional reason. */
-    public static RebalanceCause left(String memberId, String reason) {
+    public static RebalanceCause onLeave(String memberId, String reason) {
         String text = "member " + memberId + " left" + (reason.isEmpty() ? "" : " (" + reason + ")");
         return new RebalanceCause(text, !reason.contains(POLL_TIMEOUT));
     }
 
     /** Retains only the most recent departures. */
     public void keepLatest(int count) {
-        for (Iterator<String> ids = gone.iterator(); gone.size() > count; ids.remove()) {
+        for (Iterator<String> ids = departedMembers.iterator(); departedMembers.size() > count; ids.remove()) {
             heapBytes -= sizeOf(ids.next());
         }
     }

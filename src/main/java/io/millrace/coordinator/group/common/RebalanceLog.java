@@ -22,14 +22,14 @@ public final class RebalanceLog {
     private static final int MAX_REASON_CHARS = 400;
 
     /** Enough for the default alert about repeated rebalances. */
-    private static final int KEPT_WHEN_SHEDDING = 2;
+    private static final int KEPT_AFTER_TRIM = 2;
 
     private static final int REBALANCE_BYTES = 100;
 
     private final Deque<Rebalance> finished = new ArrayDeque<>(0);
     private final List<String> reasons = new ArrayList<>();
-    private @Nullable String trouble;
-    private long beganMs;
+    private @Nullable String failureReason;
+    private long startMs;
     private long count;
     private long heapBytes;
 
@@ -37,16 +37,16 @@ public final class RebalanceLog {
     public void continueFrom(RebalanceLog before) {
         finished.addAll(before.finished);
         reasons.addAll(before.reasons);
-        trouble = before.trouble;
-        beganMs = before.beganMs;
+        failureReason = before.failureReason;
+        startMs = before.startMs;
         count = before.count;
         heapBytes += before.heapBytes;
     }
 
     /** Records a reason for rebalancing. The first reason starts the rebalance. */
-    public void note(RebalanceCause cause, long nowMs) {
+    public void recordCause(RebalanceCause cause, long nowMs) {
         if (reasons.isEmpty()) {
-            beganMs = nowMs;
+            startMs = nowMs;
         }
         String text = cause.text().length() <= MAX_REASON_CHARS
                 ? cause.text()
@@ -55,8 +55,8 @@ public final class RebalanceLog {
             reasons.add(text);
             heapBytes += HeapSizes.of(List.of(text));
         }
-        if (trouble == null && !cause.askedFor()) {
-            trouble = text;
+        if (failureReason == null && !cause.voluntary()) {
+            failureReason = text;
         }
     }
 
@@ -71,12 +71,12 @@ public final class RebalanceLog {
         finished.addLast(new Rebalance(
                 generationId,
                 reasons,
-                Optional.ofNullable(trouble),
-                beganMs,
-                Math.max(0, nowMs - beganMs),
+                Optional.ofNullable(failureReason),
+                startMs,
+                Math.max(0, nowMs - startMs),
                 memberCount));
         reasons.clear();
-        trouble = null;
+        failureReason = null;
         count++;
         heapBytes += REBALANCE_BYTES;
     }
@@ -86,8 +86,8 @@ public final class RebalanceLog {
     }
 
     /** Keeps only the latest rebalances. */
-    public void shed() {
-        while (finished.size() > KEPT_WHEN_SHEDDING) {
+    public void trim() {
+        while (finished.size() > KEPT_AFTER_TRIM) {
             dropOldest();
         }
     }

@@ -15,7 +15,7 @@ public interface ShareTimings {
     int assignmentIntervalMs(String groupId);
 
     /** Returns fixed timings for all groups. */
-    static ShareTimings same(int sessionTimeoutMs, int heartbeatIntervalMs, int assignmentIntervalMs) {
+    static ShareTimings fixed(int sessionTimeoutMs, int heartbeatIntervalMs, int assignmentIntervalMs) {
         return new ShareTimings() {
             @Override
             public int sessionTimeoutMs(String groupId) {

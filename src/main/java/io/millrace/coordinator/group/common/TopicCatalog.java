@@ -34,7 +34,7 @@ public interface TopicCatalog {
      * Returns whether an offset committed for {@code topicId} belongs to the topic that currently has this name. Also
      * true if the ID is unknown or no topic has the name.
      */
-    default boolean isStill(String name, TopicId topicId) {
+    default boolean isCurrentTopic(String name, TopicId topicId) {
         return topicId.equals(TopicId.ZERO)
                 || byName(name).map(topic -> topic.id().equals(topicId)).orElse(true);
     }

@@ -7,6 +7,11 @@ import io.millrace.coordinator.group.assignor.PartitionSet;
 import io.millrace.coordinator.group.classic.ConsumerSubscription;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetFetch;
+import io.millrace.coordinator.group.common.Group;
+import io.millrace.coordinator.group.common.GroupSizes;
+import io.millrace.coordinator.group.common.MemberTable;
+import io.millrace.coordinator.group.common.PollTimeoutDetector;
+import io.millrace.coordinator.group.common.RebalanceLog;
 import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.coordinator.group.event.CommittedOffset;
 import io.millrace.coordinator.group.event.ConsumerGroupEvent;
@@ -14,11 +19,6 @@ import io.millrace.coordinator.group.event.ConsumerMemberSpec;
 import io.millrace.coordinator.group.event.CurrentAssignment;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.ReconciliationState;
-import io.millrace.coordinator.group.common.Group;
-import io.millrace.coordinator.group.common.GroupSizes;
-import io.millrace.coordinator.group.common.MemberTable;
-import io.millrace.coordinator.group.common.PollTimeoutDetector;
-import io.millrace.coordinator.group.common.RebalanceLog;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,7 +40,7 @@ public final class ConsumerGroup implements Group {
     /** The size of the collections that a classic group does not have. */
     private static final int EXTRA_BYTES = 300;
 
-    private static final int DEPARTURES_WHEN_SHEDDING = 2;
+    private static final int DEPARTURES_AFTER_TRIM = 2;
 
     /** Placeholder metadata for a member that has been only partly replayed from a compacted log. */
     private static final ConsumerMemberSpec UNSPECIFIED = new ConsumerMemberSpec(
@@ -56,15 +56,15 @@ public final class ConsumerGroup implements Group {
     private final String groupId;
     private final MemberTable<ConsumerMember> members = new MemberTable<>(ConsumerMember::heapBytes);
     private final Map<String, String> idsByInstance = new HashMap<>();
-    private final Map<TopicId, Map<Integer, String>> holders = new HashMap<>();
+    private final Map<TopicId, Map<Integer, String>> partitionOwners = new HashMap<>();
     private final RebalanceLog history = new RebalanceLog();
     private final PollTimeoutDetector pollTimeoutDetector = new PollTimeoutDetector();
     private final SubscribedTopics topics = new SubscribedTopics();
-    private final Set<String> awaited = new HashSet<>();
-    private final Map<String, Long> lastHeardMs = new HashMap<>();
+    private final Set<String> awaitedMembers = new HashSet<>();
+    private final Map<String, Long> lastSeenMs = new HashMap<>();
     private int groupEpoch;
     private int targetEpoch;
-    private long targetMadeMs;
+    private long targetComputedMs;
     private long metadataHash;
 
     public ConsumerGroup(String groupId) {
@@ -77,23 +77,23 @@ public final class ConsumerGroup implements Group {
             metadataHash = group.metadataHash();
         } else if (event instanceof ConsumerGroupEvent.TargetEpoch target) {
             targetEpoch = target.epoch();
-            targetMadeMs = target.assignedMs();
+            targetComputedMs = target.assignedMs();
         } else if (event instanceof ConsumerGroupEvent.MemberSpecified member) {
-            specify(member);
+            applyMemberSpec(member);
         } else if (event instanceof ConsumerGroupEvent.TargetAssigned target) {
-            memberOrNew(target.memberId(), member -> member.with(target.target()));
+            upsertMember(target.memberId(), member -> member.with(target.target()));
         } else if (event instanceof ConsumerGroupEvent.MemberProgressed progressed) {
-            progress(progressed);
+            applyCurrentAssignment(progressed);
         } else {
-            forget(event);
+            applyTombstone(event);
         }
     }
 
     /** Compaction may have left only the tombstone, so it must not create a member. */
-    private void forget(ConsumerGroupEvent event) {
+    private void applyTombstone(ConsumerGroupEvent event) {
         if (event instanceof ConsumerGroupEvent.TargetForgotten) {
             targetEpoch = 0;
-            targetMadeMs = 0;
+            targetComputedMs = 0;
         } else if (event instanceof ConsumerGroupEvent.MemberForgotten member) {
             remove(member.memberId());
         } else if (event instanceof ConsumerGroupEvent.MemberTargetForgotten target) {
@@ -104,29 +104,29 @@ public final class ConsumerGroup implements Group {
         }
     }
 
-    private void specify(ConsumerGroupEvent.MemberSpecified event) {
+    private void applyMemberSpec(ConsumerGroupEvent.MemberSpecified event) {
         topics.add(event.spec());
         member(event.memberId()).map(ConsumerMember::spec).ifPresent(before -> {
             topics.remove(before);
             before.instanceId().ifPresent(idsByInstance::remove);
         });
-        memberOrNew(event.memberId(), member -> member.with(event.spec()));
+        upsertMember(event.memberId(), member -> member.with(event.spec()));
         event.spec().instanceId().ifPresent(instanceId -> idsByInstance.put(instanceId, event.memberId()));
     }
 
-    private void progress(ConsumerGroupEvent.MemberProgressed event) {
+    private void applyCurrentAssignment(ConsumerGroupEvent.MemberProgressed event) {
         release(event.memberId());
-        memberOrNew(event.memberId(), member -> member.with(event.progress()));
+        upsertMember(event.memberId(), member -> member.with(event.progress()));
         event.progress().held().byTopic().forEach((topic, partitions) -> {
-            Map<Integer, String> ofTopic = holders.computeIfAbsent(topic, unused -> new HashMap<>());
+            Map<Integer, String> ofTopic = partitionOwners.computeIfAbsent(topic, unused -> new HashMap<>());
             partitions.forEach(partition -> ofTopic.put(partition, event.memberId()));
         });
     }
 
     private void remove(String memberId) {
         release(memberId);
-        awaited.remove(memberId);
-        lastHeardMs.remove(memberId);
+        awaitedMembers.remove(memberId);
+        lastSeenMs.remove(memberId);
         members.remove(memberId).map(ConsumerMember::spec).ifPresent(spec -> {
             topics.remove(spec);
             spec.instanceId().ifPresent(instanceId -> idsByInstance.remove(instanceId, memberId));
@@ -135,15 +135,15 @@ public final class ConsumerGroup implements Group {
 
     private void release(String memberId) {
         PartitionSet held =
-                member(memberId).map(member -> member.progress().held()).orElse(PartitionSet.EMPTY);
+                member(memberId).map(member -> member.assignment().held()).orElse(PartitionSet.EMPTY);
         held.byTopic()
-                .forEach((topic, partitions) -> holders.computeIfPresent(topic, (same, ofTopic) -> {
+                .forEach((topic, partitions) -> partitionOwners.computeIfPresent(topic, (same, ofTopic) -> {
                     partitions.forEach(partition -> ofTopic.remove(partition, memberId));
                     return ofTopic.isEmpty() ? null : ofTopic;
                 }));
     }
 
-    private void memberOrNew(String memberId, UnaryOperator<ConsumerMember> change) {
+    private void upsertMember(String memberId, UnaryOperator<ConsumerMember> change) {
         ConsumerMember before = members.get(memberId);
         if (before == null) {
             before = new ConsumerMember(memberId, UNSPECIFIED, CurrentAssignment.NEW, PartitionSet.EMPTY);
@@ -153,7 +153,7 @@ public final class ConsumerGroup implements Group {
 
     /** Returns whether no other member owns the partition. */
     public boolean isFreeFor(String memberId, TopicId topic, int partition) {
-        String holder = holders.getOrDefault(topic, Map.of()).get(partition);
+        String holder = partitionOwners.getOrDefault(topic, Map.of()).get(partition);
         return holder == null || holder.equals(memberId);
     }
 
@@ -171,20 +171,20 @@ public final class ConsumerGroup implements Group {
     }
 
     /** Returns the mutable set of classic members that must rejoin or sync. Soft state. */
-    Set<String> awaited() {
-        return awaited;
+    Set<String> awaitedMembers() {
+        return awaitedMembers;
     }
 
-    void heard(String memberId, long nowMs) {
-        lastHeardMs.put(memberId, nowMs);
+    void markSeen(String memberId, long nowMs) {
+        lastSeenMs.put(memberId, nowMs);
     }
 
     /**
      * Returns the wall-clock time at which a member was last seen, or empty if not since the group was loaded or
      * converted.
      */
-    public Optional<Long> lastHeardMs(String memberId) {
-        return Optional.ofNullable(lastHeardMs.get(memberId));
+    public Optional<Long> lastSeenMs(String memberId) {
+        return Optional.ofNullable(lastSeenMs.get(memberId));
     }
 
     public int groupEpoch() {
@@ -202,7 +202,7 @@ public final class ConsumerGroup implements Group {
 
     /** Returns whether the target assignment is outdated and the assignment interval has elapsed. */
     boolean isTargetDue(long nowMs, int intervalMs) {
-        return groupEpoch > targetEpoch && (nowMs < targetMadeMs || nowMs - targetMadeMs >= intervalMs);
+        return groupEpoch > targetEpoch && (nowMs < targetComputedMs || nowMs - targetComputedMs >= intervalMs);
     }
 
     long metadataHash() {
@@ -223,13 +223,13 @@ public final class ConsumerGroup implements Group {
             return "Assigning";
         }
         boolean settled = members.values().stream()
-                .map(ConsumerMember::progress)
+                .map(ConsumerMember::assignment)
                 .allMatch(progress ->
                         progress.phase() == ReconciliationState.STABLE && progress.memberEpoch() == targetEpoch);
         return settled ? "Stable" : "Reconciling";
     }
 
-    boolean isSettled() {
+    boolean isReconciled() {
         return stateLabel().equals("Stable");
     }
 
@@ -254,7 +254,7 @@ public final class ConsumerGroup implements Group {
     }
 
     @Override
-    public Optional<OperationError> admitCommit(OffsetCommit commit) {
+    public Optional<OperationError> validateOffsetCommit(OffsetCommit commit) {
         boolean stranger = commit.generationId() < 0
                 && commit.memberId().isEmpty()
                 && commit.groupInstanceId().isEmpty();
@@ -272,32 +272,33 @@ public final class ConsumerGroup implements Group {
                     Reason.UNSUPPORTED_VERSION,
                     "Members of consumer group " + groupId + " must use OffsetCommit version 9 or later."));
         }
-        return ConsumerMemberValidator.refusalOf(
-                ConsumerMemberValidator.ofCommit(this, commit.memberId(), commit.generationId()));
+        return ConsumerMemberValidator.errorOf(
+                ConsumerMemberValidator.validateCommit(this, commit.memberId(), commit.generationId()));
     }
 
     @Override
-    public Optional<OperationError> admitPosition(OffsetCommit commit, OffsetCommit.Position position) {
+    public Optional<OperationError> validatePartitionCommit(
+            OffsetCommit commit, OffsetCommit.PartitionOffset position) {
         return member(commit.memberId())
-                .flatMap(member -> ConsumerMemberValidator.refusalOf(this, member, commit.generationId(), position));
+                .flatMap(member -> ConsumerMemberValidator.errorOf(this, member, commit.generationId(), position));
     }
 
     @Override
-    public Optional<OperationError> admitFetch(OffsetFetch fetch) {
+    public Optional<OperationError> validateOffsetFetch(OffsetFetch fetch) {
         if (fetch.memberId().isEmpty() && fetch.memberEpoch() < 0) {
             return Optional.empty();
         }
-        return ConsumerMemberValidator.refusalOf(
-                ConsumerMemberValidator.ofMember(this, fetch.memberId().orElse(""), fetch.memberEpoch()));
+        return ConsumerMemberValidator.errorOf(
+                ConsumerMemberValidator.validateMember(this, fetch.memberId().orElse(""), fetch.memberEpoch()));
     }
 
     @Override
-    public Optional<OperationError> admitOffsetDelete() {
+    public Optional<OperationError> validateOffsetDelete() {
         return Optional.empty();
     }
 
     @Override
-    public Optional<OperationError> admitDelete() {
+    public Optional<OperationError> validateDeleteGroup() {
         return members.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new OperationError(
@@ -316,7 +317,7 @@ public final class ConsumerGroup implements Group {
     }
 
     @Override
-    public List<GroupEvent> forgetting() {
+    public List<GroupEvent> tombstones() {
         return List.of(new ConsumerGroupEvent.TargetForgotten(groupId), new ConsumerGroupEvent.GroupForgotten(groupId));
     }
 
@@ -340,8 +341,8 @@ public final class ConsumerGroup implements Group {
     }
 
     @Override
-    public void shed() {
-        history.shed();
-        pollTimeoutDetector.keepLatest(DEPARTURES_WHEN_SHEDDING);
+    public void trimDiagnostics() {
+        history.trim();
+        pollTimeoutDetector.keepLatest(DEPARTURES_AFTER_TRIM);
     }
 }

@@ -5,13 +5,13 @@ import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.group.assignor.PartitionSet;
 import io.millrace.coordinator.group.command.ConsumerGroupHeartbeat;
+import io.millrace.coordinator.group.common.ConsumerTimings;
+import io.millrace.coordinator.group.common.RebalanceCause;
+import io.millrace.coordinator.group.common.TopicCatalog;
 import io.millrace.coordinator.group.event.ConsumerGroupEvent;
 import io.millrace.coordinator.group.event.CurrentAssignment;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.TopicPartitions;
-import io.millrace.coordinator.group.common.ConsumerTimings;
-import io.millrace.coordinator.group.common.RebalanceCause;
-import io.millrace.coordinator.group.common.TopicCatalog;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,15 +22,15 @@ import java.util.Optional;
 public final class ConsumerHeartbeats {
     private final ConsumerTimings timings;
     private final TopicCatalog catalog;
-    private final ConsumerMembership enrolment;
+    private final ConsumerMembership membership;
     private final ConsumerSessions sessions;
     private final TargetAssignments targets;
 
     public ConsumerHeartbeats(
-            ConsumerTimings timings, TopicCatalog catalog, ConsumerMembership enrolment, ConsumerSessions sessions) {
+            ConsumerTimings timings, TopicCatalog catalog, ConsumerMembership membership, ConsumerSessions sessions) {
         this.timings = timings;
         this.catalog = catalog;
-        this.enrolment = enrolment;
+        this.membership = membership;
         this.sessions = sessions;
         this.targets = new TargetAssignments(catalog);
     }
@@ -44,55 +44,56 @@ public final class ConsumerHeartbeats {
                 .subscribedTopicRegex()
                 .or(() -> group.member(heartbeat.memberId())
                         .flatMap(member -> member.spec().topicRegex()))
-                .ifPresent(regex -> group.topics().limit(regex, heartbeat.visibleTopics()));
+                .ifPresent(regex -> group.topics().restrictTo(regex, heartbeat.visibleTopics()));
         Optional<PartitionSet> owned = heartbeat.ownedPartitions().map(ConsumerHeartbeats::partitions);
-        Outcome<ConsumerMember> enrolled = enrolment.enrol(group, heartbeat, owned, decisionBuilder);
+        Outcome<ConsumerMember> enrolled = membership.register(group, heartbeat, owned, decisionBuilder);
         if (enrolled instanceof Outcome.Refused<ConsumerMember> refused) {
-            decisionBuilder.refuse(replyTo, refused.refusal());
+            decisionBuilder.reject(replyTo, refused.error());
         } else if (enrolled instanceof Outcome.Done<ConsumerMember> member) {
-            PartitionSet before = member.value().progress().assigned();
-            ConsumerMember after = proceed(group, member.value(), owned, decisionBuilder);
-            boolean tell = isFull(heartbeat) || !after.progress().assigned().equals(before);
-            decisionBuilder.answer(replyTo, reply(group.groupId(), after, tell));
+            PartitionSet before = member.value().assignment().assigned();
+            ConsumerMember after = reconcile(group, member.value(), owned, decisionBuilder);
+            boolean tell =
+                    isFullRequest(heartbeat) || !after.assignment().assigned().equals(before);
+            decisionBuilder.respond(replyTo, reply(group.groupId(), after, tell));
         }
     }
 
     /** Computes a new target assignment if one is due, and runs the member's next reconciliation step. */
-    public ConsumerMember proceed(
+    public ConsumerMember reconcile(
             ConsumerGroup group,
             ConsumerMember enrolled,
             Optional<PartitionSet> owned,
             DecisionBuilder<GroupEvent> decisionBuilder) {
         group.topics().refresh(catalog, decisionBuilder.nowMs());
         if (group.topics().metadataHash(catalog) != group.metadataHash()) {
-            enrolment.bump(
-                    group, RebalanceCause.wish("the metadata of the subscribed topics changed"), decisionBuilder);
+            membership.bumpGroupEpoch(
+                    group, RebalanceCause.requested("the metadata of the subscribed topics changed"), decisionBuilder);
         }
         if (group.isTargetDue(decisionBuilder.nowMs(), timings.assignmentIntervalMs(group.groupId()))) {
-            targets.make(group, decisionBuilder);
+            targets.compute(group, decisionBuilder);
         }
         ConsumerMember member = group.member(enrolled.memberId()).orElseThrow();
         CurrentAssignment next = new Reconciliation(
-                        member.progress(),
+                        member.assignment(),
                         group.targetEpoch(),
                         member.target(),
                         (topic, partition) -> group.isFreeFor(member.memberId(), topic, partition),
                         owned)
                 .next();
-        if (!next.equals(member.progress())) {
+        if (!next.equals(member.assignment())) {
             decisionBuilder.emit(new ConsumerGroupEvent.MemberProgressed(group.groupId(), member.memberId(), next));
-            ConsumerSessions.watchRevocation(group, member.with(next), decisionBuilder);
+            ConsumerSessions.scheduleRevocationTimeout(group, member.with(next), decisionBuilder);
         }
         sessions.start(group, member, decisionBuilder);
-        if (group.history().isRebalancing() && group.isSettled()) {
+        if (group.history().isRebalancing() && group.isReconciled()) {
             group.history().finish(group.groupEpoch(), group.members().size(), decisionBuilder.nowMs());
         }
         return member.with(next);
     }
 
     /** Returns whether this is a full request, which a member sends when it joins or may have missed a response. */
-    private static boolean isFull(ConsumerGroupHeartbeat heartbeat) {
-        return heartbeat.memberEpoch() == ConsumerValidation.JOINS
+    private static boolean isFullRequest(ConsumerGroupHeartbeat heartbeat) {
+        return heartbeat.memberEpoch() == ConsumerValidation.JOIN_EPOCH
                 || (heartbeat.rebalanceTimeoutMs() >= 0
                         && heartbeat.ownedPartitions().isPresent()
                         && (heartbeat.subscribedTopicNames().isPresent()
@@ -102,10 +103,10 @@ public final class ConsumerHeartbeats {
     private ConsumerGroupHeartbeat.Reply reply(String groupId, ConsumerMember member, boolean withAssignment) {
         return new ConsumerGroupHeartbeat.Reply(
                 member.memberId(),
-                member.progress().memberEpoch(),
+                member.assignment().memberEpoch(),
                 timings.heartbeatIntervalMs(groupId),
                 withAssignment
-                        ? Optional.of(TopicPartitions.of(member.progress().assigned()))
+                        ? Optional.of(TopicPartitions.of(member.assignment().assigned()))
                         : Optional.empty());
     }
 

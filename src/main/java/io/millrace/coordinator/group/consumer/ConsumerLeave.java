@@ -6,14 +6,14 @@ import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.group.assignor.PartitionSet;
 import io.millrace.coordinator.group.command.ConsumerGroupHeartbeat;
 import io.millrace.coordinator.group.command.LeaveGroup;
-import io.millrace.coordinator.group.event.ConsumerGroupEvent;
-import io.millrace.coordinator.group.event.CurrentAssignment;
-import io.millrace.coordinator.group.event.GroupEvent;
-import io.millrace.coordinator.group.event.ReconciliationState;
 import io.millrace.coordinator.group.common.GroupErrors;
 import io.millrace.coordinator.group.common.GroupTimer;
 import io.millrace.coordinator.group.common.PollTimeoutDetector;
 import io.millrace.coordinator.group.common.RebalanceCause;
+import io.millrace.coordinator.group.event.ConsumerGroupEvent;
+import io.millrace.coordinator.group.event.CurrentAssignment;
+import io.millrace.coordinator.group.event.GroupEvent;
+import io.millrace.coordinator.group.event.ReconciliationState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,11 +22,11 @@ import java.util.Optional;
 
 /** Handles members that leave a consumer group, with either protocol. Stateless; mutates the groups of its worker. */
 public final class ConsumerLeave {
-    private final ConsumerMembership enrolment;
+    private final ConsumerMembership membership;
     private final ConsumerSessions sessions;
 
-    public ConsumerLeave(ConsumerMembership enrolment, ConsumerSessions sessions) {
-        this.enrolment = enrolment;
+    public ConsumerLeave(ConsumerMembership membership, ConsumerSessions sessions) {
+        this.membership = membership;
         this.sessions = sessions;
     }
 
@@ -37,17 +37,17 @@ public final class ConsumerLeave {
             ReplyToken<ConsumerGroupHeartbeat.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
         Outcome<ConsumerMember> admission =
-                ConsumerMemberValidator.known(group, heartbeat.memberId(), heartbeat.groupInstanceId());
+                ConsumerMemberValidator.requireMember(group, heartbeat.memberId(), heartbeat.groupInstanceId());
         if (admission instanceof Outcome.Refused<ConsumerMember> refused) {
-            decisionBuilder.refuse(replyTo, refused.refusal());
+            decisionBuilder.reject(replyTo, refused.error());
         } else if (admission instanceof Outcome.Done<ConsumerMember> member) {
             if (heartbeat.memberEpoch() == CurrentAssignment.AWAY) {
-                leaveForNow(group, member.value(), decisionBuilder);
+                leaveTemporarily(group, member.value(), decisionBuilder);
             } else {
                 String memberId = heartbeat.memberId();
-                enrolment.remove(group, Map.of(memberId, group.departures().left(memberId)), decisionBuilder);
+                membership.remove(group, Map.of(memberId, group.departures().onLeave(memberId)), decisionBuilder);
             }
-            decisionBuilder.answer(
+            decisionBuilder.respond(
                     replyTo,
                     new ConsumerGroupHeartbeat.Reply(
                             heartbeat.memberId(), heartbeat.memberEpoch(), 0, Optional.empty()));
@@ -55,17 +55,18 @@ public final class ConsumerLeave {
     }
 
     /** The static member keeps its partitions until it returns or its session expires. */
-    private void leaveForNow(ConsumerGroup group, ConsumerMember member, DecisionBuilder<GroupEvent> decisionBuilder) {
+    private void leaveTemporarily(
+            ConsumerGroup group, ConsumerMember member, DecisionBuilder<GroupEvent> decisionBuilder) {
         decisionBuilder.emit(new ConsumerGroupEvent.MemberProgressed(
                 group.groupId(),
                 member.memberId(),
                 new CurrentAssignment(
                         CurrentAssignment.AWAY,
-                        member.progress().previousEpoch(),
+                        member.assignment().previousEpoch(),
                         ReconciliationState.STABLE,
-                        member.progress().assigned(),
+                        member.assignment().assigned(),
                         PartitionSet.EMPTY,
-                        member.progress().since())));
+                        member.assignment().since())));
         decisionBuilder.cancel(new GroupTimer.Revocation(group.groupId(), member.memberId()));
         sessions.start(group, member, decisionBuilder);
     }
@@ -80,30 +81,30 @@ public final class ConsumerLeave {
             ReplyToken<LeaveGroup.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
         Map<String, RebalanceCause> reasons = new LinkedHashMap<>();
-        List<LeaveGroup.LeftMember> left = new ArrayList<>(leave.members().size());
+        List<LeaveGroup.MemberResult> left = new ArrayList<>(leave.members().size());
         for (LeaveGroup.LeavingMember leaving : leave.members()) {
             Outcome<ConsumerMember> found = find(group, leaving);
             if (found instanceof Outcome.Done<ConsumerMember> member) {
                 String memberId = member.value().memberId();
-                reasons.put(memberId, PollTimeoutDetector.left(memberId, leaving.reason()));
+                reasons.put(memberId, PollTimeoutDetector.onLeave(memberId, leaving.reason()));
             }
-            left.add(new LeaveGroup.LeftMember(
-                    leaving.memberId(), leaving.groupInstanceId(), ConsumerMemberValidator.refusalOf(found)));
+            left.add(new LeaveGroup.MemberResult(
+                    leaving.memberId(), leaving.groupInstanceId(), ConsumerMemberValidator.errorOf(found)));
         }
         if (!reasons.isEmpty()) {
-            enrolment.remove(group, reasons, decisionBuilder);
+            membership.remove(group, reasons, decisionBuilder);
         }
-        decisionBuilder.answer(replyTo, new LeaveGroup.Reply(left));
+        decisionBuilder.respond(replyTo, new LeaveGroup.Reply(left));
     }
 
     /** An administrator knows only the instance id. */
     private static Outcome<ConsumerMember> find(ConsumerGroup group, LeaveGroup.LeavingMember leaving) {
         if (!leaving.memberId().isEmpty()) {
-            return ConsumerMemberValidator.known(group, leaving.memberId(), leaving.groupInstanceId());
+            return ConsumerMemberValidator.requireMember(group, leaving.memberId(), leaving.groupInstanceId());
         }
         return leaving.groupInstanceId()
                 .flatMap(group::staticMember)
                 .map(Outcome::done)
-                .orElseGet(() -> new Outcome.Refused<>(GroupErrors.stranger(group.groupId(), "")));
+                .orElseGet(() -> new Outcome.Refused<>(GroupErrors.unknownMember(group.groupId(), "")));
     }
 }

@@ -2,9 +2,9 @@ package io.millrace.coordinator.group.consumer;
 
 import io.millrace.coordinator.HeapSizes;
 import io.millrace.coordinator.group.assignor.PartitionSet;
+import io.millrace.coordinator.group.common.GroupSizes;
 import io.millrace.coordinator.group.event.ConsumerMemberSpec;
 import io.millrace.coordinator.group.event.CurrentAssignment;
-import io.millrace.coordinator.group.common.GroupSizes;
 
 /**
  * A member of a consumer group. Immutable.
@@ -12,9 +12,9 @@ import io.millrace.coordinator.group.common.GroupSizes;
  * @param target its target assignment
  */
 public record ConsumerMember(
-        String memberId, ConsumerMemberSpec spec, CurrentAssignment progress, PartitionSet target) {
+        String memberId, ConsumerMemberSpec spec, CurrentAssignment assignment, PartitionSet target) {
     ConsumerMember with(ConsumerMemberSpec newSpec) {
-        return new ConsumerMember(memberId, newSpec, progress, target);
+        return new ConsumerMember(memberId, newSpec, assignment, target);
     }
 
     ConsumerMember with(CurrentAssignment newProgress) {
@@ -22,14 +22,14 @@ public record ConsumerMember(
     }
 
     ConsumerMember with(PartitionSet newTarget) {
-        return new ConsumerMember(memberId, spec, progress, newTarget);
+        return new ConsumerMember(memberId, spec, assignment, newTarget);
     }
 
     /** Each owned partition also has an assignment epoch and an entry in the group's owner index. */
     long heapBytes() {
         return specBytes()
                 + GroupSizes.of(target)
-                + 3 * (GroupSizes.of(progress.assigned()) + GroupSizes.of(progress.pendingRevocation()));
+                + 3 * (GroupSizes.of(assignment.assigned()) + GroupSizes.of(assignment.pendingRevocation()));
     }
 
     /** The size without partitions. */

@@ -5,8 +5,8 @@ import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.assignor.PartitionSet;
 import io.millrace.coordinator.group.command.OffsetCommit;
-import io.millrace.coordinator.group.event.CurrentAssignment;
 import io.millrace.coordinator.group.common.GroupErrors;
+import io.millrace.coordinator.group.event.CurrentAssignment;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -17,57 +17,58 @@ public final class ConsumerMemberValidator {
     private ConsumerMemberValidator() {}
 
     /** Validates an offset request, which requires the current member epoch. */
-    public static Outcome<ConsumerMember> ofMember(ConsumerGroup group, String memberId, int memberEpoch) {
-        Outcome<ConsumerMember> member = known(group, memberId);
+    public static Outcome<ConsumerMember> validateMember(ConsumerGroup group, String memberId, int memberEpoch) {
+        Outcome<ConsumerMember> member = requireMember(group, memberId);
         if (member instanceof Outcome.Done<ConsumerMember> known
-                && known.value().progress().memberEpoch() != memberEpoch) {
+                && known.value().assignment().memberEpoch() != memberEpoch) {
             boolean classic = known.value().spec().classic().isPresent();
             return Outcome.refused(
                     classic ? Reason.ILLEGAL_GENERATION : Reason.STALE_MEMBER_EPOCH,
                     "Member " + memberId + " of group " + group.groupId() + " sent epoch " + memberEpoch
                             + ", but its current epoch is "
-                            + known.value().progress().memberEpoch()
+                            + known.value().assignment().memberEpoch()
                             + (classic ? ". The member must rejoin the group." : ". Retry after the next heartbeat."));
         }
         return member;
     }
 
     /** Validates an offset commit. An earlier epoch is allowed here and then checked per partition. */
-    static Outcome<ConsumerMember> ofCommit(ConsumerGroup group, String memberId, int memberEpoch) {
-        Outcome<ConsumerMember> member = known(group, memberId);
+    static Outcome<ConsumerMember> validateCommit(ConsumerGroup group, String memberId, int memberEpoch) {
+        Outcome<ConsumerMember> member = requireMember(group, memberId);
         return member instanceof Outcome.Done<ConsumerMember> known
-                        && known.value().progress().memberEpoch() < memberEpoch
-                ? ofMember(group, memberId, memberEpoch)
+                        && known.value().assignment().memberEpoch() < memberEpoch
+                ? validateMember(group, memberId, memberEpoch)
                 : member;
     }
 
     /** A commit with an earlier epoch is valid for partitions that the member has owned since that epoch. */
-    static Optional<OperationError> refusalOf(
-            ConsumerGroup group, ConsumerMember member, int memberEpoch, OffsetCommit.Position position) {
-        CurrentAssignment progress = member.progress();
+    static Optional<OperationError> errorOf(
+            ConsumerGroup group, ConsumerMember member, int memberEpoch, OffsetCommit.PartitionOffset position) {
+        CurrentAssignment progress = member.assignment();
         OptionalInt since =
                 progress.since().of(position.topicId(), position.partition().partition());
         boolean held = since.isPresent() && since.getAsInt() <= memberEpoch;
         return held || memberEpoch == progress.memberEpoch()
                 ? Optional.empty()
-                : refusalOf(ofMember(group, member.memberId(), memberEpoch));
+                : errorOf(validateMember(group, member.memberId(), memberEpoch));
     }
 
-    public static Outcome<ConsumerMember> known(ConsumerGroup group, String memberId) {
+    public static Outcome<ConsumerMember> requireMember(ConsumerGroup group, String memberId) {
         return group.member(memberId)
                 .map(Outcome::done)
-                .orElseGet(() -> new Outcome.Refused<>(GroupErrors.stranger(group.groupId(), memberId)));
+                .orElseGet(() -> new Outcome.Refused<>(GroupErrors.unknownMember(group.groupId(), memberId)));
     }
 
     /** Validates the member ID and, if present, the instance ID. */
-    public static Outcome<ConsumerMember> known(ConsumerGroup group, String memberId, Optional<String> instanceId) {
+    public static Outcome<ConsumerMember> requireMember(
+            ConsumerGroup group, String memberId, Optional<String> instanceId) {
         return instanceId
-                .map(instance -> knownInstance(group, memberId, instance))
-                .orElseGet(() -> known(group, memberId));
+                .map(instance -> requireStaticMember(group, memberId, instance))
+                .orElseGet(() -> requireMember(group, memberId));
     }
 
     /** Validates a static member that claims to be in the group already. */
-    static Outcome<ConsumerMember> knownInstance(ConsumerGroup group, String memberId, String instanceId) {
+    static Outcome<ConsumerMember> requireStaticMember(ConsumerGroup group, String memberId, String instanceId) {
         Optional<ConsumerMember> holder = group.staticMember(instanceId);
         if (holder.isPresent() && !holder.get().memberId().equals(memberId)) {
             return Outcome.refused(
@@ -77,15 +78,16 @@ public final class ConsumerMemberValidator {
                             + ". Two consumers use the same group.instance.id, or the consumer was restarted.");
         }
         return holder.map(Outcome::done)
-                .orElseGet(() -> new Outcome.Refused<>(GroupErrors.stranger(group.groupId(), memberId)));
+                .orElseGet(() -> new Outcome.Refused<>(GroupErrors.unknownMember(group.groupId(), memberId)));
     }
 
     /**
      * Validates the epoch of a heartbeat. The previous epoch is accepted, in case a response was lost, if the member
      * owns only partitions that are assigned to it.
      */
-    static Outcome<ConsumerMember> inEpoch(ConsumerMember member, int receivedEpoch, Optional<PartitionSet> owned) {
-        CurrentAssignment progress = member.progress();
+    static Outcome<ConsumerMember> validateEpoch(
+            ConsumerMember member, int receivedEpoch, Optional<PartitionSet> owned) {
+        CurrentAssignment progress = member.assignment();
         boolean lostAnswer = receivedEpoch == progress.previousEpoch()
                 && receivedEpoch < progress.memberEpoch()
                 && owned.map(said -> said.minus(progress.assigned()).isEmpty()).orElse(false);
@@ -98,9 +100,9 @@ public final class ConsumerMemberValidator {
                         + progress.memberEpoch() + ". The member must abandon all its partitions and rejoin.");
     }
 
-    static Optional<OperationError> refusalOf(Outcome<ConsumerMember> admission) {
+    static Optional<OperationError> errorOf(Outcome<ConsumerMember> admission) {
         return admission instanceof Outcome.Refused<ConsumerMember> refused
-                ? Optional.of(refused.refusal())
+                ? Optional.of(refused.error())
                 : Optional.empty();
     }
 }

@@ -6,16 +6,16 @@ import io.millrace.common.Outcome;
 import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.group.assignor.PartitionSet;
 import io.millrace.coordinator.group.command.ConsumerGroupHeartbeat;
-import io.millrace.coordinator.group.event.ConsumerGroupEvent;
-import io.millrace.coordinator.group.event.ConsumerMemberSpec;
-import io.millrace.coordinator.group.event.CurrentAssignment;
-import io.millrace.coordinator.group.event.GroupEvent;
-import io.millrace.coordinator.group.event.ReconciliationState;
 import io.millrace.coordinator.group.common.GroupErrors;
 import io.millrace.coordinator.group.common.GroupSettings;
 import io.millrace.coordinator.group.common.GroupTimer;
 import io.millrace.coordinator.group.common.RebalanceCause;
 import io.millrace.coordinator.group.common.TopicCatalog;
+import io.millrace.coordinator.group.event.ConsumerGroupEvent;
+import io.millrace.coordinator.group.event.ConsumerMemberSpec;
+import io.millrace.coordinator.group.event.CurrentAssignment;
+import io.millrace.coordinator.group.event.GroupEvent;
+import io.millrace.coordinator.group.event.ReconciliationState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +33,7 @@ public final class ConsumerMembership {
     }
 
     /** Returns the member that sent a heartbeat, with updated metadata. A joining member is added if it is new. */
-    Outcome<ConsumerMember> enrol(
+    Outcome<ConsumerMember> register(
             ConsumerGroup group,
             ConsumerGroupHeartbeat heartbeat,
             Optional<PartitionSet> owned,
@@ -42,27 +42,27 @@ public final class ConsumerMembership {
         if (found instanceof Outcome.Done<ConsumerMember> known) {
             ConsumerMember member = known.value();
             if (!member.memberId().equals(heartbeat.memberId())
-                    || member.progress().isAway()) {
-                return Outcome.done(takePlace(
-                        group, member, heartbeat.memberId(), updated(member.spec(), heartbeat), decisionBuilder));
+                    || member.assignment().isAway()) {
+                return Outcome.done(replaceStaticMember(
+                        group, member, heartbeat.memberId(), updatedSpec(member.spec(), heartbeat), decisionBuilder));
             }
-            return Outcome.done(update(group, member, updated(member.spec(), heartbeat), decisionBuilder));
+            return Outcome.done(update(group, member, updatedSpec(member.spec(), heartbeat), decisionBuilder));
         }
-        boolean joins = heartbeat.memberEpoch() == ConsumerValidation.JOINS
-                && ((Outcome.Refused<ConsumerMember>) found).refusal().reason() == Reason.UNKNOWN_MEMBER_ID;
-        return joins ? enrolNew(group, heartbeat.memberId(), first(heartbeat), decisionBuilder) : found;
+        boolean joins = heartbeat.memberEpoch() == ConsumerValidation.JOIN_EPOCH
+                && ((Outcome.Refused<ConsumerMember>) found).error().reason() == Reason.UNKNOWN_MEMBER_ID;
+        return joins ? registerNew(group, heartbeat.memberId(), initialSpec(heartbeat), decisionBuilder) : found;
     }
 
     private static Outcome<ConsumerMember> find(
             ConsumerGroup group, ConsumerGroupHeartbeat heartbeat, Optional<PartitionSet> owned) {
-        boolean joins = heartbeat.memberEpoch() == ConsumerValidation.JOINS;
+        boolean joins = heartbeat.memberEpoch() == ConsumerValidation.JOIN_EPOCH;
         if (joins && heartbeat.groupInstanceId().isPresent()) {
             return findInstanceToReplace(group, heartbeat);
         }
         Outcome<ConsumerMember> known =
-                ConsumerMemberValidator.known(group, heartbeat.memberId(), heartbeat.groupInstanceId());
+                ConsumerMemberValidator.requireMember(group, heartbeat.memberId(), heartbeat.groupInstanceId());
         if (known instanceof Outcome.Done<ConsumerMember> member && !joins) {
-            return ConsumerMemberValidator.inEpoch(member.value(), heartbeat.memberEpoch(), owned);
+            return ConsumerMemberValidator.validateEpoch(member.value(), heartbeat.memberEpoch(), owned);
         }
         return known;
     }
@@ -76,9 +76,9 @@ public final class ConsumerMembership {
         String instanceId = heartbeat.groupInstanceId().orElseThrow();
         Optional<ConsumerMember> holder = group.staticMember(instanceId);
         if (holder.isEmpty()) {
-            return new Outcome.Refused<>(GroupErrors.stranger(group.groupId(), heartbeat.memberId()));
+            return new Outcome.Refused<>(GroupErrors.unknownMember(group.groupId(), heartbeat.memberId()));
         }
-        boolean released = holder.get().progress().isAway()
+        boolean released = holder.get().assignment().isAway()
                 || holder.get().spec().classic().isPresent()
                 || holder.get().memberId().equals(heartbeat.memberId());
         return released
@@ -89,7 +89,7 @@ public final class ConsumerMembership {
                                 + holder.get().memberId() + ". Stop that member, or wait for its session to expire.");
     }
 
-    private Outcome<ConsumerMember> enrolNew(
+    private Outcome<ConsumerMember> registerNew(
             ConsumerGroup group,
             String memberId,
             ConsumerMemberSpec spec,
@@ -100,9 +100,9 @@ public final class ConsumerMembership {
                     "Group " + group.groupId() + " has reached its maximum size of " + settings.maxSize()
                             + " members (group.consumer.max.size).");
         }
-        specify(group, memberId, spec, decisionBuilder);
-        bump(group, group.departures().joined(memberId), decisionBuilder);
-        return ConsumerMemberValidator.known(group, memberId);
+        storeSpec(group, memberId, spec, decisionBuilder);
+        bumpGroupEpoch(group, group.departures().onJoin(memberId), decisionBuilder);
+        return ConsumerMemberValidator.requireMember(group, memberId);
     }
 
     private ConsumerMember update(
@@ -111,11 +111,11 @@ public final class ConsumerMembership {
             ConsumerMemberSpec next,
             DecisionBuilder<GroupEvent> decisionBuilder) {
         if (!next.equals(member.spec())) {
-            specify(group, member.memberId(), next, decisionBuilder);
+            storeSpec(group, member.memberId(), next, decisionBuilder);
             if (member.spec().changesAssignment(next)) {
-                bump(
+                bumpGroupEpoch(
                         group,
-                        RebalanceCause.wish("member " + member.memberId() + " changed its subscription"),
+                        RebalanceCause.requested("member " + member.memberId() + " changed its subscription"),
                         decisionBuilder);
             }
         }
@@ -123,14 +123,14 @@ public final class ConsumerMembership {
     }
 
     /** A returning static member inherits its target assignment and partitions, without affecting other members. */
-    private ConsumerMember takePlace(
+    private ConsumerMember replaceStaticMember(
             ConsumerGroup group,
             ConsumerMember old,
             String memberId,
             ConsumerMemberSpec spec,
             DecisionBuilder<GroupEvent> decisionBuilder) {
         drop(group, old.memberId(), decisionBuilder);
-        specify(group, memberId, spec, decisionBuilder);
+        storeSpec(group, memberId, spec, decisionBuilder);
         decisionBuilder.emit(new ConsumerGroupEvent.TargetAssigned(group.groupId(), memberId, old.target()));
         decisionBuilder.emit(new ConsumerGroupEvent.MemberProgressed(
                 group.groupId(),
@@ -139,19 +139,19 @@ public final class ConsumerMembership {
                         0,
                         0,
                         ReconciliationState.STABLE,
-                        old.progress().assigned(),
+                        old.assignment().assigned(),
                         PartitionSet.EMPTY,
-                        old.progress().since())));
+                        old.assignment().since())));
         if (old.spec().changesAssignment(spec)) {
-            bump(
+            bumpGroupEpoch(
                     group,
-                    RebalanceCause.wish("static member " + memberId + " changed its subscription"),
+                    RebalanceCause.requested("static member " + memberId + " changed its subscription"),
                     decisionBuilder);
         }
         return group.member(memberId).orElseThrow();
     }
 
-    private static void specify(
+    private static void storeSpec(
             ConsumerGroup group,
             String memberId,
             ConsumerMemberSpec spec,
@@ -160,7 +160,7 @@ public final class ConsumerMembership {
     }
 
     /** Adds or updates a member that joins with the classic protocol. The caller generates the ID of a new member. */
-    public Outcome<ConsumerMember> enrolClassic(
+    public Outcome<ConsumerMember> registerClassic(
             ConsumerGroup group,
             String memberId,
             boolean stranger,
@@ -169,23 +169,23 @@ public final class ConsumerMembership {
         Optional<ConsumerMember> incarnation =
                 stranger ? spec.instanceId().flatMap(group::staticMember) : Optional.empty();
         if (incarnation.isPresent()) {
-            return Outcome.done(takePlace(group, incarnation.get(), memberId, spec, decisionBuilder));
+            return Outcome.done(replaceStaticMember(group, incarnation.get(), memberId, spec, decisionBuilder));
         }
-        Outcome<ConsumerMember> known = ConsumerMemberValidator.known(group, memberId, spec.instanceId());
+        Outcome<ConsumerMember> known = ConsumerMemberValidator.requireMember(group, memberId, spec.instanceId());
         if (known instanceof Outcome.Done<ConsumerMember> member) {
             return Outcome.done(update(group, member.value(), spec, decisionBuilder));
         }
         boolean mayBeNew = stranger || spec.instanceId().isEmpty();
-        return mayBeNew ? enrolNew(group, memberId, spec, decisionBuilder) : known;
+        return mayBeNew ? registerNew(group, memberId, spec, decisionBuilder) : known;
     }
 
     /** Bumps the group epoch, so that a new target assignment is computed. */
-    void bump(ConsumerGroup group, RebalanceCause cause, DecisionBuilder<GroupEvent> decisionBuilder) {
-        group.history().note(cause, decisionBuilder.nowMs());
-        raiseEpoch(group, decisionBuilder);
+    void bumpGroupEpoch(ConsumerGroup group, RebalanceCause cause, DecisionBuilder<GroupEvent> decisionBuilder) {
+        group.history().recordCause(cause, decisionBuilder.nowMs());
+        emitNextEpoch(group, decisionBuilder);
     }
 
-    private void raiseEpoch(ConsumerGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
+    private void emitNextEpoch(ConsumerGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
         group.topics().refresh(catalog, decisionBuilder.nowMs());
         long hash = group.topics().metadataHash(catalog);
         decisionBuilder.emit(new ConsumerGroupEvent.GroupEpoch(group.groupId(), group.nextEpoch(), hash));
@@ -199,10 +199,10 @@ public final class ConsumerMembership {
     void remove(ConsumerGroup group, Map<String, RebalanceCause> causes, DecisionBuilder<GroupEvent> decisionBuilder) {
         causes.forEach((memberId, cause) -> {
             drop(group, memberId, decisionBuilder);
-            group.history().note(cause, decisionBuilder.nowMs());
+            group.history().recordCause(cause, decisionBuilder.nowMs());
         });
         if (!downgradeIfDue(group, decisionBuilder)) {
-            raiseEpoch(group, decisionBuilder);
+            emitNextEpoch(group, decisionBuilder);
         }
     }
 
@@ -227,7 +227,7 @@ public final class ConsumerMembership {
     }
 
     /** Returns the metadata of a new member. */
-    private static ConsumerMemberSpec first(ConsumerGroupHeartbeat heartbeat) {
+    private static ConsumerMemberSpec initialSpec(ConsumerGroupHeartbeat heartbeat) {
         return new ConsumerMemberSpec(
                 heartbeat.groupInstanceId(),
                 heartbeat.rackId(),
@@ -243,7 +243,7 @@ public final class ConsumerMembership {
      * Merges a heartbeat into the member's metadata. A member that sends this heartbeat no longer uses the classic
      * protocol.
      */
-    private static ConsumerMemberSpec updated(ConsumerMemberSpec spec, ConsumerGroupHeartbeat heartbeat) {
+    private static ConsumerMemberSpec updatedSpec(ConsumerMemberSpec spec, ConsumerGroupHeartbeat heartbeat) {
         return new ConsumerMemberSpec(
                 heartbeat.groupInstanceId().or(() -> spec.instanceId()),
                 heartbeat.rackId().or(() -> spec.rackId()),

@@ -1,12 +1,12 @@
 package io.millrace.coordinator.group.consumer;
 
 import io.millrace.coordinator.DecisionBuilder;
-import io.millrace.coordinator.group.event.ClassicMemberMetadata;
-import io.millrace.coordinator.group.event.GroupEvent;
-import io.millrace.coordinator.group.event.ReconciliationState;
 import io.millrace.coordinator.group.common.ConsumerTimings;
 import io.millrace.coordinator.group.common.GroupTimer;
 import io.millrace.coordinator.group.common.RebalanceCause;
+import io.millrace.coordinator.group.event.ClassicMemberMetadata;
+import io.millrace.coordinator.group.event.GroupEvent;
+import io.millrace.coordinator.group.event.ReconciliationState;
 import java.util.Map;
 
 /**
@@ -14,16 +14,16 @@ import java.util.Map;
  */
 public final class ConsumerSessions {
     private final ConsumerTimings timings;
-    private final ConsumerMembership enrolment;
+    private final ConsumerMembership membership;
 
-    public ConsumerSessions(ConsumerTimings timings, ConsumerMembership enrolment) {
+    public ConsumerSessions(ConsumerTimings timings, ConsumerMembership membership) {
         this.timings = timings;
-        this.enrolment = enrolment;
+        this.membership = membership;
     }
 
     /** Restarts a member's session timeout. A classic member specifies its own timeout. */
     public void start(ConsumerGroup group, ConsumerMember member, DecisionBuilder<GroupEvent> decisionBuilder) {
-        group.heard(member.memberId(), decisionBuilder.nowMs());
+        group.markSeen(member.memberId(), decisionBuilder.nowMs());
         decisionBuilder.schedule(new GroupTimer.Session(group.groupId(), member.memberId()), timeoutMs(group, member));
     }
 
@@ -35,10 +35,10 @@ public final class ConsumerSessions {
     }
 
     /** Limits the time that a member has to revoke partitions. */
-    static void watchRevocation(
+    static void scheduleRevocationTimeout(
             ConsumerGroup group, ConsumerMember member, DecisionBuilder<GroupEvent> decisionBuilder) {
         GroupTimer timer = new GroupTimer.Revocation(group.groupId(), member.memberId());
-        if (member.progress().phase() == ReconciliationState.UNREVOKED_PARTITIONS) {
+        if (member.assignment().phase() == ReconciliationState.UNREVOKED_PARTITIONS) {
             decisionBuilder.schedule(timer, member.spec().rebalanceTimeoutMs());
         } else {
             decisionBuilder.cancel(timer);
@@ -46,37 +46,38 @@ public final class ConsumerSessions {
     }
 
     /** Limits the time that a classic member has to rejoin, counted from when it was first asked to. */
-    public static void awaitJoin(
+    public static void scheduleJoinTimeout(
             ConsumerGroup group, ConsumerMember member, DecisionBuilder<GroupEvent> decisionBuilder) {
-        if (!group.awaited().contains(member.memberId())) {
-            awaitSync(group, member, decisionBuilder);
+        if (!group.awaitedMembers().contains(member.memberId())) {
+            scheduleSyncTimeout(group, member, decisionBuilder);
         }
     }
 
     /** Limits the time that a classic member has to sync after joining. */
-    public static void awaitSync(
+    public static void scheduleSyncTimeout(
             ConsumerGroup group, ConsumerMember member, DecisionBuilder<GroupEvent> decisionBuilder) {
-        group.awaited().add(member.memberId());
+        group.awaitedMembers().add(member.memberId());
         decisionBuilder.schedule(
                 new GroupTimer.Rejoin(group.groupId(), member.memberId()),
                 member.spec().rebalanceTimeoutMs());
     }
 
-    public static void synced(ConsumerGroup group, ConsumerMember member, DecisionBuilder<GroupEvent> decisionBuilder) {
-        group.awaited().remove(member.memberId());
+    public static void onSynced(
+            ConsumerGroup group, ConsumerMember member, DecisionBuilder<GroupEvent> decisionBuilder) {
+        group.awaitedMembers().remove(member.memberId());
         decisionBuilder.cancel(new GroupTimer.Rejoin(group.groupId(), member.memberId()));
     }
 
-    public void onSessionOver(ConsumerGroup group, String memberId, DecisionBuilder<GroupEvent> decisionBuilder) {
+    public void onSessionTimeout(ConsumerGroup group, String memberId, DecisionBuilder<GroupEvent> decisionBuilder) {
         group.member(memberId)
                 .ifPresent(member -> remove(
                         group, memberId, "sent no heartbeat for " + timeoutMs(group, member) + " ms", decisionBuilder));
     }
 
     /** Fences a member that has not revoked its partitions within its rebalance timeout. */
-    public void onRevocationOver(ConsumerGroup group, String memberId, DecisionBuilder<GroupEvent> decisionBuilder) {
+    public void onRevocationTimeout(ConsumerGroup group, String memberId, DecisionBuilder<GroupEvent> decisionBuilder) {
         group.member(memberId)
-                .filter(member -> member.progress().phase() == ReconciliationState.UNREVOKED_PARTITIONS)
+                .filter(member -> member.assignment().phase() == ReconciliationState.UNREVOKED_PARTITIONS)
                 .ifPresent(member -> remove(
                         group,
                         memberId,
@@ -85,23 +86,23 @@ public final class ConsumerSessions {
     }
 
     /** Fences a classic member that keeps heartbeating but does not rejoin or sync. */
-    public void onRejoinOver(ConsumerGroup group, String memberId, DecisionBuilder<GroupEvent> decisionBuilder) {
-        if (group.awaited().contains(memberId)) {
+    public void onRejoinTimeout(ConsumerGroup group, String memberId, DecisionBuilder<GroupEvent> decisionBuilder) {
+        if (group.awaitedMembers().contains(memberId)) {
             remove(group, memberId, "did not send a JoinGroup or SyncGroup request in time", decisionBuilder);
         }
     }
 
     private void remove(ConsumerGroup group, String memberId, String why, DecisionBuilder<GroupEvent> decisionBuilder) {
-        enrolment.remove(
-                group, Map.of(memberId, RebalanceCause.trouble("member " + memberId + " " + why)), decisionBuilder);
+        membership.remove(
+                group, Map.of(memberId, RebalanceCause.failure("member " + memberId + " " + why)), decisionBuilder);
     }
 
     /** Restarts the timeouts of all loaded members. */
-    public void loaded(ConsumerGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
+    public void onLoaded(ConsumerGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
         for (ConsumerMember member : group.members()) {
             start(group, member, decisionBuilder);
-            if (member.progress().phase() == ReconciliationState.UNREVOKED_PARTITIONS) {
-                watchRevocation(group, member, decisionBuilder);
+            if (member.assignment().phase() == ReconciliationState.UNREVOKED_PARTITIONS) {
+                scheduleRevocationTimeout(group, member, decisionBuilder);
             }
         }
     }

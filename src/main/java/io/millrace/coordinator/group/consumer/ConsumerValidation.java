@@ -10,32 +10,32 @@ import java.util.Optional;
 
 /** Rejects invalid consumer protocol heartbeats before any group is looked up. Stateless. */
 public final class ConsumerValidation {
-    public static final int JOINS = 0;
-    static final int LEAVES = -1;
+    public static final int JOIN_EPOCH = 0;
+    static final int LEAVE_EPOCH = -1;
 
     private ConsumerValidation() {}
 
-    public static Optional<OperationError> refusalOf(ConsumerGroupHeartbeat heartbeat) {
-        String wrong = contradiction(heartbeat);
+    public static Optional<OperationError> validate(ConsumerGroupHeartbeat heartbeat) {
+        String wrong = findProblem(heartbeat);
         if (!wrong.isEmpty()) {
             return Optional.of(new OperationError(Reason.INVALID_REQUEST, wrong));
         }
         Optional<String> assignor = heartbeat
                 .serverAssignor()
-                .filter(name -> !TargetAssignments.names().contains(name));
+                .filter(name -> !TargetAssignments.assignorNames().contains(name));
         if (assignor.isPresent()) {
             return Optional.of(new OperationError(
                     Reason.UNSUPPORTED_ASSIGNOR,
                     "Assignor '" + assignor.get() + "' is not supported. Supported assignors: "
-                            + String.join(", ", TargetAssignments.names()) + "."));
+                            + String.join(", ", TargetAssignments.assignorNames()) + "."));
         }
         return heartbeat
                 .subscribedTopicRegex()
                 .filter(regex -> !regex.isEmpty())
-                .flatMap(ConsumerValidation::syntax);
+                .flatMap(ConsumerValidation::validateRegex);
     }
 
-    private static String contradiction(ConsumerGroupHeartbeat heartbeat) {
+    private static String findProblem(ConsumerGroupHeartbeat heartbeat) {
         if (heartbeat.groupId().isBlank()) {
             return "GroupId can't be empty.";
         }
@@ -55,10 +55,10 @@ public final class ConsumerValidation {
                 && heartbeat.groupInstanceId().isEmpty()) {
             return "InstanceId can't be null when MemberEpoch is -2. Only a static member can leave temporarily.";
         }
-        return heartbeat.memberEpoch() == JOINS ? contradictionOfJoin(heartbeat) : "";
+        return heartbeat.memberEpoch() == JOIN_EPOCH ? findJoinProblem(heartbeat) : "";
     }
 
-    private static String contradictionOfJoin(ConsumerGroupHeartbeat join) {
+    private static String findJoinProblem(ConsumerGroupHeartbeat join) {
         if (join.rebalanceTimeoutMs() < 0) {
             return "RebalanceTimeoutMs must be provided in the first request.";
         }
@@ -71,7 +71,7 @@ public final class ConsumerValidation {
         return "";
     }
 
-    private static Optional<OperationError> syntax(String regex) {
+    private static Optional<OperationError> validateRegex(String regex) {
         try {
             Pattern.compile(regex);
             return Optional.empty();

@@ -40,7 +40,7 @@ record Reconciliation(
     }
 
     private CurrentAssignment step(int epochUntilRevoked) {
-        PartitionSet kept = member.assigned().and(target);
+        PartitionSet kept = member.assigned().intersect(target);
         PartitionSet toRevoke = member.assigned().minus(target);
         if (!toRevoke.isEmpty() && mayOwnAnyOf(toRevoke)) {
             return member.to(epochUntilRevoked, ReconciliationState.UNREVOKED_PARTITIONS, kept, toRevoke);
@@ -56,6 +56,6 @@ record Reconciliation(
     }
 
     private boolean mayOwnAnyOf(PartitionSet partitions) {
-        return owned.map(said -> !said.and(partitions).isEmpty()).orElse(true);
+        return owned.map(said -> !said.intersect(partitions).isEmpty()).orElse(true);
     }
 }

@@ -2,9 +2,9 @@ package io.millrace.coordinator.group.consumer;
 
 import com.google.re2j.Pattern;
 import io.millrace.coordinator.HeapSizes;
-import io.millrace.coordinator.group.event.ConsumerMemberSpec;
 import io.millrace.coordinator.group.common.Subscriptions;
 import io.millrace.coordinator.group.common.TopicCatalog;
+import io.millrace.coordinator.group.event.ConsumerMemberSpec;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SubscribedTopics {
     /** How long matches are cached. A new topic may go unmatched for this long or longer. */
-    public static final int MATCHES_KEPT_MS = 10_000;
+    public static final int MATCH_CACHE_TTL_MS = 10_000;
 
     private static final int EXPRESSION_BYTES = 400;
 
@@ -36,7 +36,7 @@ public final class SubscribedTopics {
      * The topics visible to the member that supplied each expression. All members with that expression share its
      * matches, as in Kafka.
      */
-    private final Map<String, Predicate<String>> limits = new HashMap<>();
+    private final Map<String, Predicate<String>> visibilityFilters = new HashMap<>();
 
     private long matchedMs;
 
@@ -54,12 +54,12 @@ public final class SubscribedTopics {
         member.topicRegex().ifPresent(regex -> {
             if (expressions.computeIfPresent(regex, (same, count) -> count == 1 ? null : count - 1) == null) {
                 unmatched.remove(regex);
-                forgetMatches(matches.remove(regex));
+                removeMatches(matches.remove(regex));
             }
         });
     }
 
-    private void forgetMatches(@Nullable Set<String> matched) {
+    private void removeMatches(@Nullable Set<String> matched) {
         if (matched != null) {
             names.remove(matched);
             matchCount -= matched.size();
@@ -67,11 +67,11 @@ public final class SubscribedTopics {
     }
 
     /** Restricts an expression to these topics, starting with its next refresh. */
-    void limit(String regex, Predicate<String> visible) {
-        if (limits.size() > 2 * expressions.size()) {
-            limits.keySet().retainAll(expressions.keySet());
+    void restrictTo(String regex, Predicate<String> visible) {
+        if (visibilityFilters.size() > 2 * expressions.size()) {
+            visibilityFilters.keySet().retainAll(expressions.keySet());
         }
-        limits.put(regex, visible);
+        visibilityFilters.put(regex, visible);
     }
 
     /** Returns whether any member subscribes to the topic. An unresolved expression is assumed to match. */
@@ -88,15 +88,15 @@ public final class SubscribedTopics {
 
     /** Resolves new expressions, or all expressions if the cache has expired. */
     void refresh(TopicCatalog catalog, long nowMs) {
-        if (nowMs - matchedMs >= MATCHES_KEPT_MS) {
+        if (nowMs - matchedMs >= MATCH_CACHE_TTL_MS) {
             unmatched.addAll(expressions.keySet());
             matchedMs = nowMs;
         }
         for (String regex : unmatched) {
-            Set<String> matched = match(regex, catalog, limits.getOrDefault(regex, topic -> true));
+            Set<String> matched = match(regex, catalog, visibilityFilters.getOrDefault(regex, topic -> true));
             names.add(matched);
             matchCount += matched.size();
-            forgetMatches(matches.put(regex, matched));
+            removeMatches(matches.put(regex, matched));
         }
         unmatched.clear();
     }

@@ -8,9 +8,9 @@ import io.millrace.coordinator.group.assignor.PartitionRacks;
 import io.millrace.coordinator.group.assignor.PartitionSet;
 import io.millrace.coordinator.group.assignor.RangeAssignor;
 import io.millrace.coordinator.group.assignor.UniformAssignor;
+import io.millrace.coordinator.group.common.TopicCatalog;
 import io.millrace.coordinator.group.event.ConsumerGroupEvent;
 import io.millrace.coordinator.group.event.GroupEvent;
-import io.millrace.coordinator.group.common.TopicCatalog;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -30,7 +30,7 @@ public final class TargetAssignments {
         this.catalog = catalog;
     }
 
-    static List<String> names() {
+    static List<String> assignorNames() {
         return ASSIGNORS.stream().map(PartitionAssignor::name).toList();
     }
 
@@ -56,7 +56,7 @@ public final class TargetAssignments {
     }
 
     /** Computes the target assignment for the group epoch and persists the changes. */
-    void make(ConsumerGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
+    void compute(ConsumerGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
         Map<TopicId, Integer> partitionCounts = new LinkedHashMap<>();
         List<Assignee> assignees = new ArrayList<>(group.members().size());
         for (ConsumerMember member : group.members()) {

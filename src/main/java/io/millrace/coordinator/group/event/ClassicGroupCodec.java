@@ -20,8 +20,8 @@ import java.util.Optional;
 final class ClassicGroupCodec {
     static final int KEY = 2;
 
-    private static final int WRITTEN = 3;
-    private static final int NEWEST = 4;
+    private static final int WRITE_VERSION = 3;
+    private static final int MAX_VERSION = 4;
 
     private ClassicGroupCodec() {}
 
@@ -38,13 +38,13 @@ final class ClassicGroupCodec {
     }
 
     private static ByteBuffer value(ClassicGroupSnapshot snapshot) {
-        return new RecordWriter(WRITTEN, false)
+        return new RecordWriter(WRITE_VERSION, false)
                 .writeString(snapshot.protocolType())
                 .writeInt(snapshot.generationId())
                 .writeString(snapshot.protocolName())
                 .writeString(snapshot.leaderId())
                 .writeLong(snapshot.stateTimestampMs())
-                .writeAll(snapshot.members(), ClassicGroupCodec::write)
+                .writeArray(snapshot.members(), ClassicGroupCodec::write)
                 .finish();
     }
 
@@ -67,14 +67,14 @@ final class ClassicGroupCodec {
 
     private static ClassicGroupSnapshot snapshot(RecordReader value) {
         int version = value.readShort();
-        value.checkVersion(version, NEWEST).flexible(version == NEWEST);
+        value.checkVersion(version, MAX_VERSION).flexible(version == MAX_VERSION);
         ClassicGroupSnapshot snapshot = new ClassicGroupSnapshot(
                 value.readString(),
                 value.readInt(),
                 value.readOptionalString(),
                 value.readOptionalString(),
                 version >= 2 ? value.readLong() : -1,
-                value.readAll(reader -> member(reader, version)));
+                value.readArray(reader -> member(reader, version)));
         value.end();
         return snapshot;
     }

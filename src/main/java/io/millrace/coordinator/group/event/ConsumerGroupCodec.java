@@ -31,7 +31,7 @@ final class ConsumerGroupCodec {
     static final int MEMBER = 5;
     static final int TARGET_EPOCH = 6;
     static final int TARGET = 7;
-    static final int PROGRESS = 8;
+    static final int CURRENT_ASSIGNMENT = 8;
 
     private static final int VERSION = 0;
 
@@ -47,7 +47,8 @@ final class ConsumerGroupCodec {
         } else if (event instanceof ConsumerGroupEvent.TargetAssigned target) {
             return new EncodedEvent(key(TARGET, target, target.memberId()), targetValue(target.target()));
         } else if (event instanceof ConsumerGroupEvent.MemberProgressed member) {
-            return new EncodedEvent(key(PROGRESS, member, member.memberId()), progressValue(member.progress()));
+            return new EncodedEvent(
+                    key(CURRENT_ASSIGNMENT, member, member.memberId()), currentAssignmentValue(member.progress()));
         }
         return new EncodedEvent(tombstoneKey(event), null);
     }
@@ -63,7 +64,7 @@ final class ConsumerGroupCodec {
             return key(TARGET, target, target.memberId());
         }
         ConsumerGroupEvent.MemberProgressForgotten progress = (ConsumerGroupEvent.MemberProgressForgotten) event;
-        return key(PROGRESS, progress, progress.memberId());
+        return key(CURRENT_ASSIGNMENT, progress, progress.memberId());
     }
 
     private static ByteBuffer key(int kind, ConsumerGroupEvent event) {
@@ -95,11 +96,12 @@ final class ConsumerGroupCodec {
                 .writeString(spec.rackId())
                 .writeString(spec.client().clientId())
                 .writeString(spec.client().clientHost())
-                .writeAll(spec.topicNames(), RecordWriter::writeString)
+                .writeArray(spec.topicNames(), RecordWriter::writeString)
                 .writeString(spec.topicRegex())
                 .writeInt(spec.rebalanceTimeoutMs())
                 .writeString(spec.serverAssignor());
-        return writer.endTagged(spec.classic(), ConsumerGroupCodec::writeFace).finish();
+        return writer.endTagged(spec.classic(), ConsumerGroupCodec::writeClassicMetadata)
+                .finish();
     }
 
     /**
@@ -107,7 +109,7 @@ final class ConsumerGroupCodec {
      * structure and treat the member as classic. Null is written as a two-byte varint 0, because early Millrace
      * versions recognize only a negative byte as null.
      */
-    private static void writeFace(RecordWriter writer, Optional<ClassicMemberMetadata> classic) {
+    private static void writeClassicMetadata(RecordWriter writer, Optional<ClassicMemberMetadata> classic) {
         classic.ifPresentOrElse(
                 face -> writePresent(writer, face), () -> writer.writeByte(0x80).writeByte(0));
     }
@@ -115,7 +117,7 @@ final class ConsumerGroupCodec {
     private static void writePresent(RecordWriter writer, ClassicMemberMetadata face) {
         writer.writeByte(1)
                 .writeInt(face.sessionTimeoutMs())
-                .writeAll(
+                .writeArray(
                         face.protocols(),
                         (out, protocol) -> out.writeString(protocol.name())
                                 .writeBytes(protocol.metadata().array())
@@ -127,32 +129,32 @@ final class ConsumerGroupCodec {
         return write(new RecordWriter(VERSION, true), target).end().finish();
     }
 
-    private static ByteBuffer progressValue(CurrentAssignment progress) {
+    private static ByteBuffer currentAssignmentValue(CurrentAssignment readCurrentAssignment) {
         RecordWriter writer = new RecordWriter(VERSION, true)
-                .writeInt(progress.memberEpoch())
-                .writeInt(progress.previousEpoch())
-                .writeByte(progress.phase().code());
-        write(writer, progress.assigned(), progress.since());
-        return write(writer, progress.pendingRevocation(), progress.since())
+                .writeInt(readCurrentAssignment.memberEpoch())
+                .writeInt(readCurrentAssignment.previousEpoch())
+                .writeByte(readCurrentAssignment.phase().code());
+        write(writer, readCurrentAssignment.assigned(), readCurrentAssignment.since());
+        return write(writer, readCurrentAssignment.pendingRevocation(), readCurrentAssignment.since())
                 .end()
                 .finish();
     }
 
     private static RecordWriter write(RecordWriter writer, PartitionSet partitions, AssignmentEpochs since) {
-        return writer.writeAll(
+        return writer.writeArray(
                 TopicPartitions.of(partitions),
-                (out, topic) -> out.writeId(topic.topicId())
-                        .writeAll(topic.partitions(), RecordWriter::writeInt)
+                (out, topic) -> out.writeTopicId(topic.topicId())
+                        .writeArray(topic.partitions(), RecordWriter::writeInt)
                         .endTagged(
                                 since.of(topic.topicId(), topic.partitions()),
-                                (field, epochs) -> field.writeAll(epochs, RecordWriter::writeInt)));
+                                (field, epochs) -> field.writeArray(epochs, RecordWriter::writeInt)));
     }
 
     private static RecordWriter write(RecordWriter writer, PartitionSet partitions) {
-        return writer.writeAll(
+        return writer.writeArray(
                 TopicPartitions.of(partitions),
-                (out, topic) -> out.writeId(topic.topicId())
-                        .writeAll(topic.partitions(), RecordWriter::writeInt)
+                (out, topic) -> out.writeTopicId(topic.topicId())
+                        .writeArray(topic.partitions(), RecordWriter::writeInt)
                         .end());
     }
 
@@ -173,7 +175,7 @@ final class ConsumerGroupCodec {
             case MEMBER -> new ConsumerGroupEvent.MemberSpecified(groupId, memberId, spec(value));
             case TARGET_EPOCH -> new ConsumerGroupEvent.TargetEpoch(groupId, value.readInt(), taggedLong(value));
             case TARGET -> new ConsumerGroupEvent.TargetAssigned(groupId, memberId, partitions(value));
-            default -> new ConsumerGroupEvent.MemberProgressed(groupId, memberId, progress(value));
+            default -> new ConsumerGroupEvent.MemberProgressed(groupId, memberId, readCurrentAssignment(value));
         };
     }
 
@@ -196,19 +198,19 @@ final class ConsumerGroupCodec {
                 value.readOptionalString(),
                 value.readOptionalString(),
                 new ClientIdentity(value.readString(), value.readString()),
-                value.readAll(RecordReader::readString),
+                value.readArray(RecordReader::readString),
                 value.readOptionalString(),
                 value.readInt(),
                 value.readOptionalString(),
-                value.endTagged(ConsumerGroupCodec::classicFace).flatMap(Function.identity()));
+                value.endTagged(ConsumerGroupCodec::readClassicMetadata).flatMap(Function.identity()));
     }
 
     /** Null is the byte 0 if Kafka wrote the record, and a negative byte if Millrace did. */
-    private static Optional<ClassicMemberMetadata> classicFace(RecordReader value) {
+    private static Optional<ClassicMemberMetadata> readClassicMetadata(RecordReader value) {
         if (value.readByte() <= 0) {
             return Optional.empty();
         }
-        ClassicMemberMetadata face = new ClassicMemberMetadata(value.readInt(), value.readAll(reader -> {
+        ClassicMemberMetadata face = new ClassicMemberMetadata(value.readInt(), value.readArray(reader -> {
             MemberProtocol protocol = new MemberProtocol(reader.readString(), OpaqueBytes.of(reader.readBytes()));
             reader.end();
             return protocol;
@@ -217,7 +219,7 @@ final class ConsumerGroupCodec {
         return Optional.of(face);
     }
 
-    private static CurrentAssignment progress(RecordReader value) {
+    private static CurrentAssignment readCurrentAssignment(RecordReader value) {
         int memberEpoch = value.readInt();
         int previousEpoch = value.readInt();
         ReconciliationState phase = ReconciliationState.of(value.readByte());
@@ -232,10 +234,10 @@ final class ConsumerGroupCodec {
     private static PartitionSet partitions(
             RecordReader value, int memberEpoch, Map<TopicId, Map<Integer, Integer>> since) {
         PartitionSet.Builder partitions = PartitionSet.builder();
-        value.readAll(reader -> {
-            TopicId topic = reader.readId();
-            List<Integer> numbers = reader.readAll(RecordReader::readInt);
-            List<Integer> epochs = reader.endTagged(field -> field.readOptionalAll(RecordReader::readInt))
+        value.readArray(reader -> {
+            TopicId topic = reader.readTopicId();
+            List<Integer> numbers = reader.readArray(RecordReader::readInt);
+            List<Integer> epochs = reader.endTagged(field -> field.readNullableArray(RecordReader::readInt))
                     .orElse(List.of());
             Map<Integer, Integer> ofTopic = since.computeIfAbsent(topic, unused -> new HashMap<>());
             for (int index = 0; index < numbers.size(); index++) {
@@ -249,8 +251,8 @@ final class ConsumerGroupCodec {
 
     private static PartitionSet partitions(RecordReader value) {
         PartitionSet.Builder partitions = PartitionSet.builder();
-        List<TopicPartitions> topics = value.readAll(reader -> {
-            TopicPartitions topic = new TopicPartitions(reader.readId(), reader.readAll(RecordReader::readInt));
+        List<TopicPartitions> topics = value.readArray(reader -> {
+            TopicPartitions topic = new TopicPartitions(reader.readTopicId(), reader.readArray(RecordReader::readInt));
             reader.end();
             return topic;
         });

@@ -60,18 +60,20 @@ public final class GroupEventCodec implements EventCodec<GroupEvent> {
                     ConsumerGroupCodec.MEMBER,
                     ConsumerGroupCodec.TARGET_EPOCH,
                     ConsumerGroupCodec.TARGET,
-                    ConsumerGroupCodec.PROGRESS -> Optional.of(ConsumerGroupCodec.decode(kind, keyReader, valueReader));
+                    ConsumerGroupCodec.CURRENT_ASSIGNMENT ->
+                Optional.of(ConsumerGroupCodec.decode(kind, keyReader, valueReader));
             case ShareGroupCodec.MEMBER,
                     ShareGroupCodec.GROUP,
                     ShareGroupCodec.TARGET_EPOCH,
                     ShareGroupCodec.TARGET,
-                    ShareGroupCodec.TOLD,
-                    ShareGroupCodec.STATES -> Optional.of(ShareGroupCodec.decode(kind, keyReader, valueReader));
+                    ShareGroupCodec.CURRENT_ASSIGNMENT,
+                    ShareGroupCodec.STATE_PARTITION_METADATA ->
+                Optional.of(ShareGroupCodec.decode(kind, keyReader, valueReader));
             case StreamsGroupCodec.GROUP,
                     StreamsGroupCodec.MEMBER,
                     StreamsGroupCodec.TARGET_EPOCH,
                     StreamsGroupCodec.TARGET,
-                    StreamsGroupCodec.PROGRESS,
+                    StreamsGroupCodec.CURRENT_ASSIGNMENT,
                     StreamsGroupCodec.TOPOLOGY -> Optional.of(StreamsGroupCodec.decode(kind, keyReader, valueReader));
             default -> Optional.empty();
         };
@@ -82,7 +84,7 @@ public final class GroupEventCodec implements EventCodec<GroupEvent> {
      * lost.
      */
     @Override
-    public Optional<String> missed(ByteBuffer key) {
+    public Optional<String> describeSkipped(ByteBuffer key) {
         int kind = new RecordReader(key).readShort();
         return kind <= StreamsGroupCodec.TOPOLOGY ? Optional.empty() : Optional.of("record type " + kind);
     }

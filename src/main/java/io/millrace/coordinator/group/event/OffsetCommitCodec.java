@@ -24,7 +24,7 @@ final class OffsetCommitCodec {
     static final int KEY = 1;
 
     private static final int WITH_EXPIRY = 1;
-    private static final int NEWEST = 4;
+    private static final int MAX_VERSION = 4;
     private static final long NO_EXPIRY = -1;
 
     private OffsetCommitCodec() {}
@@ -58,14 +58,14 @@ final class OffsetCommitCodec {
                     .writeLong(committed.expireTimestampMs().get())
                     .finish();
         }
-        RecordWriter value = new RecordWriter(NEWEST, true)
+        RecordWriter value = new RecordWriter(MAX_VERSION, true)
                 .writeLong(committed.offset())
                 .writeInt(committed.leaderEpoch())
                 .writeString(committed.metadata())
                 .writeLong(committed.commitTimestampMs());
         return (committed.topicId().equals(TopicId.ZERO)
                         ? value.end()
-                        : value.endTagged(committed.topicId(), RecordWriter::writeId))
+                        : value.endTagged(committed.topicId(), RecordWriter::writeTopicId))
                 .finish();
     }
 
@@ -78,13 +78,13 @@ final class OffsetCommitCodec {
 
     private static CommittedOffset committed(RecordReader value) {
         int version = value.readShort();
-        value.checkVersion(version, NEWEST).flexible(version == NEWEST);
+        value.checkVersion(version, MAX_VERSION).flexible(version == MAX_VERSION);
         long offset = value.readLong();
         int leaderEpoch = version >= 3 ? value.readInt() : -1;
         String metadata = value.readString();
         long commitTimestampMs = value.readLong();
         long expireTimestampMs = version == WITH_EXPIRY ? value.readLong() : NO_EXPIRY;
-        TopicId topicId = value.endTagged(RecordReader::readId).orElse(TopicId.ZERO);
+        TopicId topicId = value.endTagged(RecordReader::readTopicId).orElse(TopicId.ZERO);
         return new CommittedOffset(
                 topicId,
                 offset,

@@ -28,8 +28,8 @@ final class ShareGroupCodec {
     static final int GROUP = 11;
     static final int TARGET_EPOCH = 12;
     static final int TARGET = 13;
-    static final int TOLD = 14;
-    static final int STATES = 15;
+    static final int CURRENT_ASSIGNMENT = 14;
+    static final int STATE_PARTITION_METADATA = 15;
 
     private static final int VERSION = 0;
 
@@ -44,7 +44,7 @@ final class ShareGroupCodec {
                             .writeString(spec.rackId())
                             .writeString(spec.client().clientId())
                             .writeString(spec.client().clientHost())
-                            .writeAll(spec.topicNames(), RecordWriter::writeString)
+                            .writeArray(spec.topicNames(), RecordWriter::writeString)
                             .end()
                             .finish());
         } else if (event instanceof ShareGroupEvent.GroupEpoch group) {
@@ -75,15 +75,15 @@ final class ShareGroupCodec {
                     .writeInt(told.previousEpoch())
                     .writeByte(ReconciliationState.STABLE.code());
             return new EncodedEvent(
-                    key(TOLD, event, told.memberId()),
+                    key(CURRENT_ASSIGNMENT, event, told.memberId()),
                     write(value, told.assigned()).end().finish());
         } else if (event instanceof ShareGroupEvent.StatesKept states) {
             return new EncodedEvent(
-                    key(STATES, event),
+                    key(STATE_PARTITION_METADATA, event),
                     new RecordWriter(VERSION, true)
-                            .writeAll(List.<SharedTopic>of(), ShareGroupCodec::write)
-                            .writeAll(states.initialized(), ShareGroupCodec::write)
-                            .writeAll(List.<SharedTopic>of(), ShareGroupCodec::write)
+                            .writeArray(List.<SharedTopic>of(), ShareGroupCodec::write)
+                            .writeArray(states.initialized(), ShareGroupCodec::write)
+                            .writeArray(List.<SharedTopic>of(), ShareGroupCodec::write)
                             .end()
                             .finish());
         }
@@ -96,11 +96,11 @@ final class ShareGroupCodec {
         } else if (event instanceof ShareGroupEvent.MemberTargetForgotten target) {
             return key(TARGET, event, target.memberId());
         } else if (event instanceof ShareGroupEvent.MemberToldForgotten told) {
-            return key(TOLD, event, told.memberId());
+            return key(CURRENT_ASSIGNMENT, event, told.memberId());
         } else if (event instanceof ShareGroupEvent.GroupForgotten) {
             return key(GROUP, event);
         }
-        return key(event instanceof ShareGroupEvent.TargetForgotten ? TARGET_EPOCH : STATES, event);
+        return key(event instanceof ShareGroupEvent.TargetForgotten ? TARGET_EPOCH : STATE_PARTITION_METADATA, event);
     }
 
     private static ByteBuffer key(int kind, ShareGroupEvent event) {
@@ -115,23 +115,23 @@ final class ShareGroupCodec {
     }
 
     private static RecordWriter write(RecordWriter writer, PartitionSet partitions) {
-        return writer.writeAll(
+        return writer.writeArray(
                 TopicPartitions.of(partitions),
-                (out, topic) -> out.writeId(topic.topicId())
-                        .writeAll(topic.partitions(), RecordWriter::writeInt)
+                (out, topic) -> out.writeTopicId(topic.topicId())
+                        .writeArray(topic.partitions(), RecordWriter::writeInt)
                         .end());
     }
 
     private static void write(RecordWriter out, SharedTopic topic) {
-        out.writeId(topic.topicId())
+        out.writeTopicId(topic.topicId())
                 .writeString(topic.name())
-                .writeAll(topic.partitions(), RecordWriter::writeInt)
+                .writeArray(topic.partitions(), RecordWriter::writeInt)
                 .end();
     }
 
     static ShareGroupEvent decode(int kind, RecordReader key, Optional<RecordReader> value) {
         String groupId = key.readString();
-        boolean ofMember = kind == MEMBER || kind == TARGET || kind == TOLD;
+        boolean ofMember = kind == MEMBER || kind == TARGET || kind == CURRENT_ASSIGNMENT;
         String memberId = ofMember ? key.readString() : "";
         if (value.isEmpty()) {
             return tombstone(kind, groupId, memberId);
@@ -149,8 +149,8 @@ final class ShareGroupCodec {
                         body.readInt(),
                         body.endTagged(RecordReader::readLong).orElse(0L));
             case TARGET -> new ShareGroupEvent.TargetAssigned(groupId, memberId, partitions(body));
-            case TOLD -> told(groupId, memberId, body);
-            default -> states(groupId, body);
+            case CURRENT_ASSIGNMENT -> readCurrentAssignment(groupId, memberId, body);
+            default -> readStatePartitions(groupId, body);
         };
     }
 
@@ -160,7 +160,7 @@ final class ShareGroupCodec {
             case GROUP -> new ShareGroupEvent.GroupForgotten(groupId);
             case TARGET_EPOCH -> new ShareGroupEvent.TargetForgotten(groupId);
             case TARGET -> new ShareGroupEvent.MemberTargetForgotten(groupId, memberId);
-            case TOLD -> new ShareGroupEvent.MemberToldForgotten(groupId, memberId);
+            case CURRENT_ASSIGNMENT -> new ShareGroupEvent.MemberToldForgotten(groupId, memberId);
             default -> new ShareGroupEvent.StatesForgotten(groupId);
         };
     }
@@ -169,10 +169,10 @@ final class ShareGroupCodec {
         return new ShareMemberSpec(
                 body.readOptionalString(),
                 new ClientIdentity(body.readString(), body.readString()),
-                body.readAll(RecordReader::readString));
+                body.readArray(RecordReader::readString));
     }
 
-    private static ShareGroupEvent told(String groupId, String memberId, RecordReader body) {
+    private static ShareGroupEvent readCurrentAssignment(String groupId, String memberId, RecordReader body) {
         int epoch = body.readInt();
         int previousEpoch = body.readInt();
         body.readByte();
@@ -180,21 +180,23 @@ final class ShareGroupCodec {
     }
 
     /** Topics that Kafka was initializing are initialized again, and topics that it was deleting are ignored. */
-    private static ShareGroupEvent states(String groupId, RecordReader body) {
-        body.readAll(ShareGroupCodec::sharedTopic);
-        return new ShareGroupEvent.StatesKept(groupId, body.readAll(ShareGroupCodec::sharedTopic));
+    private static ShareGroupEvent readStatePartitions(String groupId, RecordReader body) {
+        body.readArray(ShareGroupCodec::sharedTopic);
+        return new ShareGroupEvent.StatesKept(groupId, body.readArray(ShareGroupCodec::sharedTopic));
     }
 
     private static SharedTopic sharedTopic(RecordReader body) {
-        SharedTopic topic = new SharedTopic(body.readId(), body.readString(), body.readAll(RecordReader::readInt));
+        SharedTopic topic =
+                new SharedTopic(body.readTopicId(), body.readString(), body.readArray(RecordReader::readInt));
         body.end();
         return topic;
     }
 
     private static PartitionSet partitions(RecordReader body) {
         PartitionSet.Builder partitions = PartitionSet.builder();
-        body.readAll(reader -> {
-                    TopicPartitions topic = new TopicPartitions(reader.readId(), reader.readAll(RecordReader::readInt));
+        body.readArray(reader -> {
+                    TopicPartitions topic =
+                            new TopicPartitions(reader.readTopicId(), reader.readArray(RecordReader::readInt));
                     reader.end();
                     return topic;
                 })

@@ -31,7 +31,7 @@ final class StreamsGroupCodec {
     static final int MEMBER = 19;
     static final int TARGET_EPOCH = 20;
     static final int TARGET = 21;
-    static final int PROGRESS = 22;
+    static final int CURRENT_ASSIGNMENT = 22;
     static final int TOPOLOGY = 23;
 
     private static final int VERSION = 0;
@@ -63,7 +63,7 @@ final class StreamsGroupCodec {
                             .end()
                             .finish());
         } else if (event instanceof StreamsGroupEvent.MemberProgressed member) {
-            return new EncodedEvent(key(PROGRESS, event, member.memberId()), value(member.progress()));
+            return new EncodedEvent(key(CURRENT_ASSIGNMENT, event, member.memberId()), value(member.progress()));
         }
         return new EncodedEvent(tombstoneKey(event), null);
     }
@@ -74,7 +74,7 @@ final class StreamsGroupCodec {
         } else if (event instanceof StreamsGroupEvent.MemberTargetForgotten target) {
             return key(TARGET, event, target.memberId());
         } else if (event instanceof StreamsGroupEvent.MemberProgressForgotten progress) {
-            return key(PROGRESS, event, progress.memberId());
+            return key(CURRENT_ASSIGNMENT, event, progress.memberId());
         } else if (event instanceof StreamsGroupEvent.TargetForgotten) {
             return key(TARGET_EPOCH, event);
         }
@@ -130,20 +130,20 @@ final class StreamsGroupCodec {
         return value.end().finish();
     }
 
-    private static ByteBuffer value(CurrentTaskAssignment progress) {
+    private static ByteBuffer value(CurrentTaskAssignment readCurrentAssignment) {
         RecordWriter value = new RecordWriter(VERSION, true)
-                .writeInt(progress.memberEpoch())
-                .writeInt(progress.previousEpoch())
-                .writeByte(progress.phase().streamsCode());
-        TasksCodec.write(value, progress.assigned(), progress.since());
-        return TasksCodec.write(value, progress.pendingRevocation(), progress.since())
+                .writeInt(readCurrentAssignment.memberEpoch())
+                .writeInt(readCurrentAssignment.previousEpoch())
+                .writeByte(readCurrentAssignment.phase().streamsCode());
+        TasksCodec.write(value, readCurrentAssignment.assigned(), readCurrentAssignment.since());
+        return TasksCodec.write(value, readCurrentAssignment.pendingRevocation(), readCurrentAssignment.since())
                 .end()
                 .finish();
     }
 
     /** Writes string key-value pairs, which several of Kafka's record types contain. */
     static void write(RecordWriter writer, Map<String, String> pairs) {
-        writer.writeAll(
+        writer.writeArray(
                 pairs.entrySet(),
                 (out, pair) -> out.writeString(pair.getKey())
                         .writeString(pair.getValue())
@@ -152,7 +152,7 @@ final class StreamsGroupCodec {
 
     static GroupEvent decode(int kind, RecordReader key, Optional<RecordReader> value) {
         String groupId = key.readString();
-        String memberId = kind == MEMBER || kind == TARGET || kind == PROGRESS ? key.readString() : "";
+        String memberId = kind == MEMBER || kind == TARGET || kind == CURRENT_ASSIGNMENT ? key.readString() : "";
         return value.map(reader -> decode(kind, groupId, memberId, versioned(reader)))
                 .orElseGet(() -> tombstone(kind, groupId, memberId));
     }
@@ -171,7 +171,8 @@ final class StreamsGroupCodec {
                         value.readInt(),
                         value.endTagged(RecordReader::readLong).orElse(0L));
             case TARGET -> new StreamsGroupEvent.TargetAssigned(groupId, memberId, TasksCodec.read(value));
-            case PROGRESS -> new StreamsGroupEvent.MemberProgressed(groupId, memberId, progress(value));
+            case CURRENT_ASSIGNMENT ->
+                new StreamsGroupEvent.MemberProgressed(groupId, memberId, readCurrentAssignment(value));
             default -> new StreamsGroupEvent.TopologyStored(groupId, StreamsTopologyCodec.read(value));
         };
     }
@@ -182,7 +183,7 @@ final class StreamsGroupCodec {
             case MEMBER -> new StreamsGroupEvent.MemberForgotten(groupId, memberId);
             case TARGET_EPOCH -> new StreamsGroupEvent.TargetForgotten(groupId);
             case TARGET -> new StreamsGroupEvent.MemberTargetForgotten(groupId, memberId);
-            case PROGRESS -> new StreamsGroupEvent.MemberProgressForgotten(groupId, memberId);
+            case CURRENT_ASSIGNMENT -> new StreamsGroupEvent.MemberProgressForgotten(groupId, memberId);
             default -> new StreamsGroupEvent.TopologyForgotten(groupId);
         };
     }
@@ -194,7 +195,7 @@ final class StreamsGroupCodec {
         SortedMap<String, String> configs = new TreeMap<>();
         value.endEachTagged(tag -> {
             if (tag == 1) {
-                configs.putAll(pairs(value.readOptionalAll(StreamsGroupCodec::pair)));
+                configs.putAll(pairs(value.readNullableArray(StreamsGroupCodec::pair)));
             } else if (tag < tagged.length) {
                 tagged[tag] = value.readInt();
             }
@@ -211,7 +212,7 @@ final class StreamsGroupCodec {
                 value.readInt(),
                 value.readString(),
                 value.readByte() < 0 ? Optional.empty() : Optional.of(endpoint(value)),
-                pairs(value.readAll(StreamsGroupCodec::pair)));
+                pairs(value.readArray(StreamsGroupCodec::pair)));
     }
 
     private static StreamsMemberSpec.Endpoint endpoint(RecordReader value) {
@@ -221,11 +222,11 @@ final class StreamsGroupCodec {
         return endpoint;
     }
 
-    private static CurrentTaskAssignment progress(RecordReader value) {
+    private static CurrentTaskAssignment readCurrentAssignment(RecordReader value) {
         int memberEpoch = value.readInt();
         int previousEpoch = value.readInt();
         ReconciliationState phase = ReconciliationState.ofStreams(value.readByte());
-        TasksCodec.Since since = new TasksCodec.Since(memberEpoch);
+        TasksCodec.EpochCollector since = new TasksCodec.EpochCollector(memberEpoch);
         return new CurrentTaskAssignment(
                 memberEpoch,
                 previousEpoch,

@@ -21,22 +21,22 @@ final class StreamsTopologyCodec {
 
     static RecordWriter write(RecordWriter writer, StreamsTopology topology) {
         return writer.writeInt(topology.epoch())
-                .writeAll(topology.subtopologies(), StreamsTopologyCodec::write)
+                .writeArray(topology.subtopologies(), StreamsTopologyCodec::write)
                 .end();
     }
 
     private static void write(RecordWriter out, Subtopology part) {
         out.writeString(part.id())
-                .writeAll(part.sourceTopics(), RecordWriter::writeString)
-                .writeAll(part.sourcePatterns(), RecordWriter::writeString)
-                .writeAll(part.changelogs(), StreamsTopologyCodec::write)
-                .writeAll(part.repartitionSinks(), RecordWriter::writeString)
-                .writeAll(part.repartitionSources(), StreamsTopologyCodec::write)
-                .writeAll(
+                .writeArray(part.sourceTopics(), RecordWriter::writeString)
+                .writeArray(part.sourcePatterns(), RecordWriter::writeString)
+                .writeArray(part.changelogs(), StreamsTopologyCodec::write)
+                .writeArray(part.repartitionSinks(), RecordWriter::writeString)
+                .writeArray(part.repartitionSources(), StreamsTopologyCodec::write)
+                .writeArray(
                         part.copartitioned(),
-                        (group, places) -> group.writeAll(places.sourceTopics(), RecordWriter::writeShort)
-                                .writeAll(places.sourcePatterns(), RecordWriter::writeShort)
-                                .writeAll(places.repartitionSources(), RecordWriter::writeShort)
+                        (group, places) -> group.writeArray(places.sourceTopics(), RecordWriter::writeShort)
+                                .writeArray(places.sourcePatterns(), RecordWriter::writeShort)
+                                .writeArray(places.repartitionSources(), RecordWriter::writeShort)
                                 .end())
                 .end();
     }
@@ -49,7 +49,7 @@ final class StreamsTopologyCodec {
 
     static StreamsTopology read(RecordReader value) {
         StreamsTopology topology =
-                new StreamsTopology(value.readInt(), value.readAll(StreamsTopologyCodec::subtopology));
+                new StreamsTopology(value.readInt(), value.readArray(StreamsTopologyCodec::subtopology));
         value.end();
         return topology;
     }
@@ -57,24 +57,24 @@ final class StreamsTopologyCodec {
     private static Subtopology subtopology(RecordReader value) {
         Subtopology part = new Subtopology(
                 value.readString(),
-                value.readAll(RecordReader::readString),
-                value.readAll(RecordReader::readString),
-                value.readAll(StreamsTopologyCodec::topic),
-                value.readAll(RecordReader::readString),
-                value.readAll(StreamsTopologyCodec::topic),
-                value.readAll(StreamsTopologyCodec::copartitioned));
+                value.readArray(RecordReader::readString),
+                value.readArray(RecordReader::readString),
+                value.readArray(StreamsTopologyCodec::topic),
+                value.readArray(RecordReader::readString),
+                value.readArray(StreamsTopologyCodec::topic),
+                value.readArray(StreamsTopologyCodec::copartitioned));
         value.end();
         return part;
     }
 
     private static Copartitioned copartitioned(RecordReader value) {
-        Copartitioned places = new Copartitioned(places(value), places(value), places(value));
+        Copartitioned places = new Copartitioned(readIndexes(value), readIndexes(value), readIndexes(value));
         value.end();
         return places;
     }
 
-    private static List<Integer> places(RecordReader value) {
-        return value.readAll(place -> (int) place.readShort());
+    private static List<Integer> readIndexes(RecordReader value) {
+        return value.readArray(place -> (int) place.readShort());
     }
 
     private static InternalTopic topic(RecordReader value) {
@@ -82,7 +82,7 @@ final class StreamsTopologyCodec {
                 value.readString(),
                 value.readInt(),
                 value.readShort(),
-                StreamsGroupCodec.pairs(value.readAll(StreamsGroupCodec::pair)));
+                StreamsGroupCodec.pairs(value.readArray(StreamsGroupCodec::pair)));
         value.end();
         return topic;
     }

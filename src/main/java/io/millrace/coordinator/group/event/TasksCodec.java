@@ -20,8 +20,8 @@ final class TasksCodec {
     private TasksCodec() {}
 
     /** Collects assignment epochs while tasks are read. */
-    record Since(int memberEpoch, SortedMap<TaskId, Integer> epochs) {
-        Since(int memberEpoch) {
+    record EpochCollector(int memberEpoch, SortedMap<TaskId, Integer> epochs) {
+        EpochCollector(int memberEpoch) {
             this(memberEpoch, new TreeMap<>());
         }
     }
@@ -43,34 +43,34 @@ final class TasksCodec {
         SortedMap<String, List<TaskId>> parts = new TreeMap<>();
         tasks.forEach(task -> parts.computeIfAbsent(task.subtopology(), unused -> new ArrayList<>())
                 .add(task));
-        return writer.writeAll(parts.entrySet(), (out, part) -> {
+        return writer.writeArray(parts.entrySet(), (out, part) -> {
             out.writeString(part.getKey())
-                    .writeAll(part.getValue(), (number, task) -> number.writeInt(task.partition()));
+                    .writeArray(part.getValue(), (number, task) -> number.writeInt(task.partition()));
             if (!since.isEmpty()) {
                 List<Integer> epochs = part.getValue().stream().map(since::get).toList();
-                out.tagged(0, epochs, (field, all) -> field.writeAll(all, RecordWriter::writeInt));
+                out.tagged(0, epochs, (field, all) -> field.writeArray(all, RecordWriter::writeInt));
             }
             out.end();
         });
     }
 
     static Tasks read(RecordReader value) {
-        return read(value, new Since(0));
+        return read(value, new EpochCollector(0));
     }
 
     /** Assignment epochs default to the member epoch if the record has none. */
-    static Tasks read(RecordReader value, Since since) {
+    static Tasks read(RecordReader value, EpochCollector since) {
         SortedSet<TaskId> active = readRole(value, since);
-        Since untold = new Since(0);
+        EpochCollector untold = new EpochCollector(0);
         return new Tasks(active, readRole(value, untold), readRole(value, untold));
     }
 
-    private static SortedSet<TaskId> readRole(RecordReader value, Since since) {
+    private static SortedSet<TaskId> readRole(RecordReader value, EpochCollector since) {
         SortedSet<TaskId> tasks = new TreeSet<>();
-        value.readAll(reader -> {
+        value.readArray(reader -> {
             String subtopology = reader.readString();
-            List<Integer> partitions = reader.readAll(RecordReader::readInt);
-            List<Integer> epochs = reader.endTagged(field -> field.readOptionalAll(RecordReader::readInt))
+            List<Integer> partitions = reader.readArray(RecordReader::readInt);
+            List<Integer> epochs = reader.endTagged(field -> field.readNullableArray(RecordReader::readInt))
                     .orElse(List.of());
             for (int index = 0; index < partitions.size(); index++) {
                 TaskId task = new TaskId(subtopology, partitions.get(index));

@@ -12,6 +12,10 @@ import io.millrace.coordinator.group.classic.ProtocolVotes;
 import io.millrace.coordinator.group.command.Heartbeat;
 import io.millrace.coordinator.group.command.JoinGroup;
 import io.millrace.coordinator.group.command.SyncGroup;
+import io.millrace.coordinator.group.common.GroupErrors;
+import io.millrace.coordinator.group.common.MemberIds;
+import io.millrace.coordinator.group.common.MigrationPolicy;
+import io.millrace.coordinator.group.common.TopicNames;
 import io.millrace.coordinator.group.consumer.ConsumerGroup;
 import io.millrace.coordinator.group.consumer.ConsumerHeartbeats;
 import io.millrace.coordinator.group.consumer.ConsumerMember;
@@ -22,10 +26,6 @@ import io.millrace.coordinator.group.event.ClassicMemberMetadata;
 import io.millrace.coordinator.group.event.ConsumerMemberSpec;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.ReconciliationState;
-import io.millrace.coordinator.group.common.GroupErrors;
-import io.millrace.coordinator.group.common.MemberIds;
-import io.millrace.coordinator.group.common.MigrationPolicy;
-import io.millrace.coordinator.group.common.TopicNames;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,7 +37,7 @@ import java.util.Optional;
 public final class ClassicInConsumerGroup {
     private final MigrationPolicy policy;
     private final ConsumerHeartbeats consumers;
-    private final ConsumerMembership enrolment;
+    private final ConsumerMembership membership;
     private final ConsumerSessions sessions;
     private final MemberIds memberIds;
     private final TopicNames names;
@@ -45,13 +45,13 @@ public final class ClassicInConsumerGroup {
     public ClassicInConsumerGroup(
             MigrationPolicy policy,
             ConsumerHeartbeats consumers,
-            ConsumerMembership enrolment,
+            ConsumerMembership membership,
             ConsumerSessions sessions,
             MemberIds memberIds,
             TopicNames names) {
         this.policy = policy;
         this.consumers = consumers;
-        this.enrolment = enrolment;
+        this.membership = membership;
         this.sessions = sessions;
         this.memberIds = memberIds;
         this.names = names;
@@ -63,27 +63,27 @@ public final class ClassicInConsumerGroup {
             ReplyToken<JoinGroup.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
         if (policy == MigrationPolicy.DISABLED && group.member(join.memberId()).isEmpty()) {
-            decisionBuilder.refuse(
+            decisionBuilder.reject(
                     replyTo,
                     Reason.INCONSISTENT_GROUP_PROTOCOL,
                     "Group " + group.groupId()
                             + " is a consumer group. Members that use the classic protocol cannot join it because"
                             + " group.consumer.migration.policy=disabled.");
-        } else if (!speaksAsConsumer(join) || !agrees(group, join)) {
-            decisionBuilder.refuse(replyTo, stranger(group));
+        } else if (!usesConsumerProtocolType(join) || !hasCommonProtocol(group, join)) {
+            decisionBuilder.reject(replyTo, stranger(group));
         } else if (join.memberId().isEmpty()
                 && join.memberIdRequired()
                 && join.groupInstanceId().isEmpty()) {
-            decisionBuilder.answer(replyTo, new JoinGroup.MemberIdAssigned(newId(join)));
+            decisionBuilder.respond(replyTo, new JoinGroup.MemberIdAssigned(newId(join)));
         } else {
             ConsumerProtocol.subscription(join.protocols().get(0).metadata())
                     .ifPresentOrElse(
-                            subscription -> enrol(group, join, subscription, replyTo, decisionBuilder),
-                            () -> decisionBuilder.refuse(replyTo, stranger(group)));
+                            subscription -> registerMember(group, join, subscription, replyTo, decisionBuilder),
+                            () -> decisionBuilder.reject(replyTo, stranger(group)));
         }
     }
 
-    private static boolean speaksAsConsumer(JoinGroup join) {
+    private static boolean usesConsumerProtocolType(JoinGroup join) {
         return join.protocolType().equals(ConsumerSubscription.PROTOCOL_TYPE)
                 && !join.protocols().isEmpty();
     }
@@ -97,8 +97,8 @@ public final class ClassicInConsumerGroup {
     }
 
     /** The group may be downgraded later, and its members then need a common protocol. */
-    private static boolean agrees(ConsumerGroup group, JoinGroup join) {
-        return ProtocolVotes.agree(
+    private static boolean hasCommonProtocol(ConsumerGroup group, JoinGroup join) {
+        return ProtocolVotes.hasCommonProtocol(
                 group.members().stream()
                         .filter(member -> !member.memberId().equals(join.memberId()))
                         .flatMap(member -> member.spec().classic().stream())
@@ -111,32 +111,32 @@ public final class ClassicInConsumerGroup {
                 join.groupInstanceId().orElseGet(() -> join.client().clientId()));
     }
 
-    private void enrol(
+    private void registerMember(
             ConsumerGroup group,
             JoinGroup join,
             ConsumerProtocol.Subscription subscription,
             ReplyToken<JoinGroup.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
-        Outcome<ConsumerMember> enrolled = enrolment.enrolClassic(
+        Outcome<ConsumerMember> enrolled = membership.registerClassic(
                 group,
                 join.memberId().isEmpty() ? newId(join) : join.memberId(),
                 join.memberId().isEmpty(),
                 spec(join, subscription),
                 decisionBuilder);
         if (enrolled instanceof Outcome.Refused<ConsumerMember> refused) {
-            decisionBuilder.refuse(replyTo, refused.refusal());
+            decisionBuilder.reject(replyTo, refused.error());
         } else if (enrolled instanceof Outcome.Done<ConsumerMember> member) {
             PartitionSet owned = names.byId(subscription.owned());
-            ConsumerMember after = consumers.proceed(group, member.value(), Optional.of(owned), decisionBuilder);
-            ConsumerSessions.awaitSync(group, after, decisionBuilder);
-            decisionBuilder.answer(replyTo, joined(after));
-            enrolment.downgradeIfDue(group, decisionBuilder);
+            ConsumerMember after = consumers.reconcile(group, member.value(), Optional.of(owned), decisionBuilder);
+            ConsumerSessions.scheduleSyncTimeout(group, after, decisionBuilder);
+            decisionBuilder.respond(replyTo, joinResponse(after));
+            membership.downgradeIfDue(group, decisionBuilder);
         }
     }
 
-    private static JoinGroup.Joined joined(ConsumerMember member) {
+    private static JoinGroup.Joined joinResponse(ConsumerMember member) {
         return new JoinGroup.Joined(
-                member.progress().memberEpoch(),
+                member.assignment().memberEpoch(),
                 ConsumerSubscription.PROTOCOL_TYPE,
                 protocolName(member),
                 "",
@@ -154,9 +154,10 @@ public final class ClassicInConsumerGroup {
             SyncGroup sync,
             ReplyToken<SyncGroup.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
-        Outcome<ConsumerMember> admission = admit(group, sync.memberId(), sync.groupInstanceId(), sync.generationId());
+        Outcome<ConsumerMember> admission =
+                validateMember(group, sync.memberId(), sync.groupInstanceId(), sync.generationId());
         if (admission instanceof Outcome.Refused<ConsumerMember> refused) {
-            decisionBuilder.refuse(replyTo, refused.refusal());
+            decisionBuilder.reject(replyTo, refused.error());
         } else if (admission instanceof Outcome.Done<ConsumerMember> member) {
             sync(group, member.value(), sync, replyTo, decisionBuilder);
         }
@@ -173,23 +174,23 @@ public final class ClassicInConsumerGroup {
                         .orElse(true)
                 && sync.protocolName().map(protocolName(member)::equals).orElse(true);
         if (!inProtocol) {
-            decisionBuilder.refuse(
+            decisionBuilder.reject(
                     replyTo,
                     Reason.INCONSISTENT_GROUP_PROTOCOL,
                     "Member " + member.memberId() + " of group " + group.groupId() + " uses protocol "
                             + protocolName(member) + ", which does not match the SyncGroup request.");
         } else if (isBehind(group, member)) {
-            tellToJoin(group, member, replyTo, decisionBuilder);
+            requestRejoin(group, member, replyTo, decisionBuilder);
         } else {
-            ConsumerSessions.synced(group, member, decisionBuilder);
+            ConsumerSessions.onSynced(group, member, decisionBuilder);
             sessions.start(group, member, decisionBuilder);
-            decisionBuilder.answer(
+            decisionBuilder.respond(
                     replyTo,
                     new SyncGroup.Reply(
                             ConsumerSubscription.PROTOCOL_TYPE,
                             protocolName(member),
                             ConsumerProtocol.assignment(
-                                    names.byName(member.progress().assigned()))));
+                                    names.byName(member.assignment().assigned()))));
         }
     }
 
@@ -199,65 +200,65 @@ public final class ClassicInConsumerGroup {
             ReplyToken<Heartbeat.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
         Outcome<ConsumerMember> admission =
-                admit(group, heartbeat.memberId(), heartbeat.groupInstanceId(), heartbeat.generationId());
+                validateMember(group, heartbeat.memberId(), heartbeat.groupInstanceId(), heartbeat.generationId());
         if (admission instanceof Outcome.Refused<ConsumerMember> refused) {
-            decisionBuilder.refuse(replyTo, refused.refusal());
+            decisionBuilder.reject(replyTo, refused.error());
         } else if (admission instanceof Outcome.Done<ConsumerMember> member) {
             sessions.start(group, member.value(), decisionBuilder);
-            if (hasToJoin(group, member.value())) {
-                tellToJoin(group, member.value(), replyTo, decisionBuilder);
+            if (mustRejoin(group, member.value())) {
+                requestRejoin(group, member.value(), replyTo, decisionBuilder);
             } else {
-                decisionBuilder.answer(replyTo, new Heartbeat.Reply());
+                decisionBuilder.respond(replyTo, new Heartbeat.Reply());
             }
         }
     }
 
     /** A member that has just joined and must first revoke partitions is not behind: it rejoins after revoking them. */
     private static boolean isBehind(ConsumerGroup group, ConsumerMember member) {
-        return group.groupEpoch() > member.progress().memberEpoch()
-                && member.progress().phase() != ReconciliationState.UNREVOKED_PARTITIONS;
+        return group.groupEpoch() > member.assignment().memberEpoch()
+                && member.assignment().phase() != ReconciliationState.UNREVOKED_PARTITIONS;
     }
 
-    private static boolean hasToJoin(ConsumerGroup group, ConsumerMember member) {
+    private static boolean mustRejoin(ConsumerGroup group, ConsumerMember member) {
         return isBehind(group, member)
-                || switch (member.progress().phase()) {
+                || switch (member.assignment().phase()) {
                     case UNREVOKED_PARTITIONS -> true;
                     case STABLE -> false;
-                    case UNRELEASED_PARTITIONS -> waitsForNothing(group, member);
+                    case UNRELEASED_PARTITIONS -> arePendingPartitionsFree(group, member);
                 };
     }
 
     /** Rejoining is more expensive than a heartbeat, so it is requested only once all awaited partitions are free. */
-    private static boolean waitsForNothing(ConsumerGroup group, ConsumerMember member) {
+    private static boolean arePendingPartitionsFree(ConsumerGroup group, ConsumerMember member) {
         return member.target()
                 .filter((topic, partition) -> !group.isFreeFor(member.memberId(), topic, partition))
                 .isEmpty();
     }
 
-    private static void tellToJoin(
+    private static void requestRejoin(
             ConsumerGroup group,
             ConsumerMember member,
             ReplyToken<?> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
-        ConsumerSessions.awaitJoin(group, member, decisionBuilder);
-        decisionBuilder.refuse(
+        ConsumerSessions.scheduleJoinTimeout(group, member, decisionBuilder);
+        decisionBuilder.reject(
                 replyTo,
                 new OperationError(
                         Reason.REBALANCE_IN_PROGRESS,
                         "Group " + group.groupId() + " is rebalancing. The member must rejoin the group."));
     }
 
-    private static Outcome<ConsumerMember> admit(
+    private static Outcome<ConsumerMember> validateMember(
             ConsumerGroup group, String memberId, Optional<String> instanceId, int generationId) {
-        Outcome<ConsumerMember> known = ConsumerMemberValidator.known(group, memberId, instanceId);
+        Outcome<ConsumerMember> known = ConsumerMemberValidator.requireMember(group, memberId, instanceId);
         boolean classic = known instanceof Outcome.Done<ConsumerMember> member
                 && member.value().spec().classic().isPresent();
         if (classic) {
-            return ConsumerMemberValidator.ofMember(group, memberId, generationId);
+            return ConsumerMemberValidator.validateMember(group, memberId, generationId);
         }
         return known instanceof Outcome.Refused<ConsumerMember>
                 ? known
-                : new Outcome.Refused<>(GroupErrors.stranger(group.groupId(), memberId));
+                : new Outcome.Refused<>(GroupErrors.unknownMember(group.groupId(), memberId));
     }
 
     /** Returns the member metadata of a classic join request. */

@@ -14,11 +14,11 @@ import io.millrace.coordinator.group.command.JoinGroup;
 import io.millrace.coordinator.group.command.LeaveGroup;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.SyncGroup;
+import io.millrace.coordinator.group.common.GroupErrors;
+import io.millrace.coordinator.group.common.GroupTimer;
 import io.millrace.coordinator.group.consumer.ConsumerGroup;
 import io.millrace.coordinator.group.consumer.ConsumerLeave;
 import io.millrace.coordinator.group.event.GroupEvent;
-import io.millrace.coordinator.group.common.GroupErrors;
-import io.millrace.coordinator.group.common.GroupTimer;
 import java.util.Optional;
 
 /**
@@ -32,7 +32,7 @@ public final class ClassicRequests {
     private final ClassicSessions sessions;
     private final ClassicLeave leaves;
     private final ProtocolConversion conversion;
-    private final ClassicInConsumerGroup guests;
+    private final ClassicInConsumerGroup inConsumerGroup;
     private final ConsumerLeave consumerLeaves;
 
     public ClassicRequests(
@@ -41,7 +41,7 @@ public final class ClassicRequests {
             ClassicSync syncs,
             ClassicRemoval removal,
             ProtocolConversion conversion,
-            ClassicInConsumerGroup guests,
+            ClassicInConsumerGroup inConsumerGroup,
             ConsumerLeave consumerLeaves) {
         this.groups = groups;
         this.joins = joins;
@@ -49,17 +49,18 @@ public final class ClassicRequests {
         this.sessions = new ClassicSessions(removal);
         this.leaves = new ClassicLeave(removal);
         this.conversion = conversion;
-        this.guests = guests;
+        this.inConsumerGroup = inConsumerGroup;
         this.consumerLeaves = consumerLeaves;
     }
 
     public void join(JoinGroup join, ReplyToken<JoinGroup.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
         Optional<ConsumerGroup> inhabited = groups.consumer(join.groupId()).filter(group -> !group.isAbandoned());
-        Optional<OperationError> refusal = GroupErrors.ofEmptyId(join.groupId()).or(() -> joins.admit(join));
+        Optional<OperationError> refusal =
+                GroupErrors.validateGroupId(join.groupId()).or(() -> joins.validate(join));
         if (refusal.isPresent()) {
-            decisionBuilder.refuse(replyTo, refusal.get());
+            decisionBuilder.reject(replyTo, refusal.get());
         } else if (inhabited.isPresent()) {
-            guests.join(inhabited.get(), join, replyTo, decisionBuilder);
+            inConsumerGroup.join(inhabited.get(), join, replyTo, decisionBuilder);
         } else {
             joinClassic(join, replyTo, decisionBuilder);
         }
@@ -71,9 +72,9 @@ public final class ClassicRequests {
         boolean strangerToNobody =
                 !join.memberId().isEmpty() && groups.byId(join.groupId()).isEmpty();
         if (refusal.isPresent()) {
-            decisionBuilder.refuse(replyTo, refusal.get());
+            decisionBuilder.reject(replyTo, refusal.get());
         } else if (strangerToNobody) {
-            decisionBuilder.refuse(replyTo, GroupErrors.stranger(join.groupId(), join.memberId()));
+            decisionBuilder.reject(replyTo, GroupErrors.unknownMember(join.groupId(), join.memberId()));
         } else {
             joins.join(groups.classicToJoin(join.groupId()), join, replyTo, decisionBuilder);
         }
@@ -81,62 +82,63 @@ public final class ClassicRequests {
 
     public void sync(SyncGroup sync, ReplyToken<SyncGroup.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
         Optional<OperationError> refusal = admit(sync.groupId(), sync.memberId());
-        refusal.ifPresent(why -> decisionBuilder.refuse(replyTo, why));
+        refusal.ifPresent(why -> decisionBuilder.reject(replyTo, why));
         if (refusal.isEmpty()) {
             groups.classic(sync.groupId()).ifPresent(group -> syncs.sync(group, sync, replyTo, decisionBuilder));
-            groups.consumer(sync.groupId()).ifPresent(group -> guests.sync(group, sync, replyTo, decisionBuilder));
+            groups.consumer(sync.groupId())
+                    .ifPresent(group -> inConsumerGroup.sync(group, sync, replyTo, decisionBuilder));
         }
     }
 
     public void heartbeat(
             Heartbeat heartbeat, ReplyToken<Heartbeat.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
         Optional<OperationError> refusal = admit(heartbeat.groupId(), heartbeat.memberId());
-        refusal.ifPresent(why -> decisionBuilder.refuse(replyTo, why));
+        refusal.ifPresent(why -> decisionBuilder.reject(replyTo, why));
         if (refusal.isEmpty()) {
             groups.classic(heartbeat.groupId())
                     .ifPresent(group -> sessions.heartbeat(group, heartbeat, replyTo, decisionBuilder));
             groups.consumer(heartbeat.groupId())
-                    .ifPresent(group -> guests.heartbeat(group, heartbeat, replyTo, decisionBuilder));
+                    .ifPresent(group -> inConsumerGroup.heartbeat(group, heartbeat, replyTo, decisionBuilder));
         }
     }
 
     private Optional<OperationError> admit(String groupId, String memberId) {
-        return GroupErrors.ofEmptyId(groupId)
+        return GroupErrors.validateGroupId(groupId)
                 .or(() -> groups.classic(groupId).isEmpty()
                                 && groups.consumer(groupId).isEmpty()
-                        ? Optional.of(GroupErrors.stranger(groupId, memberId))
+                        ? Optional.of(GroupErrors.unknownMember(groupId, memberId))
                         : Optional.empty());
     }
 
     public void leave(
             LeaveGroup leave, ReplyToken<LeaveGroup.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
-        Optional<OperationError> refusal = GroupErrors.ofEmptyId(leave.groupId());
+        Optional<OperationError> refusal = GroupErrors.validateGroupId(leave.groupId());
         Optional<ClassicGroup> group = groups.classic(leave.groupId());
         Optional<ConsumerGroup> consumerGroup = groups.consumer(leave.groupId());
         if (refusal.isPresent()) {
-            decisionBuilder.refuse(replyTo, refusal.get());
+            decisionBuilder.reject(replyTo, refusal.get());
         } else if (consumerGroup.isPresent()) {
             consumerLeaves.leave(consumerGroup.get(), leave, replyTo, decisionBuilder);
         } else if (group.isPresent()) {
             leaves.leave(group.get(), leave, replyTo, decisionBuilder);
         } else {
-            decisionBuilder.answer(replyTo, ClassicLeave.ofUnknownGroup(leave));
+            decisionBuilder.respond(replyTo, ClassicLeave.unknownGroupResponse(leave));
         }
     }
 
     /** An offset commit may count as a heartbeat. */
-    public void committed(OffsetCommit commit, DecisionBuilder<GroupEvent> decisionBuilder) {
-        groups.classic(commit.groupId()).ifPresent(group -> sessions.committed(group, commit, decisionBuilder));
+    public void onOffsetCommit(OffsetCommit commit, DecisionBuilder<GroupEvent> decisionBuilder) {
+        groups.classic(commit.groupId()).ifPresent(group -> sessions.onOffsetCommit(group, commit, decisionBuilder));
     }
 
-    public void onSessionOver(GroupTimer.Session session, DecisionBuilder<GroupEvent> decisionBuilder) {
+    public void onSessionTimeout(GroupTimer.Session session, DecisionBuilder<GroupEvent> decisionBuilder) {
         groups.classic(session.groupId())
-                .ifPresent(group -> sessions.onSessionOver(group, session.memberId(), decisionBuilder));
+                .ifPresent(group -> sessions.onSessionTimeout(group, session.memberId(), decisionBuilder));
     }
 
     /** Starts the session of every loaded member, and makes a group that exceeds the size limit shrink. */
-    public void loaded(ClassicGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
-        sessions.loaded(group, decisionBuilder);
-        joins.loaded(group, decisionBuilder);
+    public void onLoaded(ClassicGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
+        sessions.onLoaded(group, decisionBuilder);
+        joins.onLoaded(group, decisionBuilder);
     }
 }

@@ -2,6 +2,8 @@ package io.millrace.coordinator.group.migration;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.millrace.coordinator.group.classic.ClassicGroup;
+import io.millrace.coordinator.group.common.Group;
+import io.millrace.coordinator.group.common.GroupLookup;
 import io.millrace.coordinator.group.consumer.ConsumerGroup;
 import io.millrace.coordinator.group.event.ConsumerGroupEvent;
 import io.millrace.coordinator.group.event.GroupEvent;
@@ -9,8 +11,6 @@ import io.millrace.coordinator.group.event.ShareGroupEvent;
 import io.millrace.coordinator.group.event.StreamsGroupEvent;
 import io.millrace.coordinator.group.offset.CommittedOffsets;
 import io.millrace.coordinator.group.share.ShareGroup;
-import io.millrace.coordinator.group.common.Group;
-import io.millrace.coordinator.group.common.GroupLookup;
 import io.millrace.coordinator.group.streams.StreamsGroup;
 import java.util.Collection;
 import java.util.Collections;
@@ -35,28 +35,28 @@ public final class Groups implements GroupLookup {
 
     public void apply(GroupEvent event) {
         if (event instanceof GroupEvent.OffsetCommitted committed) {
-            offsets.put(holderOfOffsets(committed.groupId()), committed.partition(), committed.committed());
+            offsets.put(ensureGroupForOffsets(committed.groupId()), committed.partition(), committed.committed());
         } else if (event instanceof GroupEvent.TransactionalOffsetCommitted pending) {
             offsets.putPending(
                     pending.producerId(),
                     pending.producerEpoch(),
-                    holderOfOffsets(pending.groupId()),
+                    ensureGroupForOffsets(pending.groupId()),
                     pending.partition(),
                     pending.committed());
         } else if (event instanceof GroupEvent.TransactionEnded ended) {
             offsets.endTransaction(ended.producerId(), ended.coordinatorEpoch(), ended.commit())
-                    .forEach(ended.commit() ? this::holderOfOffsets : this::touch);
+                    .forEach(ended.commit() ? this::ensureGroupForOffsets : this::touch);
         } else if (event instanceof GroupEvent.OffsetForgotten forgotten) {
             touch(forgotten.groupId());
             offsets.remove(forgotten.groupId(), forgotten.partition());
         } else if (event instanceof GroupEvent.ClassicGroupStored stored) {
-            classicOrNew(stored.groupId()).restore(stored.snapshot());
+            getOrCreateClassic(stored.groupId()).restore(stored.snapshot());
         } else if (event instanceof GroupEvent.ClassicGroupForgotten forgotten) {
             remove(forgotten.groupId());
         } else if (event instanceof ConsumerGroupEvent.GroupForgotten forgotten) {
             remove(forgotten.groupId());
         } else if (event instanceof ConsumerGroupEvent consumer) {
-            consumerOrNew(consumer.groupId()).apply(consumer);
+            getOrCreateConsumer(consumer.groupId()).apply(consumer);
         } else if (event instanceof ShareGroupEvent.GroupForgotten forgotten) {
             remove(forgotten.groupId());
         } else if (event instanceof ShareGroupEvent share) {
@@ -70,7 +70,7 @@ public final class Groups implements GroupLookup {
 
     /** Creates the group if necessary, and returns its own instance of the ID so that the string is held once. */
     @CanIgnoreReturnValue
-    private String holderOfOffsets(String groupId) {
+    private String ensureGroupForOffsets(String groupId) {
         touch(groupId);
         return byId.computeIfAbsent(groupId, ClassicGroup::new).groupId();
     }
@@ -92,7 +92,7 @@ public final class Groups implements GroupLookup {
         }
     }
 
-    private ClassicGroup classicOrNew(String groupId) {
+    private ClassicGroup getOrCreateClassic(String groupId) {
         touch(groupId);
         if (byId.get(groupId) instanceof ClassicGroup group) {
             return group;
@@ -103,7 +103,7 @@ public final class Groups implements GroupLookup {
     }
 
     /** A classic group with the same ID only had offsets. They are stored separately, so it can be replaced. */
-    private ConsumerGroup consumerOrNew(String groupId) {
+    private ConsumerGroup getOrCreateConsumer(String groupId) {
         touch(groupId);
         if (byId.get(groupId) instanceof ConsumerGroup group) {
             return group;
@@ -170,12 +170,12 @@ public final class Groups implements GroupLookup {
 
     /** Returns the group to join, creating it without durable state if necessary. */
     public ConsumerGroup consumerToJoin(String groupId) {
-        return consumerOrNew(groupId);
+        return getOrCreateConsumer(groupId);
     }
 
     /** Returns the group to join, creating it without durable state if necessary. */
     ClassicGroup classicToJoin(String groupId) {
-        return classicOrNew(groupId);
+        return getOrCreateClassic(groupId);
     }
 
     @Override

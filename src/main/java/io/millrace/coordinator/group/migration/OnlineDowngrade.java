@@ -7,15 +7,15 @@ import io.millrace.coordinator.group.classic.ClassicRebalance;
 import io.millrace.coordinator.group.classic.ConsumerProtocol;
 import io.millrace.coordinator.group.classic.ConsumerSubscription;
 import io.millrace.coordinator.group.classic.ProtocolVotes;
+import io.millrace.coordinator.group.common.GroupSettings;
+import io.millrace.coordinator.group.common.RebalanceCause;
+import io.millrace.coordinator.group.common.TopicNames;
 import io.millrace.coordinator.group.consumer.ConsumerGroup;
 import io.millrace.coordinator.group.consumer.ConsumerMember;
 import io.millrace.coordinator.group.consumer.ConsumerMembership;
 import io.millrace.coordinator.group.consumer.Downgrade;
 import io.millrace.coordinator.group.event.ClassicGroupSnapshot;
 import io.millrace.coordinator.group.event.GroupEvent;
-import io.millrace.coordinator.group.common.GroupSettings;
-import io.millrace.coordinator.group.common.RebalanceCause;
-import io.millrace.coordinator.group.common.TopicNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +40,7 @@ public final class OnlineDowngrade implements Downgrade {
     @Override
     public boolean isDue(ConsumerGroup group) {
         int count = group.members().size();
-        return settings.consumer().migration().downgrades()
+        return settings.consumer().migration().allowsDowngrade()
                 && count > 0
                 && count <= settings.classic().maxSize()
                 && group.members().stream()
@@ -54,26 +54,26 @@ public final class OnlineDowngrade implements Downgrade {
             members.add(converted(member));
             ConsumerMembership.drop(group, member.memberId(), decisionBuilder);
         }
-        group.forgetting().forEach(decisionBuilder::emit);
+        group.tombstones().forEach(decisionBuilder::emit);
         ClassicGroup classic = groups.classicToJoin(group.groupId());
         members.forEach(member -> classic.add(member, ConsumerSubscription.PROTOCOL_TYPE));
         decisionBuilder.emit(new GroupEvent.ClassicGroupStored(
                 group.groupId(), snapshot(members, group.groupEpoch(), decisionBuilder.nowMs())));
         classic.history().continueFrom(group.history());
         members.forEach(member -> ClassicRebalance.startSession(classic, member, decisionBuilder));
-        rebalance.membershipChanged(classic, RebalanceCause.wish(reason), decisionBuilder);
+        rebalance.membershipChanged(classic, RebalanceCause.requested(reason), decisionBuilder);
     }
 
     private ClassicMember converted(ConsumerMember member) {
         ClassicMember classic = ClassicMember.converted(
                 member.memberId(), member.spec(), member.spec().classic().orElseThrow());
         classic.assign(
-                ConsumerProtocol.assignment(names.byName(member.progress().assigned())));
+                ConsumerProtocol.assignment(names.byName(member.assignment().assigned())));
         return classic;
     }
 
     private static ClassicGroupSnapshot snapshot(List<ClassicMember> members, int generationId, long nowMs) {
-        String protocolName = ProtocolVotes.winner(members);
+        String protocolName = ProtocolVotes.selectProtocol(members);
         return new ClassicGroupSnapshot(
                 ConsumerSubscription.PROTOCOL_TYPE,
                 generationId,

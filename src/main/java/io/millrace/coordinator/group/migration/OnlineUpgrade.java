@@ -9,6 +9,9 @@ import io.millrace.coordinator.group.classic.ClassicGroup;
 import io.millrace.coordinator.group.classic.ClassicMember;
 import io.millrace.coordinator.group.classic.ConsumerProtocol;
 import io.millrace.coordinator.group.classic.ConsumerSubscription;
+import io.millrace.coordinator.group.common.GroupSettings;
+import io.millrace.coordinator.group.common.GroupTimer;
+import io.millrace.coordinator.group.common.TopicNames;
 import io.millrace.coordinator.group.consumer.ConsumerMember;
 import io.millrace.coordinator.group.event.AssignmentEpochs;
 import io.millrace.coordinator.group.event.ClassicMemberMetadata;
@@ -17,9 +20,6 @@ import io.millrace.coordinator.group.event.ConsumerMemberSpec;
 import io.millrace.coordinator.group.event.CurrentAssignment;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.ReconciliationState;
-import io.millrace.coordinator.group.common.GroupSettings;
-import io.millrace.coordinator.group.common.GroupTimer;
-import io.millrace.coordinator.group.common.TopicNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,12 +43,12 @@ public final class OnlineUpgrade {
     Optional<OperationError> upgrade(ClassicGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
         List<ConsumerMember> members = new ArrayList<>();
         PartitionSet taken = PartitionSet.EMPTY;
-        Optional<OperationError> refusal = admit(group);
+        Optional<OperationError> refusal = validateUpgrade(group);
         for (ClassicMember member : group.members().all()) {
             Outcome<ConsumerMember> converted =
                     refusal.<Outcome<ConsumerMember>>map(Outcome.Refused::new).orElse(convert(group, member, taken));
             if (converted instanceof Outcome.Refused<ConsumerMember> refused) {
-                return Optional.of(refused.refusal());
+                return Optional.of(refused.error());
             } else if (converted instanceof Outcome.Done<ConsumerMember> done) {
                 members.add(done.value());
                 taken = taken.plus(done.value().target());
@@ -60,19 +60,19 @@ public final class OnlineUpgrade {
         return Optional.empty();
     }
 
-    private Optional<OperationError> admit(ClassicGroup group) {
-        if (!settings.migration().upgrades()) {
-            return Optional.of(cannot(
+    private Optional<OperationError> validateUpgrade(ClassicGroup group) {
+        if (!settings.migration().allowsUpgrade()) {
+            return Optional.of(upgradeError(
                     group,
                     "has members that use the classic protocol, and group.consumer.migration.policy does not"
                             + " allow an online upgrade. Stop those members first"));
         }
         if (!group.protocolType().equals(ConsumerSubscription.PROTOCOL_TYPE)) {
             return Optional.of(
-                    cannot(group, "uses the protocol type '" + group.protocolType() + "' instead of 'consumer'"));
+                    upgradeError(group, "uses the protocol type '" + group.protocolType() + "' instead of 'consumer'"));
         }
         if (group.members().count() > settings.maxSize()) {
-            return Optional.of(cannot(group, "has more members than group.consumer.max.size"));
+            return Optional.of(upgradeError(group, "has more members than group.consumer.max.size"));
         }
         return Optional.empty();
     }
@@ -83,10 +83,10 @@ public final class OnlineUpgrade {
         Optional<ConsumerProtocol.Assignment> assignment = ConsumerProtocol.assignment(member.assignment());
         if (subscription.isEmpty() || assignment.isEmpty()) {
             return new Outcome.Refused<>(
-                    cannot(group, "has members whose subscription or assignment cannot be parsed"));
+                    upgradeError(group, "has members whose subscription or assignment cannot be parsed"));
         }
         if (assignment.get().custom()) {
-            return new Outcome.Refused<>(cannot(
+            return new Outcome.Refused<>(upgradeError(
                     group,
                     "uses an assignor that adds user data to its assignments. Switch to another assignor first"));
         }
@@ -103,7 +103,7 @@ public final class OnlineUpgrade {
         return Outcome.done(new ConsumerMember(member.id(), spec, progress, own));
     }
 
-    private static OperationError cannot(ClassicGroup group, String why) {
+    private static OperationError upgradeError(ClassicGroup group, String why) {
         return new OperationError(
                 Reason.GROUP_ID_NOT_FOUND,
                 "Cannot upgrade group " + group.groupId() + " to the consumer protocol because it " + why + ".");
@@ -113,15 +113,15 @@ public final class OnlineUpgrade {
         String why = "Group " + group.groupId()
                 + " is being upgraded to the consumer protocol. The member must rejoin the group.";
         for (ClassicMember member : group.members().all()) {
-            member.refuseJoin(Reason.REBALANCE_IN_PROGRESS, why, decisionBuilder);
-            member.refuseSync(Reason.REBALANCE_IN_PROGRESS, why, decisionBuilder);
+            member.rejectJoin(Reason.REBALANCE_IN_PROGRESS, why, decisionBuilder);
+            member.rejectSync(Reason.REBALANCE_IN_PROGRESS, why, decisionBuilder);
         }
         decisionBuilder.cancel(new GroupTimer.JoinPhase(group.groupId()));
         decisionBuilder.cancel(new GroupTimer.SyncPhase(group.groupId()));
         group.members()
                 .pendingJoins()
                 .forEach(memberId -> decisionBuilder.cancel(new GroupTimer.Session(group.groupId(), memberId)));
-        group.forgetting().forEach(decisionBuilder::emit);
+        group.tombstones().forEach(decisionBuilder::emit);
     }
 
     private static void begin(
@@ -132,7 +132,7 @@ public final class OnlineUpgrade {
             decisionBuilder.emit(new ConsumerGroupEvent.MemberSpecified(groupId, member.memberId(), member.spec()));
             decisionBuilder.emit(new ConsumerGroupEvent.TargetAssigned(groupId, member.memberId(), member.target()));
             decisionBuilder.emit(
-                    new ConsumerGroupEvent.MemberProgressed(groupId, member.memberId(), member.progress()));
+                    new ConsumerGroupEvent.MemberProgressed(groupId, member.memberId(), member.assignment()));
             decisionBuilder.schedule(
                     new GroupTimer.Session(groupId, member.memberId()),
                     member.spec().classic().orElseThrow().sessionTimeoutMs());

@@ -4,9 +4,9 @@ import io.millrace.common.OperationError;
 import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.group.classic.ClassicGroup;
 import io.millrace.coordinator.group.command.JoinGroup;
-import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.common.Group;
 import io.millrace.coordinator.group.common.GroupErrors;
+import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.streams.StreamsGroup;
 import java.util.Optional;
 
@@ -30,7 +30,7 @@ public final class ProtocolConversion {
     public Optional<OperationError> toConsumer(String groupId, DecisionBuilder<GroupEvent> decisionBuilder) {
         Optional<ClassicGroup> group = groups.classic(groupId);
         if (group.map(Group::isAbandoned).orElse(true)) {
-            group.ifPresent(abandoned -> abandoned.forgetting().forEach(decisionBuilder::emit));
+            group.ifPresent(abandoned -> abandoned.tombstones().forEach(decisionBuilder::emit));
             return Optional.empty();
         }
         return upgrade.upgrade(group.get(), decisionBuilder);
@@ -41,9 +41,9 @@ public final class ProtocolConversion {
         Optional<Group> group = groups.byId(groupId).filter(known -> !(known instanceof StreamsGroup));
         if (group.isPresent()
                 && !(group.get() instanceof ClassicGroup && group.get().isAbandoned())) {
-            return group.map(ProtocolConversion::inTheWay);
+            return group.map(ProtocolConversion::conflictingGroupError);
         }
-        group.ifPresent(abandoned -> abandoned.forgetting().forEach(decisionBuilder::emit));
+        group.ifPresent(abandoned -> abandoned.tombstones().forEach(decisionBuilder::emit));
         return Optional.empty();
     }
 
@@ -51,9 +51,9 @@ public final class ProtocolConversion {
      * Classic Streams instances do not send LeaveGroup, so the error tells the user how long to wait after stopping
      * them.
      */
-    private static OperationError inTheWay(Group group) {
-        OperationError otherType = StreamsGroup.otherType(group);
-        return group instanceof ClassicGroup classic && isApplication(classic)
+    private static OperationError conflictingGroupError(Group group) {
+        OperationError otherType = StreamsGroup.wrongTypeError(group);
+        return group instanceof ClassicGroup classic && isStreamsApplication(classic)
                 ? new OperationError(
                         otherType.reason(),
                         otherType.message()
@@ -62,7 +62,7 @@ public final class ProtocolConversion {
                 : otherType;
     }
 
-    private static boolean isApplication(ClassicGroup group) {
+    private static boolean isStreamsApplication(ClassicGroup group) {
         return group.members().all().stream()
                 .flatMap(member -> member.protocols().stream())
                 .anyMatch(protocol -> protocol.name().equals(CLASSIC_ASSIGNOR));
@@ -73,9 +73,9 @@ public final class ProtocolConversion {
         Optional<? extends Group> abandoned =
                 groups.consumer(join.groupId()).<Group>map(group -> group).or(() -> groups.streams(join.groupId()));
         if (abandoned.isPresent() && !join.memberId().isEmpty()) {
-            return Optional.of(GroupErrors.stranger(join.groupId(), join.memberId()));
+            return Optional.of(GroupErrors.unknownMember(join.groupId(), join.memberId()));
         }
-        abandoned.ifPresent(group -> group.forgetting().forEach(decisionBuilder::emit));
+        abandoned.ifPresent(group -> group.tombstones().forEach(decisionBuilder::emit));
         return Optional.empty();
     }
 }

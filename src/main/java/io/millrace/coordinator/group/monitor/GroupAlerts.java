@@ -24,8 +24,8 @@ public final class GroupAlerts {
     static final int MAX_OF_EMPTIED_GROUPS = 500;
 
     private final AlertRules rules;
-    private final Map<String, WatchedGroup> groups = new HashMap<>();
-    private final Map<Kind, Map<String, GroupAlert>> standing = new EnumMap<>(Kind.class);
+    private final Map<String, GroupAlertState> groups = new HashMap<>();
+    private final Map<Kind, Map<String, GroupAlert>> active = new EnumMap<>(Kind.class);
     private final List<GroupAlert> raised = new ArrayList<>();
     private final List<GroupAlert> cleared = new ArrayList<>();
 
@@ -34,23 +34,23 @@ public final class GroupAlerts {
     }
 
     /** The newly raised alerts, the newly cleared ones, and all active ones. Immutable. */
-    public record Changes(List<GroupAlert> raised, List<GroupAlert> cleared, List<GroupAlert> standing) {}
+    public record Changes(List<GroupAlert> raised, List<GroupAlert> cleared, List<GroupAlert> active) {}
 
     /** Evaluates one check of a group. */
     public void observe(GroupLag look, long nowMs) {
-        WatchedGroup group = groups.computeIfAbsent(look.groupId(), id -> new WatchedGroup(rules));
+        GroupAlertState group = groups.computeIfAbsent(look.groupId(), id -> new GroupAlertState(rules));
         boolean hasMembers = !look.view().members().isEmpty();
         group.hadMembers |= hasMembers;
         int limit = hasMembers ? Integer.MAX_VALUE : group.hadMembers ? MAX_OF_EMPTIED_GROUPS : MAX_OF_ABANDONED_GROUPS;
-        for (GroupFinding finding : group.findings.of(look, nowMs)) {
+        for (GroupFinding finding : group.findings.evaluate(look, nowMs)) {
             boolean isRaised = group.condition(finding.kind(), rules).observe(finding.level(), nowMs);
-            judge(look.groupId(), finding, isRaised, limit, nowMs);
+            updateAlert(look.groupId(), finding, isRaised, limit, nowMs);
         }
     }
 
-    private void judge(String groupId, GroupFinding finding, boolean isRaised, int limit, long nowMs) {
+    private void updateAlert(String groupId, GroupFinding finding, boolean isRaised, int limit, long nowMs) {
         Kind kind = finding.kind();
-        Map<String, GroupAlert> ofKind = standing.computeIfAbsent(kind, unused -> new LinkedHashMap<>());
+        Map<String, GroupAlert> ofKind = active.computeIfAbsent(kind, unused -> new LinkedHashMap<>());
         GroupAlert before = ofKind.get(groupId);
         if (!isRaised && before != null) {
             ofKind.remove(groupId);
@@ -67,9 +67,9 @@ public final class GroupAlerts {
     }
 
     /** Clears the alerts of a group and drops its state. */
-    public void forget(String groupId) {
+    public void remove(String groupId) {
         if (groups.remove(groupId) != null) {
-            standing.values().stream()
+            active.values().stream()
                     .map(ofKind -> ofKind.remove(groupId))
                     .filter(Objects::nonNull)
                     .forEach(cleared::add);
@@ -81,7 +81,7 @@ public final class GroupAlerts {
         Changes changes = new Changes(
                 List.copyOf(raised),
                 List.copyOf(cleared),
-                standing.values().stream()
+                active.values().stream()
                         .flatMap(ofKind -> ofKind.values().stream())
                         .toList());
         raised.clear();
@@ -90,13 +90,13 @@ public final class GroupAlerts {
     }
 
     /** The state of one group between checks. */
-    private static final class WatchedGroup {
+    private static final class GroupAlertState {
 
         private final GroupFindings findings;
         private final Map<Kind, Hysteresis> conditions = new EnumMap<>(Kind.class);
         private boolean hadMembers;
 
-        private WatchedGroup(AlertRules rules) {
+        private GroupAlertState(AlertRules rules) {
             findings = new GroupFindings(rules);
         }
 

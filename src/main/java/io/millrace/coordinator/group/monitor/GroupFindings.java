@@ -25,15 +25,15 @@ final class GroupFindings {
     private static final double GOOD_LOSS = 1.5;
 
     /** The smoothing weight of the latest change in lag. */
-    private static final double WEIGHT = 0.2;
+    private static final double SMOOTHING_WEIGHT = 0.2;
 
     private final AlertRules rules;
     private final Map<TopicPartition, RetentionForecast> forecasts = new HashMap<>();
     private final PoisonPillDetector poison = new PoisonPillDetector();
 
     private final StallDetector stalls;
-    private long lookedMs = -1;
-    private long lagBefore;
+    private long lastCheckMs = -1;
+    private long previousLag;
     private double lagPerMs;
     private long awaitsSinceMs = NEVER;
 
@@ -43,26 +43,26 @@ final class GroupFindings {
     }
 
     /** Returns one finding for each kind of alert. */
-    List<GroupFinding> of(GroupLag look, long nowMs) {
+    List<GroupFinding> evaluate(GroupLag look, long nowMs) {
         return List.of(
                 lag(look, nowMs),
                 owners(look),
                 losses(look, nowMs),
-                standstill(look, nowMs),
+                blockedRebalance(look, nowMs),
                 rebalances(look, nowMs),
-                poison.of(look));
+                poison.evaluate(look));
     }
 
     /** No alert is needed for a group that has just started or will catch up within an hour. */
     private GroupFinding lag(GroupLag look, long nowMs) {
         long lag = look.lag();
-        long passedMs = nowMs - lookedMs;
-        double change = lookedMs < 0 || passedMs <= 0 ? 0 : (double) (lag - lagBefore) / passedMs;
-        lagPerMs = lagPerMs == 0 ? change : lagPerMs + WEIGHT * (change - lagPerMs);
-        lookedMs = nowMs;
-        lagBefore = lag;
+        long passedMs = nowMs - lastCheckMs;
+        double change = lastCheckMs < 0 || passedMs <= 0 ? 0 : (double) (lag - previousLag) / passedMs;
+        lagPerMs = lagPerMs == 0 ? change : lagPerMs + SMOOTHING_WEIGHT * (change - lagPerMs);
+        lastCheckMs = nowMs;
+        previousLag = lag;
         boolean begins = look.view().rebalances().stream()
-                .anyMatch(rebalance -> nowMs - rebalance.beganMs() - rebalance.tookMs() < MINUTE_MS);
+                .anyMatch(rebalance -> nowMs - rebalance.startMs() - rebalance.durationMs() < MINUTE_MS);
         boolean catchesUp = lagPerMs < 0 && lag / -lagPerMs < HOUR_MS;
         Level level = lag < rules.maxLag() * GOOD_LAG
                 ? Level.GOOD
@@ -142,11 +142,12 @@ final class GroupFindings {
      * In Kafka's protocol, all members wait for the slowest one, up to its own timeout. A healthy member needs less
      * than a minute.
      */
-    private GroupFinding standstill(GroupLag look, long nowMs) {
-        List<MemberView> awaited =
-                look.view().members().stream().filter(MemberView::awaited).toList();
+    private GroupFinding blockedRebalance(GroupLag look, long nowMs) {
+        List<MemberView> awaited = look.view().members().stream()
+                .filter(MemberView::blocksRebalance)
+                .toList();
         awaitsSinceMs = awaited.isEmpty() ? NEVER : Math.min(awaitsSinceMs, nowMs);
-        GroupFinding stall = stalls.of(look, nowMs);
+        GroupFinding stall = stalls.evaluate(look, nowMs);
         if (awaited.isEmpty() || nowMs - awaitsSinceMs < MINUTE_MS) {
             return stall;
         }
@@ -163,8 +164,8 @@ final class GroupFindings {
 
     private GroupFinding rebalances(GroupLag look, long nowMs) {
         List<String> troubles = look.view().rebalances().stream()
-                .filter(rebalance -> nowMs - rebalance.beganMs() - rebalance.tookMs() < HOUR_MS)
-                .flatMap(rebalance -> rebalance.trouble().stream())
+                .filter(rebalance -> nowMs - rebalance.startMs() - rebalance.durationMs() < HOUR_MS)
+                .flatMap(rebalance -> rebalance.failureReason().stream())
                 .toList();
         int count = troubles.size();
         return new GroupFinding(

@@ -2,7 +2,7 @@ package io.millrace.coordinator.group.monitor;
 
 import io.millrace.coordinator.group.command.ViewGroups.GroupView;
 import io.millrace.coordinator.group.command.ViewGroups.MemberView;
-import io.millrace.coordinator.group.command.ViewGroups.PositionView;
+import io.millrace.coordinator.group.command.ViewGroups.PartitionView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,9 +13,9 @@ import java.util.function.Predicate;
  * A group's lag in every partition, from one check. Immutable.
  *
  * @param view the coordinator's view of the group
- * @param lookedMs the wall-clock time of the check
+ * @param checkedMs the wall-clock time of the check
  */
-public record GroupLag(GroupView view, List<PartitionLag> partitions, long lookedMs) {
+public record GroupLag(GroupView view, List<PartitionLag> partitions, long checkedMs) {
     public GroupLag {
         partitions = List.copyOf(partitions);
     }
@@ -23,20 +23,20 @@ public record GroupLag(GroupView view, List<PartitionLag> partitions, long looke
     /**
      * Computes the lag from log offsets fetched after the view. A log is missing if its leader could not be queried.
      */
-    public static GroupLag of(GroupView view, Map<PositionView, LogView> logs, long nowMs) {
-        List<PartitionLag> partitions = new ArrayList<>(view.positions().size());
-        for (PositionView position : view.positions()) {
+    public static GroupLag of(GroupView view, Map<PartitionView, LogView> logs, long nowMs) {
+        List<PartitionLag> partitions = new ArrayList<>(view.partitions().size());
+        for (PartitionView position : view.partitions()) {
             partitions.add(PartitionLag.of(position, Optional.ofNullable(logs.get(position)), nowMs));
         }
         return new GroupLag(view, partitions, nowMs);
     }
 
     /** Returns the lag restricted to the matching topics. */
-    public GroupLag in(Predicate<String> topics) {
+    public GroupLag filterTopics(Predicate<String> topics) {
         List<PartitionLag> seen = partitions.stream()
                 .filter(partition -> topics.test(partition.partition().topic()))
                 .toList();
-        return seen.size() == partitions.size() ? this : new GroupLag(view, seen, lookedMs);
+        return seen.size() == partitions.size() ? this : new GroupLag(view, seen, checkedMs);
     }
 
     public String groupId() {
@@ -71,11 +71,11 @@ public record GroupLag(GroupView view, List<PartitionLag> partitions, long looke
     }
 
     /** Returns the time since the last heartbeat, join or commit of any member, or empty without members. */
-    public Optional<Long> sinceHeardMs() {
+    public Optional<Long> sinceLastSeenMs() {
         return view.members().stream()
-                .map(MemberView::lastHeardMs)
+                .map(MemberView::lastSeenMs)
                 .flatMap(Optional::stream)
                 .max(Long::compare)
-                .map(heardMs -> Math.max(0, lookedMs - heardMs));
+                .map(heardMs -> Math.max(0, checkedMs - heardMs));
     }
 }

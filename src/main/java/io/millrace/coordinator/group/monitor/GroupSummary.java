@@ -36,7 +36,7 @@ public final class GroupSummary {
     private final int members;
     private final String[] topics;
     private final long[] numbers;
-    private final List<OfPartition> partitions;
+    private final List<PartitionSummary> partitions;
 
     /**
      * A group's lag across all partitions of a topic.
@@ -45,10 +45,10 @@ public final class GroupSummary {
      * @param committed the sum of the committed offsets, or empty if there are none
      * @param lagKnown false if a leader did not respond; the lag then covers only the other partitions
      */
-    public record OfTopic(String topic, long lag, long lagMs, OptionalLong committed, boolean lagKnown) {}
+    public record TopicSummary(String topic, long lag, long lagMs, OptionalLong committed, boolean lagKnown) {}
 
     /** A partition that has a committed offset. */
-    public record OfPartition(TopicPartition partition, long lag, long lagMs, long committed, boolean lagKnown) {}
+    public record PartitionSummary(TopicPartition partition, long lag, long lagMs, long committed, boolean lagKnown) {}
 
     private GroupSummary(
             String groupId,
@@ -57,7 +57,7 @@ public final class GroupSummary {
             int members,
             String[] topics,
             long[] numbers,
-            List<OfPartition> partitions) {
+            List<PartitionSummary> partitions) {
         this.groupId = groupId;
         this.state = state;
         this.type = type;
@@ -74,10 +74,10 @@ public final class GroupSummary {
                 .forEach(partition -> rows.putIfAbsent(partition.partition().topic(), rows.size()));
         long[] numbers = new long[rows.size() * COLUMNS];
         rows.values().forEach(row -> numbers[row * COLUMNS + COMMITTED] = NOTHING_COMMITTED);
-        List<OfPartition> partitions = new ArrayList<>();
+        List<PartitionSummary> partitions = new ArrayList<>();
         for (PartitionLag partition : group.partitions()) {
             if (partition.committed().isPresent()) {
-                OfPartition one = new OfPartition(
+                PartitionSummary one = new PartitionSummary(
                         partition.partition(),
                         partition.lag().orElse(0L),
                         partition.lagMs().orElse(0L),
@@ -151,18 +151,18 @@ public final class GroupSummary {
     }
 
     /** The topics that the group has committed, is assigned or subscribes to. */
-    public Stream<OfTopic> topics() {
+    public Stream<TopicSummary> topics() {
         return IntStream.range(0, topics.length).mapToObj(this::topicAt);
     }
 
-    public Optional<OfTopic> topic(String name) {
+    public Optional<TopicSummary> topic(String name) {
         int row = Arrays.asList(topics).indexOf(name);
         return row < 0 ? Optional.empty() : Optional.of(topicAt(row));
     }
 
-    private OfTopic topicAt(int row) {
+    private TopicSummary topicAt(int row) {
         long committed = numbers[row * COLUMNS + COMMITTED];
-        return new OfTopic(
+        return new TopicSummary(
                 topics[row],
                 numbers[row * COLUMNS + LAG],
                 numbers[row * COLUMNS + LAG_MS],
@@ -171,7 +171,7 @@ public final class GroupSummary {
     }
 
     /** Empty for a group that is not tracked. */
-    public List<OfPartition> partitions() {
+    public List<PartitionSummary> partitions() {
         return partitions;
     }
 }

@@ -29,7 +29,7 @@ public final class LagHistory {
     private final Map<String, Rings> groups = new HashMap<>();
     private final Set<String> withoutMembers = new LinkedHashSet<>();
     private int partitionCount;
-    private long lookCount;
+    private long roundCount;
 
     /** Creates a history of at most {@code looks} samples. */
     public LagHistory(int looks, int maxGroups, int maxPartitions) {
@@ -44,16 +44,16 @@ public final class LagHistory {
         private final Map<TopicPartition, long[]> partitions = new HashMap<>();
 
         /** The number of rounds that had begun when the rings were last written. */
-        private long written = lookCount;
+        private long written = roundCount;
 
         /** Clears the slots of skipped rounds, which still hold values from an earlier lap. */
         private void clearSkipped() {
-            for (long look = Math.max(written, lookCount - timesMs.length); look < lookCount; look++) {
-                int place = placeOf(look);
+            for (long look = Math.max(written, roundCount - timesMs.length); look < roundCount; look++) {
+                int place = slotOf(look);
                 sum[place] = UNKNOWN;
                 partitions.values().forEach(ring -> ring[place] = UNKNOWN);
             }
-            written = lookCount;
+            written = roundCount;
         }
 
         private void write(int place, GroupLag look) {
@@ -86,19 +86,19 @@ public final class LagHistory {
     }
 
     public void beginRound(long nowMs) {
-        if (lookCount > 0 && nowMs <= timesMs[placeOf(lookCount - 1)]) {
-            forgetAll(); // The clock went backward. Charts need increasing timestamps.
+        if (roundCount > 0 && nowMs <= timesMs[slotOf(roundCount - 1)]) {
+            clear(); // The clock went backward. Charts need increasing timestamps.
         }
-        timesMs[placeOf(lookCount++)] = nowMs;
+        timesMs[slotOf(roundCount++)] = nowMs;
     }
 
     /** Records the lag of a group in the current round. */
     public void observe(GroupLag look) {
         if (!look.view().members().isEmpty()) {
-            makeRoom(look);
+            evictFor(look);
         }
         if (groups.size() < maxGroups || groups.containsKey(look.groupId())) {
-            groups.computeIfAbsent(look.groupId(), id -> new Rings()).write(placeOf(lookCount - 1), look);
+            groups.computeIfAbsent(look.groupId(), id -> new Rings()).write(slotOf(roundCount - 1), look);
             if (look.view().members().isEmpty()) {
                 withoutMembers.add(look.groupId());
             }
@@ -106,7 +106,7 @@ public final class LagHistory {
     }
 
     /** Groups with members evict the groups that have been empty the longest. */
-    private void makeRoom(GroupLag look) {
+    private void evictFor(GroupLag look) {
         withoutMembers.remove(look.groupId());
         Rings known = groups.get(look.groupId());
         int wantedGroups = known == null ? 1 : 0;
@@ -115,24 +115,24 @@ public final class LagHistory {
         while (!withoutMembers.isEmpty()
                 && (groups.size() + wantedGroups > maxGroups
                         || (fits && partitionCount + wantedPartitions > maxPartitions))) {
-            forget(withoutMembers.iterator().next());
+            remove(withoutMembers.iterator().next());
         }
     }
 
-    public void forget(String groupId) {
+    public void remove(String groupId) {
         Rings rings = groups.remove(groupId);
         withoutMembers.remove(groupId);
         partitionCount -= rings == null ? 0 : rings.partitions.size();
     }
 
-    private void forgetAll() {
+    private void clear() {
         withoutMembers.clear();
         groups.clear();
         partitionCount = 0;
-        lookCount = 0;
+        roundCount = 0;
     }
 
-    private int placeOf(long look) {
+    private int slotOf(long look) {
         return (int) (look % timesMs.length);
     }
 
@@ -146,12 +146,12 @@ public final class LagHistory {
             return LagSeries.NONE;
         }
         List<Integer> places = new ArrayList<>();
-        for (long look = Math.max(0, lookCount - timesMs.length); look < rings.written; look++) {
-            if (rings.sum[placeOf(look)] != UNKNOWN) {
-                places.add(placeOf(look));
+        for (long look = Math.max(0, roundCount - timesMs.length); look < rings.written; look++) {
+            if (rings.sum[slotOf(look)] != UNKNOWN) {
+                places.add(slotOf(look));
             }
         }
-        int latest = placeOf(rings.written - 1);
+        int latest = slotOf(rings.written - 1);
         Map<TopicPartition, List<Optional<Long>>> partitions = new LinkedHashMap<>();
         List<Map.Entry<TopicPartition, long[]>> seen = rings.partitions.entrySet().stream()
                 .filter(ring -> topics.test(ring.getKey().topic()))

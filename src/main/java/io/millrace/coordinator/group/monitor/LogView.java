@@ -6,12 +6,15 @@ import java.util.Optional;
  * The offsets of a partition's log, fetched after the group's committed offset. Immutable.
  *
  * @param lastStableOffset the end offset for {@code read_committed} consumers
- * @param unread the first unconsumed record, or empty if there is none
+ * @param firstUnconsumed the first unconsumed record, or empty if there is none
  */
-public record LogView(long logStartOffset, long lastStableOffset, long highWatermark, Optional<Unread> unread) {
+public record LogView(
+        long logStartOffset, long lastStableOffset, long highWatermark, Optional<FirstUnconsumed> firstUnconsumed) {
     /** Returns the lag of a committed offset. */
     long lagOf(long committedOffset) {
-        return unread.isEmpty() ? 0 : Math.max(0, lastStableOffset - Math.max(committedOffset, logStartOffset));
+        return firstUnconsumed.isEmpty()
+                ? 0
+                : Math.max(0, lastStableOffset - Math.max(committedOffset, logStartOffset));
     }
 
     /**
@@ -23,5 +26,5 @@ public record LogView(long logStartOffset, long lastStableOffset, long highWater
      * @param spareBytes the bytes that can be appended before its segment becomes eligible; empty without size-based
      *     retention
      */
-    public record Unread(long timestampMs, Optional<Long> expiresMs, Optional<Long> spareBytes) {}
+    public record FirstUnconsumed(long timestampMs, Optional<Long> expiresMs, Optional<Long> spareBytes) {}
 }

@@ -68,9 +68,9 @@ public final class MonitoredGroups {
         reportRebalances(group.view());
         history.observe(group);
         if (alerting) {
-            alerts.observe(group, group.lookedMs());
+            alerts.observe(group, group.checkedMs());
         } else {
-            alerts.forget(groupId);
+            alerts.remove(groupId);
         }
     }
 
@@ -104,8 +104,8 @@ public final class MonitoredGroups {
     private void evicted(String groupId) {
         summaries.computeIfPresent(groupId, (id, summary) -> summary.withoutPartitions());
         rebalanceCounts.remove(groupId);
-        history.forget(groupId);
-        alerts.forget(groupId);
+        history.remove(groupId);
+        alerts.remove(groupId);
     }
 
     /** Returns how the alerts have changed in the round. */

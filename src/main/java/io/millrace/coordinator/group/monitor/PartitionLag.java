@@ -1,7 +1,7 @@
 package io.millrace.coordinator.group.monitor;
 
 import io.millrace.common.TopicPartition;
-import io.millrace.coordinator.group.command.ViewGroups.PositionView;
+import io.millrace.coordinator.group.command.ViewGroups.PartitionView;
 import io.millrace.coordinator.group.event.CommittedOffset;
 import java.util.Optional;
 
@@ -28,7 +28,7 @@ public record PartitionLag(
         long lost) {
 
     /** Computes the lag of a committed offset from log offsets that were fetched after it. */
-    public static PartitionLag of(PositionView position, Optional<LogView> log, long nowMs) {
+    public static PartitionLag of(PartitionView position, Optional<LogView> log, long nowMs) {
         Optional<Long> committed = position.committed().map(CommittedOffset::offset);
         Optional<Long> sinceCommitMs = position.committed().map(at -> Math.max(0, nowMs - at.commitTimestampMs()));
         Optional<Long> lag = committed.flatMap(from -> log.map(view -> view.lagOf(from)));
@@ -51,6 +51,6 @@ public record PartitionLag(
     private static Optional<Long> lagMs(long records, Optional<LogView> log, long nowMs) {
         return records == 0
                 ? Optional.of(0L)
-                : log.flatMap(LogView::unread).map(unread -> Math.max(0, nowMs - unread.timestampMs()));
+                : log.flatMap(LogView::firstUnconsumed).map(unread -> Math.max(0, nowMs - unread.timestampMs()));
     }
 }

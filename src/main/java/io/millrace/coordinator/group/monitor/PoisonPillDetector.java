@@ -17,31 +17,34 @@ import java.util.stream.Collectors;
  */
 final class PoisonPillDetector {
     /** The number of consecutive owners lost at one offset that indicates a poison pill. */
-    private static final int OWNERS = 5;
+    private static final int LOST_OWNER_THRESHOLD = 5;
 
-    private final Map<TopicPartition, Sign> signs = new HashMap<>();
+    private final Map<TopicPartition, OwnerLosses> ownerLosses = new HashMap<>();
 
     /** A partition's last owner, and the number of owners that it has lost at this offset. */
-    private record Sign(long offset, Optional<String> ownerId, int lost) {}
+    private record OwnerLosses(long offset, Optional<String> ownerId, int lost) {}
 
-    GroupFinding of(GroupLag look) {
+    GroupFinding evaluate(GroupLag look) {
         Set<String> members =
                 look.view().members().stream().map(MemberView::memberId).collect(Collectors.toSet());
         List<PartitionLag> behind = look.partitions().stream()
                 .filter(partition ->
                         partition.committed().isPresent() && partition.lag().orElse(0L) > 0)
                 .toList();
-        signs.keySet().retainAll(behind.stream().map(PartitionLag::partition).collect(Collectors.toSet()));
+        ownerLosses
+                .keySet()
+                .retainAll(behind.stream().map(PartitionLag::partition).collect(Collectors.toSet()));
         for (PartitionLag partition : behind) {
-            signs.merge(
+            ownerLosses.merge(
                     partition.partition(),
-                    new Sign(partition.committed().orElse(0L), partition.ownerId(), 0),
+                    new OwnerLosses(partition.committed().orElse(0L), partition.ownerId(), 0),
                     (before, now) -> next(before, now, members));
         }
         List<PartitionLag> stuck = behind.stream()
-                .filter(partition -> signs.getOrDefault(partition.partition(), new Sign(0, Optional.empty(), 0))
+                .filter(partition -> ownerLosses
+                                .getOrDefault(partition.partition(), new OwnerLosses(0, Optional.empty(), 0))
                                 .lost()
-                        >= OWNERS)
+                        >= LOST_OWNER_THRESHOLD)
                 .toList();
         boolean outage =
                 stuck.size() > 1 && 2 * stuck.size() >= look.partitions().size();
@@ -51,20 +54,21 @@ final class PoisonPillDetector {
                 : new GroupFinding(Kind.POISON, Level.BAD, message(look.groupId(), stuck.get(0)));
     }
 
-    private static Sign next(Sign before, Sign now, Set<String> members) {
+    private static OwnerLosses next(OwnerLosses before, OwnerLosses now, Set<String> members) {
         if (before.offset() != now.offset()) {
             return now;
         }
         boolean isLost =
                 before.ownerId().filter(owner -> !members.contains(owner)).isPresent();
         Optional<String> owner = isLost ? now.ownerId() : now.ownerId().or(before::ownerId);
-        return new Sign(before.offset(), owner, before.lost() + (isLost ? 1 : 0));
+        return new OwnerLosses(before.offset(), owner, before.lost() + (isLost ? 1 : 0));
     }
 
     private String message(String groupId, PartitionLag partition) {
         TopicPartition place = partition.partition();
         long offset = partition.committed().orElse(0L);
-        return "At least " + OWNERS + " consumers of group " + groupId + " have failed at offset " + offset + " of "
+        return "At least " + LOST_OWNER_THRESHOLD + " consumers of group " + groupId + " have failed at offset "
+                + offset + " of "
                 + place + ". The record at this offset or a later one may be a poison message. Inspect it, and send it"
                 + " to the DLQ with: millrace group dead-letter " + groupId + " " + place.topic() + ":"
                 + place.partition() + " " + offset;

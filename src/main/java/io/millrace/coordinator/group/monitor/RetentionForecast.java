@@ -11,9 +11,9 @@ import java.util.Optional;
  */
 final class RetentionForecast {
     /** The smoothing weight of the latest measurement. A rate converges within about ten checks. */
-    private static final double WEIGHT = 0.2;
+    private static final double SMOOTHING_WEIGHT = 0.2;
 
-    private long lookedMs = -1;
+    private long lastCheckMs = -1;
     private long lag;
     private Optional<Long> spareBytes = Optional.empty();
     private double bytesPerMs;
@@ -23,9 +23,9 @@ final class RetentionForecast {
      * Records one check and returns the milliseconds until the first record is lost, or empty if no loss is expected.
      */
     Optional<Long> msUntilLoss(PartitionLag partition, long nowMs) {
-        Optional<LogView.Unread> unread = partition.log().flatMap(LogView::unread);
+        Optional<LogView.FirstUnconsumed> unread = partition.log().flatMap(LogView::firstUnconsumed);
         long records = partition.lag().orElse(0L);
-        measure(records, unread.flatMap(LogView.Unread::spareBytes), nowMs);
+        measure(records, unread.flatMap(LogView.FirstUnconsumed::spareBytes), nowMs);
         if (partition.lost() > 0) {
             return Optional.of(0L);
         }
@@ -41,7 +41,7 @@ final class RetentionForecast {
         return untilLoss == Long.MAX_VALUE || catchesUp ? Optional.empty() : Optional.of(untilLoss);
     }
 
-    private long bySize(LogView.Unread unread) {
+    private long bySize(LogView.FirstUnconsumed unread) {
         if (unread.spareBytes().isEmpty()) {
             return Long.MAX_VALUE;
         }
@@ -50,8 +50,8 @@ final class RetentionForecast {
     }
 
     private void measure(long nextLag, Optional<Long> nextSpareBytes, long nowMs) {
-        long passedMs = nowMs - lookedMs;
-        if (lookedMs >= 0 && passedMs > 0) {
+        long passedMs = nowMs - lastCheckMs;
+        if (lastCheckMs >= 0 && passedMs > 0) {
             lagPerMs = smooth(lagPerMs, (double) (nextLag - lag) / passedMs);
             if (spareBytes.isPresent() && nextSpareBytes.isPresent()) {
                 long eaten = spareBytes.get() - nextSpareBytes.get();
@@ -59,12 +59,12 @@ final class RetentionForecast {
                 bytesPerMs = eaten < 0 ? bytesPerMs : smooth(bytesPerMs, (double) eaten / passedMs);
             }
         }
-        lookedMs = nowMs;
+        lastCheckMs = nowMs;
         lag = nextLag;
         spareBytes = nextSpareBytes;
     }
 
     private static double smooth(double before, double measured) {
-        return before == 0 ? measured : before + WEIGHT * (measured - before);
+        return before == 0 ? measured : before + SMOOTHING_WEIGHT * (measured - before);
     }
 }

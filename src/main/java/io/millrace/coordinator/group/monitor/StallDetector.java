@@ -22,7 +22,7 @@ final class StallDetector {
     }
 
     /** A group without members is not stalled: it raises {@link Kind#NO_OWNER}. */
-    GroupFinding of(GroupLag look, long nowMs) {
+    GroupFinding evaluate(GroupLag look, long nowMs) {
         long hash = 0;
         boolean unknown = false;
         for (PartitionLag partition : look.partitions()) {

@@ -43,9 +43,9 @@ final class TrackedGroups {
     boolean offer(GroupLag group) {
         boolean hasMembers = !group.view().members().isEmpty();
         long activeMs = hasMembers
-                ? group.lookedMs()
+                ? group.checkedMs()
                 : group.sinceCommitMs()
-                        .map(sinceMs -> group.lookedMs() - sinceMs)
+                        .map(sinceMs -> group.checkedMs() - sinceMs)
                         .orElse(0L);
         Tracked before = tracked.get(group.groupId());
         Tracked now = new Tracked(
@@ -53,7 +53,7 @@ final class TrackedGroups {
                 EXTRA_WEIGHT + group.view().weight(),
                 before == null ? activeMs : Math.max(activeMs, before.activeMs()));
         remove(group.groupId());
-        if (!makeRoom(now.weight(), hasMembers ? Long.MAX_VALUE : now.activeMs() - EVICTION_MARGIN_MS)) {
+        if (!tryEvict(now.weight(), hasMembers ? Long.MAX_VALUE : now.activeMs() - EVICTION_MARGIN_MS)) {
             if (before != null) {
                 onEvicted.accept(group.groupId());
             }
@@ -68,7 +68,7 @@ final class TrackedGroups {
     }
 
     /** Evicts groups that were last active before a time, but only if that frees enough. */
-    private boolean makeRoom(int wanted, long activeBeforeMs) {
+    private boolean tryEvict(int wanted, long activeBeforeMs) {
         List<String> victims = new ArrayList<>();
         long missing = weight + wanted - maxWeight;
         for (Tracked candidate : evictable) {

@@ -4,7 +4,7 @@ import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.HeapSizes;
 import io.millrace.coordinator.group.event.CommittedOffset;
-import io.millrace.coordinator.group.offset.PendingOffsets.Place;
+import io.millrace.coordinator.group.offset.PendingOffsets.GroupPartition;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -56,13 +56,13 @@ public final class CommittedOffsets {
                 tableBytes += table.heapBytes();
             }
         }
-        pending.forget(new Place(groupId, partition));
+        pending.remove(new GroupPartition(groupId, partition));
     }
 
     /** Stores an offset as pending until the producer's transaction ends. */
     public void putPending(
             long producerId, short producerEpoch, String groupId, TopicPartition partition, CommittedOffset offset) {
-        pending.put(producerId, producerEpoch, new Place(groupId, partition), offset);
+        pending.put(producerId, producerEpoch, new GroupPartition(groupId, partition), offset);
     }
 
     /**

@@ -5,11 +5,11 @@ import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.group.command.DeletePartitionOffsets;
-import io.millrace.coordinator.group.event.CommittedOffset;
-import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.common.Group;
 import io.millrace.coordinator.group.common.GroupLookup;
 import io.millrace.coordinator.group.common.GroupTimer;
+import io.millrace.coordinator.group.event.CommittedOffset;
+import io.millrace.coordinator.group.event.GroupEvent;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -58,20 +58,20 @@ public final class DeletedPartitions {
     }
 
     /** Responds when the last offset is deleted. */
-    public void forget(
-            DeletePartitionOffsets forget,
+    public void deleteOffsets(
+            DeletePartitionOffsets deleteOffsets,
             ReplyToken<DeletePartitionOffsets.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
         Deletion deletion = new Deletion(replyTo);
         boolean anyPending = !offsets.groupsWithPending().isEmpty();
-        for (DeletePartitionOffsets.Deleted deleted : forget.partitions()) {
+        for (DeletePartitionOffsets.Deleted deleted : deleteOffsets.partitions()) {
             if (anyPending || offsets.refersTo(deleted.partition().topic(), deleted.topicId())) {
                 deletion.partitions.put(deleted.partition(), deleted.topicId());
                 deletion.topics.add(deleted.partition().topic());
             }
         }
         if (deletion.partitions.isEmpty()) {
-            decisionBuilder.answer(replyTo, new DeletePartitionOffsets.Reply(0));
+            decisionBuilder.respond(replyTo, new DeletePartitionOffsets.Reply(0));
         } else {
             deletions.add(deletion);
             run(decisionBuilder);
@@ -92,10 +92,10 @@ public final class DeletedPartitions {
         while (groupIds.hasNext() && deletion.count < maxCount && examined < SLICE_EXAMINED) {
             String groupId = groupIds.next();
             examined += 1 + offsets.count(groupId);
-            forget(groupId, deletion, decisionBuilder);
+            deleteOffsets(groupId, deletion, decisionBuilder);
         }
         if (!groupIds.hasNext()) {
-            decisionBuilder.answer(deletions.remove().replyTo, new DeletePartitionOffsets.Reply(deletion.count));
+            decisionBuilder.respond(deletions.remove().replyTo, new DeletePartitionOffsets.Reply(deletion.count));
         }
         if (!deletions.isEmpty()) {
             decisionBuilder.schedule(new GroupTimer.DeletedTopics(), 0);
@@ -110,7 +110,7 @@ public final class DeletedPartitions {
                 : List.copyOf(offsets.groupsWithPending());
     }
 
-    private void forget(String groupId, Deletion deletion, DecisionBuilder<GroupEvent> decisionBuilder) {
+    private void deleteOffsets(String groupId, Deletion deletion, DecisionBuilder<GroupEvent> decisionBuilder) {
         for (TopicPartition partition : offsets.partitionsOf(groupId, deletion.topics::contains)) {
             TopicId deletedId = deletion.partitions.get(partition);
             if (deletedId != null && !isOfNewerTopic(groupId, partition, deletedId)) {

@@ -17,15 +17,15 @@ final class OffsetAdmission {
 
     private final OffsetCommit commit;
     private final CommittedOffsets offsets;
-    private final Optional<OperationError> ofExisting;
-    private final Optional<OperationError> ofNew;
+    private final Optional<OperationError> existingOffsetError;
+    private final Optional<OperationError> newOffsetError;
 
     OffsetAdmission(OffsetCommit commit, Optional<? extends Group> group, CommittedOffsets offsets, HeapShare heap) {
         this.commit = commit;
         this.offsets = offsets;
         long existingBytes = 0;
         long newBytes = 0;
-        for (OffsetCommit.Position position : commit.positions()) {
+        for (OffsetCommit.PartitionOffset position : commit.offsets()) {
             if (offsets.contains(commit.groupId(), position.partition())) {
                 existingBytes += growth(position);
             } else {
@@ -33,7 +33,7 @@ final class OffsetAdmission {
             }
         }
         String groupId = commit.groupId();
-        this.ofExisting = heap.admits(Growth.RESIZE, existingBytes)
+        this.existingOffsetError = heap.admits(Growth.RESIZE, existingBytes)
                 ? Optional.empty()
                 : Optional.of(heap.reject(
                         Reason.POLICY_VIOLATION, "store larger or transactional offsets for group " + groupId));
@@ -41,7 +41,7 @@ final class OffsetAdmission {
                 || (group.isPresent()
                         ? heap.admits(heap.additionTo(group.get().heapBytes() + offsets.heapBytes(groupId)), newBytes)
                         : heap.admits(Growth.NEW, GroupSizes.ofGroup(groupId) + newBytes));
-        this.ofNew = admitted
+        this.newOffsetError = admitted
                 ? Optional.empty()
                 : Optional.of(heap.reject(
                         Reason.POLICY_VIOLATION,
@@ -49,20 +49,20 @@ final class OffsetAdmission {
                                 + groupId));
     }
 
-    Optional<OperationError> refusalOf(OffsetCommit.Position position) {
-        if (ofExisting.isEmpty() && ofNew.isEmpty()) {
+    Optional<OperationError> admit(OffsetCommit.PartitionOffset position) {
+        if (existingOffsetError.isEmpty() && newOffsetError.isEmpty()) {
             return Optional.empty();
         }
         if (!offsets.contains(commit.groupId(), position.partition())) {
-            return ofNew;
+            return newOffsetError;
         }
-        return growth(position) > 0 ? ofExisting : Optional.empty();
+        return growth(position) > 0 ? existingOffsetError : Optional.empty();
     }
 
-    private long growth(OffsetCommit.Position position) {
+    private long growth(OffsetCommit.PartitionOffset position) {
         return commit.transaction().isPresent()
                 ? PendingOffsets.heapBytes(
-                        new PendingOffsets.Place(commit.groupId(), position.partition()), position.metadata())
+                        new PendingOffsets.GroupPartition(commit.groupId(), position.partition()), position.metadata())
                 : offsets.growth(
                         commit.groupId(),
                         position.partition(),

@@ -12,13 +12,13 @@ import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetDelete;
 import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.coordinator.group.command.SkipRecords;
-import io.millrace.coordinator.group.event.CommittedOffset;
-import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.common.Group;
 import io.millrace.coordinator.group.common.GroupErrors;
 import io.millrace.coordinator.group.common.GroupLookup;
 import io.millrace.coordinator.group.common.GroupSettings;
 import io.millrace.coordinator.group.common.TopicCatalog;
+import io.millrace.coordinator.group.event.CommittedOffset;
+import io.millrace.coordinator.group.event.GroupEvent;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -50,26 +50,26 @@ public final class OffsetCommandHandler {
             OffsetCommit commit, ReplyToken<OffsetCommit.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
         Optional<? extends Group> group = groups.byId(commit.groupId());
         Optional<OperationError> refusal =
-                group.map(known -> known.admitCommit(commit)).orElseGet(() -> admitWithoutGroup(commit));
+                group.map(known -> known.validateOffsetCommit(commit)).orElseGet(() -> validateSimpleCommit(commit));
         if (refusal.isPresent()) {
-            decisionBuilder.refuse(replyTo, refusal.get());
+            decisionBuilder.reject(replyTo, refusal.get());
             return;
         }
         OffsetAdmission admission = new OffsetAdmission(commit, group, offsets, heap);
-        List<OffsetCommit.StoredPosition> stored =
-                new ArrayList<>(commit.positions().size());
-        for (OffsetCommit.Position position : commit.positions()) {
-            Optional<OperationError> stale = admitTopic(position)
-                    .or(() -> group.flatMap(known -> known.admitPosition(commit, position)))
-                    .or(() -> admission.refusalOf(position));
-            stored.add(new OffsetCommit.StoredPosition(
+        List<OffsetCommit.PartitionResult> stored =
+                new ArrayList<>(commit.offsets().size());
+        for (OffsetCommit.PartitionOffset position : commit.offsets()) {
+            Optional<OperationError> stale = validateTopic(position)
+                    .or(() -> group.flatMap(known -> known.validatePartitionCommit(commit, position)))
+                    .or(() -> admission.admit(position));
+            stored.add(new OffsetCommit.PartitionResult(
                     position.partition(), stale.isPresent() ? stale : store(commit, position, decisionBuilder)));
         }
-        decisionBuilder.answer(replyTo, new OffsetCommit.Reply(stored));
+        decisionBuilder.respond(replyTo, new OffsetCommit.Reply(stored));
     }
 
     /** If the group does not exist, any client that does not claim membership may commit offsets. */
-    private static Optional<OperationError> admitWithoutGroup(OffsetCommit commit) {
+    private static Optional<OperationError> validateSimpleCommit(OffsetCommit commit) {
         if (commit.generationId() < 0) {
             return Optional.empty();
         }
@@ -82,30 +82,32 @@ public final class OffsetCommandHandler {
      * The topic may have been deleted while the commit was in flight. It must not overwrite an offset of a recreated
      * topic.
      */
-    private Optional<OperationError> admitTopic(OffsetCommit.Position position) {
-        boolean there = position.topicId().equals(TopicId.ZERO)
-                || topics.byId(position.topicId()).isPresent();
+    private Optional<OperationError> validateTopic(OffsetCommit.PartitionOffset fetchOffset) {
+        boolean there = fetchOffset.topicId().equals(TopicId.ZERO)
+                || topics.byId(fetchOffset.topicId()).isPresent();
         return there
                 ? Optional.empty()
                 : Optional.of(new OperationError(
                         Reason.UNKNOWN_TOPIC_OR_PARTITION,
-                        "Cannot commit an offset for " + position.partition() + " because the topic was deleted."));
+                        "Cannot commit an offset for " + fetchOffset.partition() + " because the topic was deleted."));
     }
 
     private Optional<OperationError> store(
-            OffsetCommit commit, OffsetCommit.Position position, DecisionBuilder<GroupEvent> decisionBuilder) {
-        if (position.metadata().length() > settings.metadataMaxBytes()) {
+            OffsetCommit commit,
+            OffsetCommit.PartitionOffset fetchOffset,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        if (fetchOffset.metadata().length() > settings.metadataMaxBytes()) {
             return Optional.of(new OperationError(
                     Reason.OFFSET_METADATA_TOO_LARGE,
-                    "The offset metadata for " + position.partition() + " has "
-                            + position.metadata().length() + " characters, and the maximum is "
+                    "The offset metadata for " + fetchOffset.partition() + " has "
+                            + fetchOffset.metadata().length() + " characters, and the maximum is "
                             + settings.metadataMaxBytes() + " (offset.metadata.max.bytes)."));
         }
         CommittedOffset committed = new CommittedOffset(
-                position.topicId(),
-                position.offset(),
-                position.leaderEpoch(),
-                position.metadata(),
+                fetchOffset.topicId(),
+                fetchOffset.offset(),
+                fetchOffset.leaderEpoch(),
+                fetchOffset.metadata(),
                 decisionBuilder.nowMs(),
                 commit.retentionMs().map(retentionMs -> decisionBuilder.nowMs() + retentionMs));
         decisionBuilder.emit(commit.transaction()
@@ -113,16 +115,16 @@ public final class OffsetCommandHandler {
                         transaction.producerId(),
                         transaction.producerEpoch(),
                         commit.groupId(),
-                        position.partition(),
+                        fetchOffset.partition(),
                         committed))
-                .orElseGet(() -> new GroupEvent.OffsetCommitted(commit.groupId(), position.partition(), committed)));
+                .orElseGet(() -> new GroupEvent.OffsetCommitted(commit.groupId(), fetchOffset.partition(), committed)));
         return Optional.empty();
     }
 
     public void skip(
             SkipRecords skip, ReplyToken<SkipRecords.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
         long now = offsets.find(skip.groupId(), skip.partition())
-                .filter(committed -> topics.isStill(skip.partition().topic(), committed.topicId()))
+                .filter(committed -> topics.isCurrentTopic(skip.partition().topic(), committed.topicId()))
                 .map(CommittedOffset::offset)
                 .orElse(OffsetFetch.NO_OFFSET);
         if (skip.offset() > now) {
@@ -130,65 +132,66 @@ public final class OffsetCommandHandler {
                     skip.topicId(), skip.offset(), -1, "", decisionBuilder.nowMs(), Optional.empty());
             decisionBuilder.emit(new GroupEvent.OffsetCommitted(skip.groupId(), skip.partition(), committed));
         }
-        decisionBuilder.answer(replyTo, new SkipRecords.Reply(Math.max(now, skip.offset())));
+        decisionBuilder.respond(replyTo, new SkipRecords.Reply(Math.max(now, skip.offset())));
     }
 
     public void fetch(
             OffsetFetch fetch, ReplyToken<OffsetFetch.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
-        Optional<OperationError> refusal = groups.byId(fetch.groupId()).flatMap(group -> group.admitFetch(fetch));
+        Optional<OperationError> refusal =
+                groups.byId(fetch.groupId()).flatMap(group -> group.validateOffsetFetch(fetch));
         if (refusal.isPresent()) {
-            decisionBuilder.refuse(replyTo, refusal.get());
+            decisionBuilder.reject(replyTo, refusal.get());
             return;
         }
         List<TopicPartition> partitions = fetch.partitions()
                 .orElseGet(() -> offsets.ofGroup(fetch.groupId()).entrySet().stream()
-                        .filter(entry -> topics.isStill(
+                        .filter(entry -> topics.isCurrentTopic(
                                 entry.getKey().topic(), entry.getValue().topicId()))
                         .map(Map.Entry::getKey)
                         .sorted(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition))
                         .toList());
-        decisionBuilder.answer(
+        decisionBuilder.respond(
                 replyTo,
                 new OffsetFetch.Reply(partitions.stream()
-                        .map(partition -> position(fetch, partition))
+                        .map(partition -> fetchOffset(fetch, partition))
                         .toList()));
     }
 
-    private OffsetFetch.FetchedPosition position(OffsetFetch fetch, TopicPartition partition) {
+    private OffsetFetch.FetchedOffset fetchOffset(OffsetFetch fetch, TopicPartition partition) {
         if (fetch.requireStable() && offsets.hasPending(fetch.groupId(), partition)) {
             OperationError unstable = new OperationError(
                     Reason.UNSTABLE_OFFSET_COMMIT,
                     "Group " + fetch.groupId() + " has a pending transactional offset commit for " + partition
                             + ". Retry the request.");
-            return absent(partition, Optional.of(unstable));
+            return noOffset(partition, Optional.of(unstable));
         }
         return offsets.find(fetch.groupId(), partition)
-                .filter(committed -> topics.isStill(partition.topic(), committed.topicId()))
-                .map(committed -> new OffsetFetch.FetchedPosition(
+                .filter(committed -> topics.isCurrentTopic(partition.topic(), committed.topicId()))
+                .map(committed -> new OffsetFetch.FetchedOffset(
                         partition, committed.offset(), committed.leaderEpoch(), committed.metadata(), Optional.empty()))
-                .orElseGet(() -> absent(partition, Optional.empty()));
+                .orElseGet(() -> noOffset(partition, Optional.empty()));
     }
 
-    private static OffsetFetch.FetchedPosition absent(TopicPartition partition, Optional<OperationError> refusal) {
-        return new OffsetFetch.FetchedPosition(
+    private static OffsetFetch.FetchedOffset noOffset(TopicPartition partition, Optional<OperationError> refusal) {
+        return new OffsetFetch.FetchedOffset(
                 partition, OffsetFetch.NO_OFFSET, OffsetFetch.NO_LEADER_EPOCH, "", refusal);
     }
 
     public void delete(
             OffsetDelete delete, ReplyToken<OffsetDelete.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
         Optional<Group> group = groups.byId(delete.groupId());
-        Optional<OperationError> refusal = GroupErrors.ofEmptyId(delete.groupId())
-                .or(() -> group.map(Group::admitOffsetDelete)
-                        .orElseGet(() -> Optional.of(GroupErrors.noGroup(delete.groupId()))));
+        Optional<OperationError> refusal = GroupErrors.validateGroupId(delete.groupId())
+                .or(() -> group.map(Group::validateOffsetDelete)
+                        .orElseGet(() -> Optional.of(GroupErrors.groupNotFound(delete.groupId()))));
         if (refusal.isPresent()) {
-            decisionBuilder.refuse(replyTo, refusal.get());
+            decisionBuilder.reject(replyTo, refusal.get());
             return;
         }
         List<OffsetDelete.DeletedOffset> deleted = delete.partitions().stream()
                 .map(partition -> new OffsetDelete.DeletedOffset(
                         partition, deleteOne(group.orElseThrow(), partition, decisionBuilder)))
                 .toList();
-        decisionBuilder.answer(replyTo, new OffsetDelete.Reply(deleted));
+        decisionBuilder.respond(replyTo, new OffsetDelete.Reply(deleted));
     }
 
     private Optional<OperationError> deleteOne(
@@ -199,34 +202,35 @@ public final class OffsetCommandHandler {
                     "Group " + group.groupId() + " is subscribed to topic " + partition.topic()
                             + ". Stop its consumers before deleting its offsets."));
         }
-        forget(group.groupId(), partition, decisionBuilder);
+        deleteOffset(group.groupId(), partition, decisionBuilder);
         return Optional.empty();
     }
 
     public void deleteGroup(
             DeleteGroup delete, ReplyToken<DeleteGroup.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
         Optional<Group> group = groups.byId(delete.groupId());
-        Optional<OperationError> refusal =
-                group.map(Group::admitDelete).orElseGet(() -> Optional.of(GroupErrors.noGroup(delete.groupId())));
+        Optional<OperationError> refusal = group.map(Group::validateDeleteGroup)
+                .orElseGet(() -> Optional.of(GroupErrors.groupNotFound(delete.groupId())));
         if (refusal.isPresent()) {
-            decisionBuilder.refuse(replyTo, refusal.get());
+            decisionBuilder.reject(replyTo, refusal.get());
             return;
         }
         offsets.partitionsOf(delete.groupId())
-                .forEach(partition -> emitForgotten(delete.groupId(), partition, decisionBuilder));
-        group.orElseThrow().forgetting().forEach(decisionBuilder::emit);
-        decisionBuilder.answer(replyTo, new DeleteGroup.Reply());
+                .forEach(partition -> emitTombstone(delete.groupId(), partition, decisionBuilder));
+        group.orElseThrow().tombstones().forEach(decisionBuilder::emit);
+        decisionBuilder.respond(replyTo, new DeleteGroup.Reply());
     }
 
-    private boolean forget(String groupId, TopicPartition partition, DecisionBuilder<GroupEvent> decisionBuilder) {
+    private boolean deleteOffset(
+            String groupId, TopicPartition partition, DecisionBuilder<GroupEvent> decisionBuilder) {
         boolean there = offsets.find(groupId, partition).isPresent() || offsets.hasPending(groupId, partition);
         if (there) {
-            emitForgotten(groupId, partition, decisionBuilder);
+            emitTombstone(groupId, partition, decisionBuilder);
         }
         return there;
     }
 
-    private static void emitForgotten(
+    private static void emitTombstone(
             String groupId, TopicPartition partition, DecisionBuilder<GroupEvent> decisionBuilder) {
         decisionBuilder.emit(new GroupEvent.OffsetForgotten(groupId, partition));
     }

@@ -2,12 +2,12 @@ package io.millrace.coordinator.group.offset;
 
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.DecisionBuilder;
-import io.millrace.coordinator.group.event.CommittedOffset;
-import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.common.Group;
 import io.millrace.coordinator.group.common.GroupLookup;
 import io.millrace.coordinator.group.common.GroupSettings;
 import io.millrace.coordinator.group.common.GroupTimer;
+import io.millrace.coordinator.group.event.CommittedOffset;
+import io.millrace.coordinator.group.event.GroupEvent;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -44,7 +44,7 @@ public final class OffsetExpiry {
             new TreeSet<>(Comparator.comparingLong(Due::atMs).thenComparing(Due::groupId));
 
     /** When the check that is in progress began; {@link #NEVER} between checks. */
-    private long checkBeganMs = NEVER;
+    private long checkStartMs = NEVER;
 
     private record Due(long atMs, String groupId) {}
 
@@ -57,7 +57,7 @@ public final class OffsetExpiry {
     /** Schedules a group for the next check. */
     public void changed(Group group) {
         // A check in progress must end even if groups keep changing.
-        long atMs = checkBeganMs == NEVER ? CHANGED : checkBeganMs + 1;
+        long atMs = checkStartMs == NEVER ? CHANGED : checkStartMs + 1;
         Due due = dueByGroup.get(group.groupId());
         if (due == null || due.atMs() > atMs) {
             reschedule(group.groupId(), atMs);
@@ -80,10 +80,10 @@ public final class OffsetExpiry {
 
     /** Runs one slice of a check. */
     public void run(DecisionBuilder<GroupEvent> decisionBuilder) {
-        checkBeganMs = Math.min(checkBeganMs, decisionBuilder.nowMs());
+        checkStartMs = Math.min(checkStartMs, decisionBuilder.nowMs());
         int events = 0;
         int examined = 0;
-        while (!schedule.isEmpty() && schedule.first().atMs() <= checkBeganMs) {
+        while (!schedule.isEmpty() && schedule.first().atMs() <= checkStartMs) {
             if (events >= SLICE_EVENTS || examined >= SLICE_EXAMINED) {
                 decisionBuilder.schedule(new GroupTimer.OffsetExpiry(), 0);
                 return;
@@ -92,7 +92,7 @@ public final class OffsetExpiry {
             examined += 1 + offsets.count(groupId);
             events += expire(groups.byId(groupId).orElseThrow(), SLICE_EVENTS - events, decisionBuilder);
         }
-        checkBeganMs = NEVER;
+        checkStartMs = NEVER;
         scheduleNext(decisionBuilder);
     }
 
@@ -122,11 +122,11 @@ public final class OffsetExpiry {
             return budget;
         }
         // An active group's subscription can change without an event, when a regular expression matches other topics.
-        reschedule(groupId, group.isAbandoned() ? nextMs[0] : checkBeganMs + 1);
+        reschedule(groupId, group.isAbandoned() ? nextMs[0] : checkStartMs + 1);
         if (offsets.count(groupId) > 0 || offsets.hasPending(groupId) || !group.isAbandoned()) {
             return expired.size();
         }
-        List<GroupEvent> forgetting = group.forgetting();
+        List<GroupEvent> forgetting = group.tombstones();
         forgetting.forEach(decisionBuilder::emit);
         return expired.size() + forgetting.size();
     }

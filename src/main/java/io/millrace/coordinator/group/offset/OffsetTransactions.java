@@ -26,29 +26,29 @@ import java.util.OptionalInt;
  * verification result is valid only if none of the producer's transactions has ended since it was requested.
  */
 public final class OffsetTransactions {
-    private final OffsetCommandHandler decisions;
+    private final OffsetCommandHandler offsetHandler;
     private final CommittedOffsets offsets;
-    private final Map<Producer, Queue> waiting = new LinkedHashMap<>();
+    private final Map<Producer, VerificationQueue> waiting = new LinkedHashMap<>();
     private long attempts;
 
     private record Producer(long id, short epoch) {}
 
-    private record Waiting(OffsetCommit commit, ReplyToken<OffsetCommit.Reply> replyTo) {}
+    private record PendingCommit(OffsetCommit commit, ReplyToken<OffsetCommit.Reply> replyTo) {}
 
     /** The commits that wait for verification of one producer's transaction. */
-    private static final class Queue {
+    private static final class VerificationQueue {
         private final OffsetTransaction transaction;
-        private final List<Waiting> commits = new ArrayList<>(1);
+        private final List<PendingCommit> commits = new ArrayList<>(1);
         private long attempt;
         private boolean outdated;
 
-        Queue(OffsetTransaction transaction) {
+        VerificationQueue(OffsetTransaction transaction) {
             this.transaction = transaction;
         }
     }
 
-    public OffsetTransactions(OffsetCommandHandler decisions, CommittedOffsets offsets) {
-        this.decisions = decisions;
+    public OffsetTransactions(OffsetCommandHandler offsetHandler, CommittedOffsets offsets) {
+        this.offsetHandler = offsetHandler;
         this.offsets = offsets;
     }
 
@@ -58,50 +58,50 @@ public final class OffsetTransactions {
             ReplyToken<OffsetCommit.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
         Producer producer = new Producer(transaction.producerId(), transaction.producerEpoch());
-        Queue queue = waiting.get(producer);
+        VerificationQueue queue = waiting.get(producer);
         if (queue == null) {
             if (pendingEpoch(producer.id()).equals(OptionalInt.of(producer.epoch()))) {
-                decisions.commit(commit, replyTo, decisionBuilder);
+                offsetHandler.commit(commit, replyTo, decisionBuilder);
                 return;
             }
-            queue = new Queue(transaction);
+            queue = new VerificationQueue(transaction);
             waiting.put(producer, queue);
-            ask(queue, decisionBuilder);
+            requestVerification(queue, decisionBuilder);
         }
-        queue.commits.add(new Waiting(commit, replyTo));
+        queue.commits.add(new PendingCommit(commit, replyTo));
     }
 
-    private void ask(Queue queue, DecisionBuilder<GroupEvent> decisionBuilder) {
+    private void requestVerification(VerificationQueue queue, DecisionBuilder<GroupEvent> decisionBuilder) {
         queue.attempt = ++attempts;
         queue.outdated = false;
-        decisionBuilder.effect(new VerifyTransaction(queue.transaction, queue.attempt));
+        decisionBuilder.addEffect(new VerifyTransaction(queue.transaction, queue.attempt));
     }
 
     private OptionalInt pendingEpoch(long producerId) {
         return offsets.pendingEpoch(producerId);
     }
 
-    public void verified(
-            TransactionVerified verified,
+    public void onVerified(
+            TransactionVerified onVerified,
             ReplyToken<TransactionVerified.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
-        decisionBuilder.answer(replyTo, new TransactionVerified.Reply());
-        Producer producer = new Producer(verified.producerId(), verified.producerEpoch());
-        Queue queue = waiting.get(producer);
-        if (queue == null || queue.attempt != verified.attempt()) {
+        decisionBuilder.respond(replyTo, new TransactionVerified.Reply());
+        Producer producer = new Producer(onVerified.producerId(), onVerified.producerEpoch());
+        VerificationQueue queue = waiting.get(producer);
+        if (queue == null || queue.attempt != onVerified.attempt()) {
             return;
         }
-        if (queue.outdated && verified.refusal().isEmpty()) {
-            ask(queue, decisionBuilder);
+        if (queue.outdated && onVerified.error().isEmpty()) {
+            requestVerification(queue, decisionBuilder);
             return;
         }
         waiting.remove(producer);
-        Optional<OperationError> refusal = verified.refusal().or(() -> otherEpochOpen(producer));
-        for (Waiting commit : queue.commits) {
+        Optional<OperationError> refusal = onVerified.error().or(() -> otherEpochOpen(producer));
+        for (PendingCommit commit : queue.commits) {
             if (refusal.isPresent()) {
-                decisionBuilder.refuse(commit.replyTo(), refusal.get());
+                decisionBuilder.reject(commit.replyTo(), refusal.get());
             } else {
-                decisions.commit(commit.commit(), commit.replyTo(), decisionBuilder);
+                offsetHandler.commit(commit.commit(), commit.replyTo(), decisionBuilder);
             }
         }
     }
@@ -124,18 +124,18 @@ public final class OffsetTransactions {
             DecisionBuilder<GroupEvent> decisionBuilder) {
         waiting.forEach((producer, queue) -> queue.outdated |= producer.id() == end.producerId());
         OptionalInt pending = pendingEpoch(end.producerId());
-        boolean late = pending.isEmpty() || (end.bumped() && end.producerEpoch() <= pending.getAsInt());
+        boolean late = pending.isEmpty() || (end.epochBumped() && end.producerEpoch() <= pending.getAsInt());
         if (late) {
-            decisionBuilder.answer(replyTo, new EndOffsetTransaction.Reply());
+            decisionBuilder.respond(replyTo, new EndOffsetTransaction.Reply());
         } else if (end.producerEpoch() < pending.getAsInt()) {
-            decisionBuilder.refuse(
+            decisionBuilder.reject(
                     replyTo,
                     new OperationError(
                             Reason.INVALID_PRODUCER_EPOCH,
                             "Producer " + end.producerId() + " committed offsets with epoch " + pending.getAsInt()
                                     + ", but the transaction marker has epoch " + end.producerEpoch() + "."));
         } else if (end.coordinatorEpoch() < offsets.coordinatorEpoch(end.producerId())) {
-            decisionBuilder.refuse(
+            decisionBuilder.reject(
                     replyTo,
                     new OperationError(
                             Reason.TRANSACTION_COORDINATOR_FENCED,
@@ -144,7 +144,7 @@ public final class OffsetTransactions {
         } else {
             decisionBuilder.emit(new GroupEvent.TransactionEnded(
                     end.producerId(), end.producerEpoch(), end.coordinatorEpoch(), end.commit()));
-            decisionBuilder.answer(replyTo, new EndOffsetTransaction.Reply());
+            decisionBuilder.respond(replyTo, new EndOffsetTransaction.Reply());
         }
     }
 }

@@ -30,7 +30,7 @@ final class PendingOffsets {
      */
     private static final int MAX_ENDED = 10_000;
 
-    private final Map<Long, Open> byProducer = new HashMap<>();
+    private final Map<Long, OpenTransaction> byProducer = new HashMap<>();
 
     /** The pending offsets by group and partition, oldest first. */
     private final Map<String, Map<TopicPartition, List<Pending>>> byGroup = new HashMap<>();
@@ -39,38 +39,39 @@ final class PendingOffsets {
     private long offsetBytes;
 
     /** The group and partition of an offset. */
-    record Place(String groupId, TopicPartition partition) {}
+    record GroupPartition(String groupId, TopicPartition partition) {}
 
     /** An open transaction. It stays open until it ends, even if none of its offsets remain. */
-    private record Open(short producerEpoch, Map<Place, Pending> offsets) {}
+    private record OpenTransaction(short producerEpoch, Map<GroupPartition, Pending> offsets) {}
 
     private static final class Pending {
 
-        private final Open transaction;
+        private final OpenTransaction transaction;
         private final CommittedOffset offset;
 
         /** Whether an offset that was written later has become the committed one. */
         private boolean superseded;
 
-        private Pending(Open transaction, CommittedOffset offset) {
+        private Pending(OpenTransaction transaction, CommittedOffset offset) {
             this.transaction = transaction;
             this.offset = offset;
         }
     }
 
-    static long heapBytes(Place place, String metadata) {
+    static long heapBytes(GroupPartition place, String metadata) {
         return OFFSET_BYTES
                 + HeapSizes.of(place.groupId())
                 + HeapSizes.of(place.partition().topic())
                 + HeapSizes.of(metadata);
     }
 
-    void put(long producerId, short producerEpoch, Place place, CommittedOffset offset) {
-        Open open = byProducer.computeIfAbsent(producerId, id -> new Open(producerEpoch, new LinkedHashMap<>()));
+    void put(long producerId, short producerEpoch, GroupPartition place, CommittedOffset offset) {
+        OpenTransaction open =
+                byProducer.computeIfAbsent(producerId, id -> new OpenTransaction(producerEpoch, new LinkedHashMap<>()));
         Pending pending = new Pending(open, offset);
         Pending replaced = open.offsets().put(place, pending);
         if (replaced != null) {
-            unlist(place, replaced);
+            removeFromIndex(place, replaced);
         }
         byGroup.computeIfAbsent(place.groupId(), id -> new HashMap<>())
                 .computeIfAbsent(place.partition(), partition -> new ArrayList<>(1))
@@ -80,7 +81,7 @@ final class PendingOffsets {
 
     /** Records that a non-transactional commit supersedes all pending offsets of a partition. */
     void supersede(String groupId, TopicPartition partition) {
-        listed(groupId, partition).forEach(pending -> pending.superseded = true);
+        pendingFor(groupId, partition).forEach(pending -> pending.superseded = true);
     }
 
     /**
@@ -90,13 +91,16 @@ final class PendingOffsets {
      * @return the groups that the transaction had offsets for
      */
     Set<String> end(
-            long producerId, int coordinatorEpoch, boolean commit, BiConsumer<Place, CommittedOffset> committed) {
+            long producerId,
+            int coordinatorEpoch,
+            boolean commit,
+            BiConsumer<GroupPartition, CommittedOffset> committed) {
         coordinatorEpochs.remove(producerId); // Reinsert it as the newest entry.
         coordinatorEpochs.put(producerId, coordinatorEpoch);
         if (coordinatorEpochs.size() > MAX_ENDED) {
             coordinatorEpochs.remove(coordinatorEpochs.keySet().iterator().next());
         }
-        Open open = byProducer.remove(producerId);
+        OpenTransaction open = byProducer.remove(producerId);
         if (open == null) {
             return Set.of();
         }
@@ -104,24 +108,24 @@ final class PendingOffsets {
         open.offsets().forEach((place, pending) -> {
             groupIds.add(place.groupId());
             if (commit && !pending.superseded) {
-                List<Pending> all = listed(place.groupId(), place.partition());
+                List<Pending> all = pendingFor(place.groupId(), place.partition());
                 all.subList(0, all.indexOf(pending)).forEach(older -> older.superseded = true);
                 committed.accept(place, pending.offset);
             }
-            unlist(place, pending);
+            removeFromIndex(place, pending);
         });
         return groupIds;
     }
 
     /** Removes all pending offsets for a group and partition. */
-    void forget(Place place) {
-        for (Pending pending : List.copyOf(listed(place.groupId(), place.partition()))) {
+    void remove(GroupPartition place) {
+        for (Pending pending : List.copyOf(pendingFor(place.groupId(), place.partition()))) {
             pending.transaction.offsets().remove(place);
-            unlist(place, pending);
+            removeFromIndex(place, pending);
         }
     }
 
-    private void unlist(Place place, Pending pending) {
+    private void removeFromIndex(GroupPartition place, Pending pending) {
         offsetBytes -= heapBytes(place, pending.offset.metadata());
         byGroup.computeIfPresent(place.groupId(), (id, ofGroup) -> {
             ofGroup.computeIfPresent(place.partition(), (partition, all) -> {
@@ -132,19 +136,19 @@ final class PendingOffsets {
         });
     }
 
-    private List<Pending> listed(String groupId, TopicPartition partition) {
+    private List<Pending> pendingFor(String groupId, TopicPartition partition) {
         return byGroup.getOrDefault(groupId, Map.of()).getOrDefault(partition, List.of());
     }
 
     /** Returns the pending offsets of a partition, oldest first. */
     List<CommittedOffset> of(String groupId, TopicPartition partition) {
-        return listed(groupId, partition).stream()
+        return pendingFor(groupId, partition).stream()
                 .map(pending -> pending.offset)
                 .toList();
     }
 
     boolean has(String groupId, TopicPartition partition) {
-        return !listed(groupId, partition).isEmpty();
+        return !pendingFor(groupId, partition).isEmpty();
     }
 
     /** Returns a view of a group's partitions that have pending offsets. */
@@ -164,7 +168,7 @@ final class PendingOffsets {
 
     /** Returns the epoch of the producer's open transaction in this shard, or empty if there is none. */
     OptionalInt epoch(long producerId) {
-        Open open = byProducer.get(producerId);
+        OpenTransaction open = byProducer.get(producerId);
         return open == null ? OptionalInt.empty() : OptionalInt.of(open.producerEpoch());
     }
 

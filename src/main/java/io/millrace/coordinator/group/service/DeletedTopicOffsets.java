@@ -1,8 +1,5 @@
 package io.millrace.coordinator.group.service;
 
-import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.TopicRegistration;
-import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.command.DeletePartitionOffsets;
@@ -10,6 +7,9 @@ import io.millrace.coordinator.group.command.DeletePartitionOffsets.Deleted;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.runtime.CoordinatorDirectory;
 import io.millrace.coordinator.runtime.CoordinatorShard;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.runtime.ImageListener;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,7 @@ public final class DeletedTopicOffsets implements ImageListener {
             }
         });
         if (!deleted.isEmpty()) {
-            shards.all().forEach(shard -> forget(shard, deleted));
+            shards.all().forEach(shard -> deleteOffsets(shard, deleted));
         }
         return Future.succeededFuture();
     }
@@ -50,13 +50,13 @@ public final class DeletedTopicOffsets implements ImageListener {
                 .toList();
     }
 
-    private static void forget(CoordinatorShard<GroupEvent> shard, List<Deleted> deleted) {
+    private static void deleteOffsets(CoordinatorShard<GroupEvent> shard, List<Deleted> deleted) {
         shard.submit(new DeletePartitionOffsets(deleted)).onSuccess(outcome -> {
             if (outcome instanceof Outcome.Refused<DeletePartitionOffsets.Reply> refused) {
                 log.debug(
                         "{}: failed to remove the offsets of deleted topics. They stay hidden until they expire: {}",
                         shard.topicPartition(),
-                        refused.refusal().message());
+                        refused.error().message());
             }
         });
     }

@@ -25,16 +25,16 @@ public interface GroupDiagnostics {
     Future<Outcome<GroupLag>> lag(String groupId);
 
     /** Returns a group's recent rebalances, or NOT_COORDINATOR if another broker coordinates it. */
-    Future<Outcome<RebalanceHistory.Reply>> history(String groupId);
+    Future<Outcome<RebalanceHistory.Reply>> rebalanceHistory(String groupId);
 
     /**
      * Returns a group's lag in the given topics over the recent monitoring rounds; empty if another broker coordinates
      * it.
      */
-    Future<LagSeries> course(String groupId, int mostPartitions, Predicate<String> topics);
+    Future<LagSeries> lagHistory(String groupId, int mostPartitions, Predicate<String> topics);
 
     /** The groups that this broker coordinates, by ID, each as of its latest check. A live view; a new group is missing until its first check. */
-    Map<String, GroupSummary> latest();
+    Map<String, GroupSummary> summaries();
 
     /** Returns the active alerts as of the latest monitoring round. */
     List<GroupAlert> alerts();

@@ -23,22 +23,22 @@ final class GroupEvents {
         this.bus = bus;
     }
 
-    void rebalance(String groupId, Rebalance rebalance) {
-        bus.publish(GroupDiagnostics.REBALANCES, json(groupId, rebalance));
+    void publishRebalance(String groupId, Rebalance publishRebalance) {
+        bus.publish(GroupDiagnostics.REBALANCES, json(groupId, publishRebalance));
     }
 
-    private static JsonObject json(String groupId, Rebalance rebalance) {
+    private static JsonObject json(String groupId, Rebalance publishRebalance) {
         return new JsonObject()
                 .put("group", groupId)
-                .put("generation", rebalance.generationId())
-                .put("began_ms", rebalance.beganMs())
-                .put("took_ms", rebalance.tookMs())
-                .put("members", rebalance.memberCount())
-                .put("reasons", new JsonArray(rebalance.reasons()))
-                .put("trouble", rebalance.trouble().orElse(null));
+                .put("generation", publishRebalance.generationId())
+                .put("began_ms", publishRebalance.startMs())
+                .put("took_ms", publishRebalance.durationMs())
+                .put("members", publishRebalance.memberCount())
+                .put("reasons", new JsonArray(publishRebalance.reasons()))
+                .put("trouble", publishRebalance.failureReason().orElse(null));
     }
 
-    void alerts(GroupAlerts.Changes changes) {
+    void publishAlerts(GroupAlerts.Changes changes) {
         changes.raised().forEach(alert -> bus.publish(GroupDiagnostics.ALERTS, json(alert, true)));
         changes.cleared().forEach(alert -> bus.publish(GroupDiagnostics.ALERTS, json(alert, false)));
     }
@@ -46,7 +46,7 @@ final class GroupEvents {
     private static JsonObject json(GroupAlert alert, boolean raised) {
         return new JsonObject()
                 .put("alert", alert.kind().label())
-                .put("name", AlertNames.standard(alert.kind().label()))
+                .put("name", AlertNames.standardName(alert.kind().label()))
                 .put("group", alert.groupId())
                 .put("raised", raised)
                 .put("message", alert.message())

@@ -6,7 +6,7 @@ import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.RebalanceHistory;
 import io.millrace.coordinator.group.command.ViewGroups;
 import io.millrace.coordinator.group.command.ViewGroups.GroupView;
-import io.millrace.coordinator.group.command.ViewGroups.PositionView;
+import io.millrace.coordinator.group.command.ViewGroups.PartitionView;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.monitor.AlertRules;
 import io.millrace.coordinator.group.monitor.GroupAlert;
@@ -56,7 +56,7 @@ public final class GroupMonitor implements GroupDiagnostics {
     private final RaisedAlerts raised;
     private final long maxTrackedWeight;
     private final MonitoredGroups monitored;
-    private final GroupMonitorRound.Carried carried = new GroupMonitorRound.Carried();
+    private final GroupMonitorRound.CarryOver carryOver = new GroupMonitorRound.CarryOver();
     private final Promise<Context> worker = Promise.promise();
 
     private volatile List<GroupAlert> alerts = List.of();
@@ -82,7 +82,7 @@ public final class GroupMonitor implements GroupDiagnostics {
         this.logs = logs;
         this.events = new GroupEvents(vertx.eventBus());
         this.maxTrackedWeight = maxHeapBytes / HEAP_BYTES_PER_TRACKED_PARTITION;
-        this.monitored = new MonitoredGroups(rules, maxTrackedWeight, events::rebalance);
+        this.monitored = new MonitoredGroups(rules, maxTrackedWeight, events::publishRebalance);
     }
 
     /** Starts the rounds and serves other brokers; returns at once, because a broker can run without either. */
@@ -130,13 +130,13 @@ public final class GroupMonitor implements GroupDiagnostics {
     private Future<Void> runRound() {
         monitored.beginRound(clock.nowMs());
         int budget = (int) Math.min(maxTrackedWeight, MAX_ROUND_BUDGET);
-        return new GroupMonitorRound(++round, budget, shards.all(), carried, monitored, this::lags, logs).run();
+        return new GroupMonitorRound(++round, budget, shards.all(), carryOver, monitored, this::lags, logs).run();
     }
 
     private Future<List<GroupLag>> lags(List<GroupView> views) {
-        List<PositionView> positions =
-                views.stream().flatMap(view -> view.positions().stream()).toList();
-        return logs.around(positions)
+        List<PartitionView> positions =
+                views.stream().flatMap(view -> view.partitions().stream()).toList();
+        return logs.viewsAt(positions)
                 .map(around -> views.stream()
                         .map(view -> GroupLag.of(view, around, clock.nowMs()))
                         .toList());
@@ -144,16 +144,16 @@ public final class GroupMonitor implements GroupDiagnostics {
 
     private void publish() {
         GroupAlerts.Changes changes = monitored.endRound();
-        alerts = changes.standing();
+        alerts = changes.active();
         changes.raised()
                 .forEach(alert -> log.warn(
-                        "ALERT {}: {}", AlertNames.standard(alert.kind().label()), alert.message()));
+                        "ALERT {}: {}", AlertNames.standardName(alert.kind().label()), alert.message()));
         changes.cleared()
                 .forEach(alert -> log.info(
                         "Alert {} resolved: {}",
-                        AlertNames.standard(alert.kind().label()),
+                        AlertNames.standardName(alert.kind().label()),
                         alert.message()));
-        events.alerts(changes);
+        events.publishAlerts(changes);
         if (monitored.untrackedWithMembers() > 0 && !warnedOfUntracked) {
             warnedOfUntracked = true;
             log.warn(
@@ -169,16 +169,16 @@ public final class GroupMonitor implements GroupDiagnostics {
                 .compose(outcome -> outcome instanceof Outcome.Done<ViewGroups.Reply> done
                         ? lags(done.value().groups()).map(looks -> Outcome.done(looks.get(0)))
                         : Future.succeededFuture(
-                                new Outcome.Refused<>(((Outcome.Refused<ViewGroups.Reply>) outcome).refusal())));
+                                new Outcome.Refused<>(((Outcome.Refused<ViewGroups.Reply>) outcome).error())));
     }
 
     @Override
-    public Future<Outcome<RebalanceHistory.Reply>> history(String groupId) {
+    public Future<Outcome<RebalanceHistory.Reply>> rebalanceHistory(String groupId) {
         return groups.submit(groupId, new RebalanceHistory(groupId));
     }
 
     @Override
-    public Future<LagSeries> course(String groupId, int mostPartitions, Predicate<String> topics) {
+    public Future<LagSeries> lagHistory(String groupId, int mostPartitions, Predicate<String> topics) {
         Promise<LagSeries> found = ((ContextInternal) vertx.getOrCreateContext()).promise();
         worker.future()
                 .onSuccess(context -> context.runOnContext(
@@ -188,12 +188,12 @@ public final class GroupMonitor implements GroupDiagnostics {
     }
 
     @Override
-    public Map<String, GroupSummary> latest() {
+    public Map<String, GroupSummary> summaries() {
         return monitored.summaries();
     }
 
     @Override
     public List<GroupAlert> alerts() {
-        return Stream.concat(alerts.stream(), raised.standing().stream()).toList();
+        return Stream.concat(alerts.stream(), raised.active().stream()).toList();
     }
 }

@@ -35,12 +35,12 @@ final class GroupMonitorRound {
     private final long round;
     private final int budget;
     private final List<CoordinatorShard<GroupEvent>> shards;
-    private final Carried carried;
+    private final CarryOver carryOver;
     private final MonitoredGroups monitored;
     private final Function<List<GroupView>, Future<List<GroupLag>>> lags;
     private final LogViews logs;
     private final Map<Integer, Set<Queue>> due = new HashMap<>();
-    private final Map<String, Paged> page = new LinkedHashMap<>();
+    private final Map<String, PageEntry> page = new LinkedHashMap<>();
     private int pageWeight;
 
     /**
@@ -49,14 +49,14 @@ final class GroupMonitorRound {
      * @param nextShards for each queue, the index of the shard to begin with, so that no shard starves
      * @param retries by shard, the groups for which a leader did not respond. An idle group would keep that result for a long time
      */
-    record Carried(Map<Queue, Integer> nextShards, Map<Integer, List<String>> retries) {
+    record CarryOver(Map<Queue, Integer> nextShards, Map<Integer, List<String>> retries) {
 
-        Carried() {
+        CarryOver() {
             this(new EnumMap<>(Queue.class), new HashMap<>());
         }
     }
 
-    private record Paged(int shard, GroupView view) {}
+    private record PageEntry(int shard, GroupView view) {}
 
     /**
      * Prepares a round.
@@ -67,14 +67,14 @@ final class GroupMonitorRound {
             long round,
             int budget,
             List<CoordinatorShard<GroupEvent>> shards,
-            Carried carried,
+            CarryOver carryOver,
             MonitoredGroups monitored,
             Function<List<GroupView>, Future<List<GroupLag>>> lags,
             LogViews logs) {
         this.round = round;
         this.budget = budget;
         this.shards = shards;
-        this.carried = carried;
+        this.carryOver = carryOver;
         this.monitored = monitored;
         this.lags = lags;
         this.logs = logs;
@@ -88,13 +88,13 @@ final class GroupMonitorRound {
     }
 
     private Future<Void> take(Queue queue, int queueBudget) {
-        int first = carried.nextShards().getOrDefault(queue, 0);
+        int first = carryOver.nextShards().getOrDefault(queue, 0);
         Future<Integer> left = Future.succeededFuture(queueBudget);
         for (int step = 0; step < shards.size(); step++) {
             int index = (first + step) % shards.size();
             left = left.compose(weight -> {
                 if (weight > 0) {
-                    carried.nextShards().put(queue, index + 1);
+                    carryOver.nextShards().put(queue, index + 1);
                 }
                 return take(queue, shards.get(index), weight);
             });
@@ -109,8 +109,9 @@ final class GroupMonitorRound {
         if (known != null && (weightLeft <= 0 || !known.contains(queue))) {
             return Future.succeededFuture(weightLeft);
         }
-        List<String> retry =
-                known == null ? Objects.requireNonNullElse(carried.retries().remove(partition), List.of()) : List.of();
+        List<String> retry = known == null
+                ? Objects.requireNonNullElse(carryOver.retries().remove(partition), List.of())
+                : List.of();
         return shard.submit(new ViewNextGroups(round, queue, Math.min(weightLeft, PAGE_WEIGHT - pageWeight), retry))
                 .compose(outcome -> {
                     int left = weightLeft - accept(partition, outcome);
@@ -124,7 +125,7 @@ final class GroupMonitorRound {
         if (!(outcome instanceof Outcome.Done<ViewNextGroups.Reply> done)) {
             due.put(shard, Set.of());
             // A shard that is busy or loading keeps its groups. It lists them when it has been loaded.
-            if (((Outcome.Refused<ViewNextGroups.Reply>) outcome).refusal().reason() == Reason.NOT_COORDINATOR) {
+            if (((Outcome.Refused<ViewNextGroups.Reply>) outcome).error().reason() == Reason.NOT_COORDINATOR) {
                 retain(shard, Set.of());
             }
             return 0;
@@ -136,7 +137,7 @@ final class GroupMonitorRound {
             page.remove(groupId);
             monitored.remove(shard, groupId);
         }
-        reply.groups().forEach(view -> page.put(view.groupId(), new Paged(shard, view)));
+        reply.groups().forEach(view -> page.put(view.groupId(), new PageEntry(shard, view)));
         int weight = reply.groups().stream().mapToInt(GroupView::weight).sum();
         pageWeight += weight;
         return weight;
@@ -150,10 +151,10 @@ final class GroupMonitorRound {
     }
 
     private Future<Void> flush() {
-        List<Paged> full = List.copyOf(page.values());
+        List<PageEntry> full = List.copyOf(page.values());
         page.clear();
         pageWeight = 0;
-        return lags.apply(full.stream().map(Paged::view).toList()).map(found -> {
+        return lags.apply(full.stream().map(PageEntry::view).toList()).map(found -> {
             for (int index = 0; index < full.size(); index++) {
                 observe(full.get(index).shard(), found.get(index));
             }
@@ -162,17 +163,18 @@ final class GroupMonitorRound {
     }
 
     private void observe(int shard, GroupLag group) {
-        monitored.observe(shard, group, isAtWork(group));
+        monitored.observe(shard, group, isActiveLocally(group));
         if (group.partitions().stream()
                 .anyMatch(partition -> partition.log().isEmpty() && logs.exists(partition.partition()))) {
-            carried.retries()
+            carryOver
+                    .retries()
                     .computeIfAbsent(shard, unused -> new ArrayList<>())
                     .add(group.groupId());
         }
     }
 
     /** A group that is active on a mirror's source cluster is monitored there. */
-    private boolean isAtWork(GroupLag look) {
+    private boolean isActiveLocally(GroupLag look) {
         return look.partitions().isEmpty()
                 || !look.view().members().isEmpty()
                 || look.partitions().stream().anyMatch(partition -> !logs.isMirror(partition.partition()));

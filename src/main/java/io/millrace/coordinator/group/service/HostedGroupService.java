@@ -1,8 +1,5 @@
 package io.millrace.coordinator.group.service;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.GroupCommand;
@@ -12,6 +9,9 @@ import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.runtime.CoordinatorDirectory;
 import io.millrace.coordinator.runtime.CoordinatorShard;
 import io.millrace.coordinator.runtime.ShardHash;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +56,7 @@ public final class HostedGroupService implements GroupService {
         for (Outcome<ListGroups.Reply> answer : answers) {
             if (answer instanceof Outcome.Done<ListGroups.Reply> done) {
                 groups.addAll(done.value().groups());
-            } else if (((Outcome.Refused<ListGroups.Reply>) answer).refusal().reason() != Reason.NOT_COORDINATOR) {
+            } else if (((Outcome.Refused<ListGroups.Reply>) answer).error().reason() != Reason.NOT_COORDINATOR) {
                 return answer;
             }
         }

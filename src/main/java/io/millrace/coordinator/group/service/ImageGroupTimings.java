@@ -1,11 +1,11 @@
 package io.millrace.coordinator.group.service;
 
-import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.runtime.EffectiveGroupConfigs;
-import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.GroupOverrides;
 import io.millrace.coordinator.group.common.ConsumerTimings;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.runtime.EffectiveGroupConfigs;
+import io.millrace.metadata.runtime.ImageListener;
 import io.vertx.core.Future;
 import java.util.function.Function;
 

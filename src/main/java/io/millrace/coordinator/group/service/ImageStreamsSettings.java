@@ -1,13 +1,13 @@
 package io.millrace.coordinator.group.service;
 
-import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.runtime.EffectiveGroupConfigs;
-import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.GroupOverrides;
 import io.millrace.common.config.StreamsConfig;
 import io.millrace.coordinator.group.common.StreamsGroupConfig;
 import io.millrace.coordinator.group.common.StreamsSettings;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.runtime.EffectiveGroupConfigs;
+import io.millrace.metadata.runtime.ImageListener;
 import io.vertx.core.Future;
 
 /** The streams group configs of the latest metadata image. Thread-safe. */
@@ -20,7 +20,7 @@ public final class ImageStreamsSettings implements StreamsSettings, ImageListene
      * @param startup this broker's static config
      */
     public ImageStreamsSettings(BrokerConfig startup) {
-        this.settings = new EffectiveGroupConfigs<>(startup, ImageStreamsSettings::rules);
+        this.settings = new EffectiveGroupConfigs<>(startup, ImageStreamsSettings::toConfig);
     }
 
     @Override
@@ -28,7 +28,7 @@ public final class ImageStreamsSettings implements StreamsSettings, ImageListene
         return settings.onImage(previous, current);
     }
 
-    private static StreamsGroupConfig rules(GroupOverrides overrides) {
+    private static StreamsGroupConfig toConfig(GroupOverrides overrides) {
         StreamsConfig config = overrides.streams();
         return new StreamsGroupConfig(
                 config.sessionTimeoutMs(),

@@ -1,11 +1,11 @@
 package io.millrace.coordinator.group.service;
 
+import io.millrace.common.TopicId;
+import io.millrace.coordinator.group.common.TopicCatalog;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.runtime.ImageListener;
-import io.millrace.common.TopicId;
-import io.millrace.coordinator.group.common.TopicCatalog;
 import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.HashSet;

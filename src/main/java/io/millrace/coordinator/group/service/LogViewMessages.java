@@ -1,9 +1,9 @@
 package io.millrace.coordinator.group.service;
 
-import io.millrace.common.TopicPartition;
-import io.millrace.coordinator.group.monitor.LogView;
 import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.group.monitor.LogView;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -25,29 +25,29 @@ final class LogViewMessages {
     /** The offset of a group that has not committed in the partition. */
     static final long NO_OFFSET = -1;
 
-    private static final int MAX_PLACES = 1_000_000;
+    private static final int MAX_OFFSETS = 1_000_000;
 
-    static final PeerRequest<List<Place>, List<Optional<LogView>>> KIND =
-            new PeerRequest<>("group-log-views", 1, new Places(), new Views());
+    static final PeerRequest<List<PartitionOffset>, List<Optional<LogView>>> KIND =
+            new PeerRequest<>("group-log-views", 1, new RequestCodec(), new ResponseCodec());
 
     private LogViewMessages() {}
 
     /** An offset in a partition. */
-    record Place(TopicPartition partition, long offset) {}
+    record PartitionOffset(TopicPartition partition, long offset) {}
 
     private static int count(DataInput in) throws IOException {
         int count = in.readInt();
-        if (count < 0 || count > MAX_PLACES) {
+        if (count < 0 || count > MAX_OFFSETS) {
             throw new IOException("invalid partition count " + count);
         }
         return count;
     }
 
-    private static final class Places implements PeerCodec<List<Place>> {
+    private static final class RequestCodec implements PeerCodec<List<PartitionOffset>> {
         @Override
-        public void write(DataOutput out, List<Place> places) throws IOException {
+        public void write(DataOutput out, List<PartitionOffset> places) throws IOException {
             out.writeInt(places.size());
-            for (Place place : places) {
+            for (PartitionOffset place : places) {
                 out.writeUTF(place.partition().topic());
                 out.writeInt(place.partition().partition());
                 out.writeLong(place.offset());
@@ -55,16 +55,16 @@ final class LogViewMessages {
         }
 
         @Override
-        public List<Place> read(DataInput in) throws IOException {
-            List<Place> places = new ArrayList<>();
+        public List<PartitionOffset> read(DataInput in) throws IOException {
+            List<PartitionOffset> places = new ArrayList<>();
             for (int left = count(in); left > 0; left--) {
-                places.add(new Place(new TopicPartition(in.readUTF(), in.readInt()), in.readLong()));
+                places.add(new PartitionOffset(new TopicPartition(in.readUTF(), in.readInt()), in.readLong()));
             }
             return places;
         }
     }
 
-    private static final class Views implements PeerCodec<List<Optional<LogView>>> {
+    private static final class ResponseCodec implements PeerCodec<List<Optional<LogView>>> {
         @Override
         public void write(DataOutput out, List<Optional<LogView>> views) throws IOException {
             out.writeInt(views.size());
@@ -80,9 +80,9 @@ final class LogViewMessages {
             out.writeLong(view.logStartOffset());
             out.writeLong(view.lastStableOffset());
             out.writeLong(view.highWatermark());
-            out.writeBoolean(view.unread().isPresent());
-            if (view.unread().isPresent()) {
-                LogView.Unread unread = view.unread().get();
+            out.writeBoolean(view.firstUnconsumed().isPresent());
+            if (view.firstUnconsumed().isPresent()) {
+                LogView.FirstUnconsumed unread = view.firstUnconsumed().get();
                 out.writeLong(unread.timestampMs());
                 writeOptional(out, unread.expiresMs());
                 writeOptional(out, unread.spareBytes());
@@ -104,7 +104,8 @@ final class LogViewMessages {
                     in.readLong(),
                     in.readLong(),
                     in.readBoolean()
-                            ? Optional.of(new LogView.Unread(in.readLong(), readOptional(in), readOptional(in)))
+                            ? Optional.of(
+                                    new LogView.FirstUnconsumed(in.readLong(), readOptional(in), readOptional(in)))
                             : Optional.empty());
         }
 

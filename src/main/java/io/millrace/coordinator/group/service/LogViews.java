@@ -1,21 +1,21 @@
 package io.millrace.coordinator.group.service;
 
-import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.PartitionRegistration;
+import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.UnreadRecords;
 import io.millrace.common.config.TopicConfig;
-import io.millrace.coordinator.group.command.ViewGroups.PositionView;
+import io.millrace.coordinator.group.command.ViewGroups.PartitionView;
 import io.millrace.coordinator.group.event.CommittedOffset;
 import io.millrace.coordinator.group.monitor.LogView;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.PartitionRegistration;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.partition.waiting.PartitionSnapshot;
-import io.millrace.cluster.rpc.PeerCalls;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -53,30 +53,30 @@ public final class LogViews {
 
     /** Starts serving requests from other brokers. */
     Future<Void> serve() {
-        return peers.serve(LogViewMessages.KIND, places -> lookHere(places).map(Outcome::done));
+        return peers.serve(LogViewMessages.KIND, places -> inspectLocal(places).map(Outcome::done));
     }
 
     /** Returns the state of the logs at these offsets, omitting unavailable ones. Never fails. */
-    Future<Map<PositionView, LogView>> around(List<PositionView> positions) {
-        Map<Integer, List<PositionView>> byLeader = new LinkedHashMap<>();
-        for (PositionView position : positions) {
+    Future<Map<PartitionView, LogView>> viewsAt(List<PartitionView> positions) {
+        Map<Integer, List<PartitionView>> byLeader = new LinkedHashMap<>();
+        for (PartitionView position : positions) {
             leaderOf(position.partition())
                     .ifPresent(leader -> byLeader.computeIfAbsent(leader, unused -> new ArrayList<>())
                             .add(position));
         }
-        Map<PositionView, LogView> views = new HashMap<>();
+        Map<PartitionView, LogView> views = new HashMap<>();
         List<Future<Void>> asked = byLeader.entrySet().stream()
-                .map(entry -> ask(entry.getKey(), entry.getValue(), views))
+                .map(entry -> queryLeader(entry.getKey(), entry.getValue(), views))
                 .toList();
         return Future.all(asked).map(unused -> views);
     }
 
     /** Returns the end offsets visible to consumers, omitting unavailable partitions. Never fails. */
-    public Future<Map<TopicPartition, Long>> ends(List<TopicPartition> partitions) {
-        List<PositionView> positions = partitions.stream()
-                .map(partition -> new PositionView(TopicId.ZERO, partition, Optional.empty(), Optional.empty()))
+    public Future<Map<TopicPartition, Long>> endOffsets(List<TopicPartition> partitions) {
+        List<PartitionView> positions = partitions.stream()
+                .map(partition -> new PartitionView(TopicId.ZERO, partition, Optional.empty(), Optional.empty()))
                 .toList();
-        return around(positions).map(views -> {
+        return viewsAt(positions).map(views -> {
             Map<TopicPartition, Long> ends = new HashMap<>();
             views.forEach((position, view) -> ends.put(position.partition(), view.highWatermark()));
             return ends;
@@ -106,57 +106,59 @@ public final class LogViews {
                 .filter(leader -> leader != PartitionRegistration.NO_LEADER);
     }
 
-    private Future<Void> ask(int leader, List<PositionView> positions, Map<PositionView, LogView> views) {
+    private Future<Void> queryLeader(int leader, List<PartitionView> positions, Map<PartitionView, LogView> views) {
         // Many groups are at the same offset: it is looked up once.
-        List<LogViewMessages.Place> places =
-                positions.stream().map(LogViews::place).distinct().toList();
+        List<LogViewMessages.PartitionOffset> places =
+                positions.stream().map(LogViews::toPartitionOffset).distinct().toList();
         Future<Outcome<List<Optional<LogView>>>> answer = leader == nodeId
-                ? lookHere(places).map(Outcome::done)
+                ? inspectLocal(places).map(Outcome::done)
                 : peers.call(leader, LogViewMessages.KIND, places, PEER_TIMEOUT_MS);
         return answer.map(outcome -> {
             if (outcome instanceof Outcome.Done<List<Optional<LogView>>> done) {
-                Map<LogViewMessages.Place, LogView> found = new HashMap<>();
+                Map<LogViewMessages.PartitionOffset, LogView> found = new HashMap<>();
                 for (int i = 0; i < places.size() && i < done.value().size(); i++) {
-                    LogViewMessages.Place place = places.get(i);
+                    LogViewMessages.PartitionOffset place = places.get(i);
                     done.value().get(i).ifPresent(view -> found.put(place, view));
                 }
-                positions.forEach(position -> views.compute(position, (same, before) -> found.get(place(position))));
+                positions.forEach(
+                        position -> views.compute(position, (same, before) -> found.get(toPartitionOffset(position))));
             }
             return null; // If a leader does not respond, its partitions stay unknown in this round.
         });
     }
 
-    private static LogViewMessages.Place place(PositionView position) {
-        return new LogViewMessages.Place(
+    private static LogViewMessages.PartitionOffset toPartitionOffset(PartitionView position) {
+        return new LogViewMessages.PartitionOffset(
                 position.partition(),
                 position.committed().map(CommittedOffset::offset).orElse(LogViewMessages.NO_OFFSET));
     }
 
     /** Returns results in request order; empty for partitions that this broker does not lead. */
-    private Future<List<Optional<LogView>>> lookHere(List<LogViewMessages.Place> places) {
-        return coldReads.run(() -> places.stream().map(this::look).toList());
+    private Future<List<Optional<LogView>>> inspectLocal(List<LogViewMessages.PartitionOffset> places) {
+        return coldReads.run(() -> places.stream().map(this::inspect).toList());
     }
 
-    private Optional<LogView> look(LogViewMessages.Place place) {
+    private Optional<LogView> inspect(LogViewMessages.PartitionOffset toPartitionOffset) {
         return cluster.image()
-                .topic(place.partition().topic())
-                .flatMap(topic -> directory.find(topic.id(), place.partition().partition()))
-                .filter(hosted -> hosted.snapshot().closed().isEmpty())
-                .flatMap(hosted -> look(hosted, place.offset()));
+                .topic(toPartitionOffset.partition().topic())
+                .flatMap(topic ->
+                        directory.find(topic.id(), toPartitionOffset.partition().partition()))
+                .filter(hosted -> hosted.snapshot().clientError().isEmpty())
+                .flatMap(hosted -> inspect(hosted, toPartitionOffset.offset()));
     }
 
-    private static Optional<LogView> look(HostedPartition hosted, long offset) {
+    private static Optional<LogView> inspect(HostedPartition hosted, long offset) {
         PartitionSnapshot snapshot = hosted.snapshot();
         long stable = snapshot.lastStable().offset();
         long from =
                 Math.max(offset, snapshot.logStartOffset()); // Records in remote storage are only counted, not read.
-        Optional<LogView.Unread> unread = Optional.empty();
+        Optional<LogView.FirstUnconsumed> unread = Optional.empty();
         try {
             if (offset >= 0 && from < stable) {
                 unread = hosted.log()
                         .lookup()
                         .unreadFrom(from, stable)
-                        .map(records -> unread(records, hosted.log().config()));
+                        .map(records -> firstUnconsumed(records, hosted.log().config()));
             }
         } catch (IOException unreadable) {
             log.warn("{}: failed to read the log from offset {}", hosted.topicPartition(), from, unreadable);
@@ -166,9 +168,9 @@ public final class LogViews {
                 hosted.firstOffset(), stable, snapshot.highWatermark().offset(), unread));
     }
 
-    private static LogView.Unread unread(UnreadRecords records, TopicConfig config) {
+    private static LogView.FirstUnconsumed firstUnconsumed(UnreadRecords records, TopicConfig config) {
         boolean deletes = config.cleanupDelete();
-        return new LogView.Unread(
+        return new LogView.FirstUnconsumed(
                 records.timestampMs(),
                 deletes && config.retentionMs() >= 0
                         ? Optional.of(records.segmentTimestampMs() + config.retentionMs())

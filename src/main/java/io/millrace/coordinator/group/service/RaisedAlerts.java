@@ -21,9 +21,9 @@ public final class RaisedAlerts {
 
     private final Clock clock;
     private final GroupEvents events;
-    private final Map<Subject, GroupAlert> standing = new ConcurrentHashMap<>();
+    private final Map<AlertKey, GroupAlert> active = new ConcurrentHashMap<>();
 
-    private record Subject(Kind kind, String groupId) {}
+    private record AlertKey(Kind kind, String groupId) {}
 
     public RaisedAlerts(Vertx vertx, Clock clock) {
         this.clock = clock;
@@ -32,26 +32,26 @@ public final class RaisedAlerts {
 
     /** Raises an alert, or updates the message of an active one. */
     public void raise(Kind kind, String groupId, String message) {
-        Subject subject = new Subject(kind, groupId);
-        GroupAlert before = standing.get(subject);
+        AlertKey subject = new AlertKey(kind, groupId);
+        GroupAlert before = active.get(subject);
         GroupAlert alert = new GroupAlert(kind, groupId, message, before == null ? clock.nowMs() : before.raisedMs());
-        standing.put(subject, alert);
+        active.put(subject, alert);
         if (before == null) {
-            log.warn("ALERT {}: {}", AlertNames.standard(kind.label()), message);
-            events.alerts(new GroupAlerts.Changes(List.of(alert), List.of(), List.of()));
+            log.warn("ALERT {}: {}", AlertNames.standardName(kind.label()), message);
+            events.publishAlerts(new GroupAlerts.Changes(List.of(alert), List.of(), List.of()));
         }
     }
 
     /** Clears an alert. Does nothing if it is not active. */
     public void clear(Kind kind, String groupId) {
-        GroupAlert alert = standing.remove(new Subject(kind, groupId));
+        GroupAlert alert = active.remove(new AlertKey(kind, groupId));
         if (alert != null) {
-            log.info("Alert {} resolved: {}", AlertNames.standard(kind.label()), alert.message());
-            events.alerts(new GroupAlerts.Changes(List.of(), List.of(alert), List.of()));
+            log.info("Alert {} resolved: {}", AlertNames.standardName(kind.label()), alert.message());
+            events.publishAlerts(new GroupAlerts.Changes(List.of(), List.of(alert), List.of()));
         }
     }
 
-    List<GroupAlert> standing() {
-        return List.copyOf(standing.values());
+    List<GroupAlert> active() {
+        return List.copyOf(active.values());
     }
 }

@@ -7,15 +7,15 @@ import io.millrace.coordinator.HeapSizes;
 import io.millrace.coordinator.group.assignor.PartitionSet;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetFetch;
-import io.millrace.coordinator.group.event.CommittedOffset;
-import io.millrace.coordinator.group.event.GroupEvent;
-import io.millrace.coordinator.group.event.ShareGroupEvent;
-import io.millrace.coordinator.group.event.ShareGroupEvent.SharedTopic;
 import io.millrace.coordinator.group.common.Group;
 import io.millrace.coordinator.group.common.GroupSizes;
 import io.millrace.coordinator.group.common.MemberTable;
 import io.millrace.coordinator.group.common.RebalanceLog;
 import io.millrace.coordinator.group.common.Subscriptions;
+import io.millrace.coordinator.group.event.CommittedOffset;
+import io.millrace.coordinator.group.event.GroupEvent;
+import io.millrace.coordinator.group.event.ShareGroupEvent;
+import io.millrace.coordinator.group.event.ShareGroupEvent.SharedTopic;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -37,7 +37,7 @@ public final class ShareGroup implements Group {
     private static final int PARTITION_BYTES = 20;
 
     /** The backoff before a rejected share state initialization is retried. */
-    private static final long STATES_RETRY_MS = 5_000;
+    private static final long INIT_RETRY_BACKOFF_MS = 5_000;
 
     private final String groupId;
     private final MemberTable<ShareMember> members = new MemberTable<>(ShareMember::heapBytes);
@@ -45,23 +45,23 @@ public final class ShareGroup implements Group {
     private final Map<TopicId, SharedTopic> initialized = new LinkedHashMap<>();
     private final RebalanceLog history = new RebalanceLog();
     private final Set<TopicId> initializing = new HashSet<>();
-    private final Map<String, Long> lastHeardMs = new HashMap<>();
+    private final Map<String, Long> lastSeenMs = new HashMap<>();
     private int groupEpoch;
     private int targetEpoch;
-    private long targetMadeMs;
+    private long targetComputedMs;
     /** When the group epoch was last bumped. Soft state. */
-    private long changedMs;
+    private long epochBumpedMs;
 
     private long metadataHash;
     private long initializedBytes;
 
     /** Whether all subscribed partitions were found initialized since the last event. Soft state. */
-    private boolean hasAllStates;
+    private boolean fullyInitialized;
 
     /** The error and time of the last rejected initialization. Soft state. */
-    private Optional<OperationError> statesRejected = Optional.empty();
+    private Optional<OperationError> initializationError = Optional.empty();
 
-    private long statesRejectedMs;
+    private long initializationErrorMs;
 
     public ShareGroup(String groupId) {
         this.groupId = groupId;
@@ -71,29 +71,31 @@ public final class ShareGroup implements Group {
      * Returns an error if the group has another type. A group keeps its type while it exists, even if only offsets
      * remain.
      */
-    public static Optional<OperationError> otherType(Optional<Group> known) {
+    public static Optional<OperationError> checkGroupType(Optional<Group> known) {
         return known.filter(group -> !(group instanceof ShareGroup))
                 .map(group -> new OperationError(
                         Reason.GROUP_ID_NOT_FOUND, "Group " + group.groupId() + " is not a share group."));
     }
 
     public void apply(ShareGroupEvent event) {
-        hasAllStates = false;
+        fullyInitialized = false;
         if (event instanceof ShareGroupEvent.MemberSpecified member) {
             subscriptions.add(member.spec().topicNames());
             member(member.memberId())
                     .ifPresent(before -> subscriptions.remove(before.spec().topicNames()));
-            change(member.memberId(), before -> before.with(member.spec()));
+            updateMember(member.memberId(), before -> before.with(member.spec()));
         } else if (event instanceof ShareGroupEvent.GroupEpoch group) {
             groupEpoch = group.epoch();
             metadataHash = group.metadataHash();
         } else if (event instanceof ShareGroupEvent.TargetEpoch target) {
             targetEpoch = target.epoch();
-            targetMadeMs = target.assignedMs();
+            targetComputedMs = target.assignedMs();
         } else if (event instanceof ShareGroupEvent.TargetAssigned target) {
-            change(target.memberId(), before -> before.withTarget(target.target()));
+            updateMember(target.memberId(), before -> before.withTarget(target.target()));
         } else if (event instanceof ShareGroupEvent.MemberTold told) {
-            change(told.memberId(), before -> before.told(told.epoch(), told.previousEpoch(), told.assigned()));
+            updateMember(
+                    told.memberId(),
+                    before -> before.withAssignment(told.epoch(), told.previousEpoch(), told.assigned()));
         } else if (event instanceof ShareGroupEvent.StatesKept kept) {
             initialized.clear();
             kept.initialized().forEach(topic -> initialized.put(topic.topicId(), topic));
@@ -103,31 +105,31 @@ public final class ShareGroup implements Group {
                             + (long) topic.partitions().size() * PARTITION_BYTES)
                     .sum();
         } else {
-            forget(event);
+            applyTombstone(event);
         }
     }
 
     /** Compaction may have left only the tombstone, so it must not create a member. */
-    private void forget(ShareGroupEvent event) {
+    private void applyTombstone(ShareGroupEvent event) {
         if (event instanceof ShareGroupEvent.MemberForgotten member) {
             members.remove(member.memberId())
                     .ifPresent(gone -> subscriptions.remove(gone.spec().topicNames()));
-            lastHeardMs.remove(member.memberId());
+            lastSeenMs.remove(member.memberId());
         } else if (event instanceof ShareGroupEvent.MemberTargetForgotten target) {
             members.update(target.memberId(), member -> member.withTarget(PartitionSet.EMPTY));
         } else if (event instanceof ShareGroupEvent.MemberToldForgotten told) {
-            members.update(told.memberId(), member -> member.told(0, 0, PartitionSet.EMPTY));
+            members.update(told.memberId(), member -> member.withAssignment(0, 0, PartitionSet.EMPTY));
         } else if (event instanceof ShareGroupEvent.TargetForgotten) {
             targetEpoch = 0;
-            targetMadeMs = 0;
+            targetComputedMs = 0;
         } else if (event instanceof ShareGroupEvent.StatesForgotten) {
             initialized.clear();
             initializedBytes = 0;
         }
     }
 
-    private void change(String memberId, UnaryOperator<ShareMember> change) {
-        members.put(memberId, change.apply(members.getOrDefault(memberId, ShareMember.unknown(memberId))));
+    private void updateMember(String memberId, UnaryOperator<ShareMember> updateMember) {
+        members.put(memberId, updateMember.apply(members.getOrDefault(memberId, ShareMember.placeholder(memberId))));
     }
 
     public Optional<ShareMember> member(String memberId) {
@@ -154,43 +156,43 @@ public final class ShareGroup implements Group {
     }
 
     /** Returns whether there may be partitions to initialize now. A topic change causes an event, which resets this. */
-    public boolean mayNeedStates(long nowMs) {
-        return !hasAllStates && statesRejected(nowMs).isEmpty();
+    public boolean mayNeedInitialization(long nowMs) {
+        return !fullyInitialized && initializationError(nowMs).isEmpty();
     }
 
-    public void foundAllStates() {
-        hasAllStates = true;
+    public void markFullyInitialized() {
+        fullyInitialized = true;
     }
 
-    public void rejectStates(OperationError why, long nowMs) {
-        statesRejected = Optional.of(why);
-        statesRejectedMs = nowMs;
+    public void failInitialization(OperationError why, long nowMs) {
+        initializationError = Optional.of(why);
+        initializationErrorMs = nowMs;
     }
 
     /** Returns the error of a recently rejected initialization. */
-    public Optional<OperationError> statesRejected(long nowMs) {
-        return Math.abs(nowMs - statesRejectedMs) < STATES_RETRY_MS ? statesRejected : Optional.empty();
+    public Optional<OperationError> initializationError(long nowMs) {
+        return Math.abs(nowMs - initializationErrorMs) < INIT_RETRY_BACKOFF_MS ? initializationError : Optional.empty();
     }
 
     /** Records the time of a group epoch bump. */
-    public void changed(long nowMs) {
-        changedMs = nowMs;
+    public void recordEpochBump(long nowMs) {
+        epochBumpedMs = nowMs;
     }
 
     /**
      * Returns whether the next target assignment should wait for partitions that are being initialized. The first one
      * never waits, because members need an epoch.
      */
-    public boolean awaitsStates(long nowMs, int patienceMs) {
-        return targetEpoch > 0 && !initializing.isEmpty() && nowMs - changedMs < patienceMs;
+    public boolean awaitsInitialization(long nowMs, int patienceMs) {
+        return targetEpoch > 0 && !initializing.isEmpty() && nowMs - epochBumpedMs < patienceMs;
     }
 
-    public void heard(String memberId, long nowMs) {
-        lastHeardMs.put(memberId, nowMs);
+    public void markSeen(String memberId, long nowMs) {
+        lastSeenMs.put(memberId, nowMs);
     }
 
-    public Optional<Long> lastHeardMs(String memberId) {
-        return Optional.ofNullable(lastHeardMs.get(memberId));
+    public Optional<Long> lastSeenMs(String memberId) {
+        return Optional.ofNullable(lastSeenMs.get(memberId));
     }
 
     public int groupEpoch() {
@@ -212,7 +214,7 @@ public final class ShareGroup implements Group {
 
     /** Returns whether the target assignment is outdated and the assignment interval has elapsed. */
     public boolean isTargetDue(long nowMs, int intervalMs) {
-        return groupEpoch > targetEpoch && (nowMs < targetMadeMs || nowMs - targetMadeMs >= intervalMs);
+        return groupEpoch > targetEpoch && (nowMs < targetComputedMs || nowMs - targetComputedMs >= intervalMs);
     }
 
     @Override
@@ -240,7 +242,7 @@ public final class ShareGroup implements Group {
         return subscriptions.contains(topic);
     }
 
-    private OperationError keepsNoOffsets() {
+    private OperationError offsetsUnsupportedError() {
         return new OperationError(
                 Reason.GROUP_ID_NOT_FOUND,
                 "Group " + groupId
@@ -248,27 +250,28 @@ public final class ShareGroup implements Group {
     }
 
     @Override
-    public Optional<OperationError> admitCommit(OffsetCommit commit) {
-        return Optional.of(keepsNoOffsets());
+    public Optional<OperationError> validateOffsetCommit(OffsetCommit commit) {
+        return Optional.of(offsetsUnsupportedError());
     }
 
     @Override
-    public Optional<OperationError> admitPosition(OffsetCommit commit, OffsetCommit.Position position) {
-        return Optional.of(keepsNoOffsets());
+    public Optional<OperationError> validatePartitionCommit(
+            OffsetCommit commit, OffsetCommit.PartitionOffset position) {
+        return Optional.of(offsetsUnsupportedError());
     }
 
     @Override
-    public Optional<OperationError> admitFetch(OffsetFetch fetch) {
-        return Optional.of(keepsNoOffsets());
+    public Optional<OperationError> validateOffsetFetch(OffsetFetch fetch) {
+        return Optional.of(offsetsUnsupportedError());
     }
 
     @Override
-    public Optional<OperationError> admitOffsetDelete() {
-        return Optional.of(keepsNoOffsets());
+    public Optional<OperationError> validateOffsetDelete() {
+        return Optional.of(offsetsUnsupportedError());
     }
 
     @Override
-    public Optional<OperationError> admitDelete() {
+    public Optional<OperationError> validateDeleteGroup() {
         return members.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new OperationError(
@@ -293,7 +296,7 @@ public final class ShareGroup implements Group {
     }
 
     @Override
-    public List<GroupEvent> forgetting() {
+    public List<GroupEvent> tombstones() {
         return List.of(
                 new ShareGroupEvent.StatesForgotten(groupId),
                 new ShareGroupEvent.TargetForgotten(groupId),

@@ -2,8 +2,8 @@ package io.millrace.coordinator.group.share;
 
 import io.millrace.coordinator.HeapSizes;
 import io.millrace.coordinator.group.assignor.PartitionSet;
-import io.millrace.coordinator.group.event.ShareMemberSpec;
 import io.millrace.coordinator.group.common.GroupSizes;
+import io.millrace.coordinator.group.event.ShareMemberSpec;
 import java.util.Optional;
 
 /**
@@ -22,7 +22,7 @@ public record ShareMember(
         PartitionSet assigned,
         PartitionSet target) {
     /** Creates a placeholder for a member that has been only partly replayed from a compacted log. */
-    public static ShareMember unknown(String memberId) {
+    public static ShareMember placeholder(String memberId) {
         return new ShareMember(memberId, ShareMemberSpec.UNKNOWN, 0, 0, PartitionSet.EMPTY, PartitionSet.EMPTY);
     }
 
@@ -34,7 +34,7 @@ public record ShareMember(
         return new ShareMember(memberId, spec, epoch, previousEpoch, assigned, changed);
     }
 
-    ShareMember told(int newEpoch, int before, PartitionSet partitions) {
+    ShareMember withAssignment(int newEpoch, int before, PartitionSet partitions) {
         return new ShareMember(memberId, spec, newEpoch, before, partitions, target);
     }
 

@@ -5,9 +5,9 @@ import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.group.assignor.Assignee;
 import io.millrace.coordinator.group.assignor.PartitionSet;
 import io.millrace.coordinator.group.assignor.SimpleAssignor;
+import io.millrace.coordinator.group.common.TopicCatalog;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.ShareGroupEvent;
-import io.millrace.coordinator.group.common.TopicCatalog;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -28,7 +28,7 @@ public final class ShareTargets {
     }
 
     /** Computes the target assignment for the group epoch and persists the changes. */
-    public void make(ShareGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
+    public void compute(ShareGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
         Map<TopicId, Set<Integer>> partitions = new LinkedHashMap<>();
         List<Assignee> assignees = new ArrayList<>(group.members().size());
         for (ShareMember member : group.members()) {

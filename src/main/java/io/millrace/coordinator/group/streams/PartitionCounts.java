@@ -1,10 +1,10 @@
 package io.millrace.coordinator.group.streams;
 
+import io.millrace.coordinator.group.common.TopicCatalog;
 import io.millrace.coordinator.group.event.StreamsTopology;
 import io.millrace.coordinator.group.event.StreamsTopology.Copartitioned;
 import io.millrace.coordinator.group.event.StreamsTopology.InternalTopic;
 import io.millrace.coordinator.group.event.StreamsTopology.Subtopology;
-import io.millrace.coordinator.group.common.TopicCatalog;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +20,7 @@ final class PartitionCounts {
     private final StreamsTopology topology;
     private final TopicCatalog catalog;
     private final Map<String, InternalTopic> repartitions = new HashMap<>();
-    private final Map<String, Integer> decided = new HashMap<>();
+    private final Map<String, Integer> resolved = new HashMap<>();
 
     PartitionCounts(StreamsTopology topology, TopicCatalog catalog) {
         this.topology = topology;
@@ -33,17 +33,17 @@ final class PartitionCounts {
     int of(String topic) {
         return catalog.byName(topic)
                 .map(TopicCatalog.Topic::partitionCount)
-                .or(() -> Optional.ofNullable(decided.get(topic)))
+                .or(() -> Optional.ofNullable(resolved.get(topic)))
                 .orElse(0);
     }
 
     /** Returns the required partition count of an internal topic. */
-    int wanted(InternalTopic topic) {
-        return topic.partitions() > 0 ? topic.partitions() : decided.getOrDefault(topic.name(), 0);
+    int requiredCount(InternalTopic topic) {
+        return topic.partitions() > 0 ? topic.partitions() : resolved.getOrDefault(topic.name(), 0);
     }
 
     /** Returns a subtopology's task count, which is the largest partition count of its source topics. */
-    int tasksOf(Subtopology part) {
+    int taskCount(Subtopology part) {
         return part.reads().stream().mapToInt(this::of).max().orElse(0);
     }
 
@@ -53,37 +53,37 @@ final class PartitionCounts {
      *
      * @return an error message if that does not converge, otherwise empty
      */
-    Optional<String> decideRepartitions() {
+    Optional<String> resolveRepartitionTopics() {
         repartitions.values().stream()
                 .filter(topic -> topic.partitions() > 0)
-                .forEach(topic -> decided.put(topic.name(), topic.partitions()));
+                .forEach(topic -> resolved.put(topic.name(), topic.partitions()));
         boolean decidedSome = true;
         while (decidedSome) {
             decidedSome = false;
             for (Subtopology part : topology.subtopologies()) {
-                OptionalInt count = widestKnown(part);
+                OptionalInt count = maxKnownCount(part);
                 for (String sink : part.repartitionSinks()) {
-                    if (count.isPresent() && decided.putIfAbsent(sink, count.getAsInt()) == null) {
+                    if (count.isPresent() && resolved.putIfAbsent(sink, count.getAsInt()) == null) {
                         decidedSome = true;
                     }
                 }
             }
         }
         return repartitions.keySet().stream()
-                .filter(topic -> !decided.containsKey(topic))
+                .filter(topic -> !resolved.containsKey(topic))
                 .sorted()
                 .findFirst()
                 .map(topic -> "Cannot determine the number of partitions of repartition topic " + topic
                         + ". No subtopology with a source topic writes to it, or the subtopologies form a cycle.");
     }
 
-    private OptionalInt widestKnown(Subtopology part) {
+    private OptionalInt maxKnownCount(Subtopology part) {
         int widest = 0;
         for (String source : part.sourceTopics()) {
             widest = Math.max(widest, of(source));
         }
         for (InternalTopic source : part.repartitionSources()) {
-            widest = Math.max(widest, decided.getOrDefault(source.name(), 0));
+            widest = Math.max(widest, resolved.getOrDefault(source.name(), 0));
         }
         return widest == 0 ? OptionalInt.empty() : OptionalInt.of(widest);
     }
@@ -122,7 +122,7 @@ final class PartitionCounts {
             OptionalInt sources =
                     given.values().stream().mapToInt(Integer::intValue).max();
             if (sources.isPresent() && given.values().stream().distinct().count() == 1) {
-                return Optional.of(misfit(fixed, sources.getAsInt()));
+                return Optional.of(mismatchMessage(fixed, sources.getAsInt()));
             }
             return Optional.of("Following topics do not have the same number of partitions: [" + telling
                     + "]. The application requires them to be co-partitioned.");
@@ -130,12 +130,12 @@ final class PartitionCounts {
         int count = telling.isEmpty()
                 ? own.values().stream().mapToInt(Integer::intValue).max().orElse(0)
                 : telling.get(telling.firstKey());
-        own.keySet().forEach(topic -> decided.put(topic, count));
+        own.keySet().forEach(topic -> resolved.put(topic, count));
         return Optional.empty();
     }
 
     /** Kafka's tests and scripts match on this wording when only an internal topic has the wrong partition count. */
-    private static String misfit(SortedMap<String, Integer> fixed, int sources) {
+    private static String mismatchMessage(SortedMap<String, Integer> fixed, int sources) {
         return fixed.entrySet().stream()
                 .filter(topic -> topic.getValue() != sources)
                 .findFirst()
@@ -146,10 +146,10 @@ final class PartitionCounts {
     }
 
     /** A changelog topic has one partition per task. */
-    void decideChangelogs() {
+    void resolveChangelogTopics() {
         for (Subtopology part : topology.subtopologies()) {
-            int count = tasksOf(part);
-            part.changelogs().forEach(topic -> decided.put(topic.name(), count));
+            int count = taskCount(part);
+            part.changelogs().forEach(topic -> resolved.put(topic.name(), count));
         }
     }
 }

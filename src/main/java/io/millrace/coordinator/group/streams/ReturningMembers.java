@@ -38,7 +38,7 @@ final class ReturningMembers {
     private long lastChangeMs;
 
     /** A member is about to be added to the group. */
-    void joining(StreamsGroup group, String processId, long nowMs) {
+    void onJoining(StreamsGroup group, String processId, long nowMs) {
         if (group.members().isEmpty()) {
             expectsReturns = group.hasRun();
             hasDepartures = true;
@@ -55,10 +55,10 @@ final class ReturningMembers {
      *
      * @param mayReturn whether it left by itself; a member whose session expired has been waited for already
      */
-    void leaving(StreamsGroup group, StreamsMember member, boolean mayReturn, long nowMs) {
+    void onLeaving(StreamsGroup group, StreamsMember member, boolean mayReturn, long nowMs) {
         Set<TaskId> tasks = member.running().active();
         tasks.forEach(task -> lastProcess.put(task, member.spec().processId()));
-        if (!group.wantsTarget()) {
+        if (!group.isTargetOutdated()) {
             assignedSize = group.members().size();
         }
         if (!hasDepartures) {
@@ -70,10 +70,10 @@ final class ReturningMembers {
     }
 
     private static boolean needsRestore(StreamsGroup group, TaskId task) {
-        return group.moment().isStateful(task)
+        return group.softState().isStateful(task)
                 && group.members().stream()
                         .noneMatch(
-                                other -> other.progress().assigned().standby().contains(task));
+                                other -> other.assignment().assigned().standby().contains(task));
     }
 
     private void changed(long nowMs) {
@@ -87,7 +87,7 @@ final class ReturningMembers {
     }
 
     /** Whether the next assignment waits for a restarting instance. */
-    boolean areAwaited(StreamsGroup group, TopologyPlan plan, StreamsGroupConfig rules, long nowMs) {
+    boolean shouldDelayAssignment(StreamsGroup group, TopologyPlan plan, StreamsGroupConfig rules, long nowMs) {
         long delayMs = rules.rejoinDelayMs();
         boolean inTime = firstChangeMs != NEVER
                 && nowMs >= firstChangeMs
@@ -107,7 +107,7 @@ final class ReturningMembers {
         Set<TaskId> missing = new HashSet<>(plan.tasks().stateful());
         group.members()
                 .forEach(member ->
-                        group.moment().offsets(member.memberId()).keySet().forEach(missing::remove));
+                        group.softState().offsets(member.memberId()).keySet().forEach(missing::remove));
         return !missing.isEmpty();
     }
 
@@ -117,7 +117,7 @@ final class ReturningMembers {
     }
 
     /** Tasks have been assigned, which ends the wait. */
-    void assigned(StreamsGroup group, TopologyPlan plan) {
+    void onAssigned(StreamsGroup group, TopologyPlan plan) {
         assignedSize = group.members().size();
         hasDepartures = false;
         expectsReturns = false;
@@ -126,7 +126,7 @@ final class ReturningMembers {
     }
 
     /** Every member runs its tasks. Processes that are back report their remaining states themselves from now on. */
-    void stable(StreamsGroup group) {
+    void onStable(StreamsGroup group) {
         if (!lastProcess.isEmpty()) {
             Set<String> present = new HashSet<>();
             group.members().forEach(member -> present.add(member.spec().processId()));

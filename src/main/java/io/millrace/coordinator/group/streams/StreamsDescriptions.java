@@ -3,8 +3,8 @@ package io.millrace.coordinator.group.streams;
 import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.StreamsGroupDescribe;
 import io.millrace.coordinator.group.command.StreamsGroupDescribe.DescribedMember;
-import io.millrace.coordinator.group.event.StreamsTopology;
 import io.millrace.coordinator.group.common.TopicCatalog;
+import io.millrace.coordinator.group.event.StreamsTopology;
 import io.millrace.coordinator.group.streams.task.StreamsTaskAssignor;
 import java.util.List;
 import java.util.Optional;
@@ -24,11 +24,11 @@ public final class StreamsDescriptions {
                 plan.filter(TopologyPlan::isReady).map(TopologyPlan::topology).or(group::topology),
                 plan.flatMap(TopologyPlan::problem).stream().toList(),
                 members(group),
-                group.moment().moves());
+                group.softState().moves());
     }
 
     private static Optional<TopologyPlan> planOf(StreamsGroup group, StreamsTopology topology, TopicCatalog catalog) {
-        return group.moment().planOf(topology, catalog.hashOf(topology.topics()), catalog)
+        return group.softState().planOf(topology, catalog.hashOf(topology.topics()), catalog)
                         instanceof Outcome.Done<TopologyPlan> done
                 ? Optional.of(done.value())
                 : Optional.empty();
@@ -38,12 +38,12 @@ public final class StreamsDescriptions {
         return group.members().stream()
                 .map(member -> new DescribedMember(
                         member.memberId(),
-                        member.progress().memberEpoch(),
+                        member.assignment().memberEpoch(),
                         member.spec(),
                         member.running(),
                         member.target(),
-                        group.moment().offsets(member.memberId()),
-                        group.moment().ends(member.memberId())))
+                        group.softState().offsets(member.memberId()),
+                        group.softState().endOffsets(member.memberId())))
                 .toList();
     }
 }

@@ -1,8 +1,8 @@
 package io.millrace.coordinator.group.streams;
 
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.EndpointPartitions;
-import io.millrace.coordinator.group.event.StreamsTopology.Subtopology;
 import io.millrace.coordinator.group.common.TopicCatalog;
+import io.millrace.coordinator.group.event.StreamsTopology.Subtopology;
 import io.millrace.coordinator.group.streams.task.TaskId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,11 +22,11 @@ final class StreamsEndpoints {
         for (StreamsMember member : group.members()) {
             member.spec().endpoint().ifPresent(endpoint -> {
                 List<TaskId> copies =
-                        new ArrayList<>(member.progress().assigned().standby());
-                copies.addAll(member.progress().assigned().warmup());
+                        new ArrayList<>(member.assignment().assigned().standby());
+                copies.addAll(member.assignment().assigned().warmup());
                 endpoints.add(new EndpointPartitions(
                         endpoint,
-                        read(member.progress().assigned().active(), plan, catalog),
+                        read(member.assignment().assigned().active(), plan, catalog),
                         read(copies, plan, catalog)));
             });
         }

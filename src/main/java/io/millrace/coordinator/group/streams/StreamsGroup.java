@@ -5,16 +5,16 @@ import io.millrace.common.OperationError.Reason;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat;
+import io.millrace.coordinator.group.common.Group;
+import io.millrace.coordinator.group.common.GroupSizes;
+import io.millrace.coordinator.group.common.MemberTable;
+import io.millrace.coordinator.group.common.RebalanceLog;
 import io.millrace.coordinator.group.event.CommittedOffset;
 import io.millrace.coordinator.group.event.CurrentTaskAssignment;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.ReconciliationState;
 import io.millrace.coordinator.group.event.StreamsGroupEvent;
 import io.millrace.coordinator.group.event.StreamsTopology;
-import io.millrace.coordinator.group.common.Group;
-import io.millrace.coordinator.group.common.GroupSizes;
-import io.millrace.coordinator.group.common.MemberTable;
-import io.millrace.coordinator.group.common.RebalanceLog;
 import io.millrace.coordinator.group.streams.task.Tasks;
 import java.util.Collection;
 import java.util.Collections;
@@ -24,7 +24,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * A Kafka Streams application whose tasks the coordinator assigns (KIP-1071). Owned by the worker of its shard. All
- * state except {@link #moment} is durable and changes only through {@link #apply}.
+ * state except {@link #softState} is durable and changes only through {@link #apply}.
  *
  * <p>The group epoch is bumped when members, topics or configs change. The assignment epoch follows it once a target
  * assignment is computed, and each member's epoch follows that. A task is active on at most one member.
@@ -42,54 +42,54 @@ public final class StreamsGroup implements Group {
     private final String groupId;
     private final MemberTable<StreamsMember> members = new MemberTable<>(StreamsMember::heapBytes);
     private final RebalanceLog history = new RebalanceLog();
-    private final StreamsSoftState moment = new StreamsSoftState();
+    private final StreamsSoftState softState = new StreamsSoftState();
     private Optional<StreamsTopology> topology = Optional.empty();
-    private StreamsGroupEvent.GroupEpoch latest;
+    private StreamsGroupEvent.GroupEpoch epochEvent;
     private int targetEpoch = NO_TARGET;
-    private long targetMadeMs;
+    private long targetComputedMs;
     private long topologyBytes;
 
     public StreamsGroup(String groupId) {
         this.groupId = groupId;
-        this.latest = new StreamsGroupEvent.GroupEpoch(groupId, 0, 0, NO_TOPOLOGY, Collections.emptySortedMap());
+        this.epochEvent = new StreamsGroupEvent.GroupEpoch(groupId, 0, 0, NO_TOPOLOGY, Collections.emptySortedMap());
     }
 
     /** Returns the error for an existing group of another type. */
-    public static OperationError otherType(Group group) {
+    public static OperationError wrongTypeError(Group group) {
         return new OperationError(Reason.GROUP_ID_NOT_FOUND, "Group " + group.groupId() + " is not a streams group.");
     }
 
     public void apply(StreamsGroupEvent event) {
         if (event instanceof StreamsGroupEvent.GroupEpoch group) {
-            latest = group;
+            epochEvent = group;
         } else if (event instanceof StreamsGroupEvent.TopologyStored stored) {
             topology = Optional.of(stored.topology());
             topologyBytes = GroupSizes.of(stored.topology());
         } else if (event instanceof StreamsGroupEvent.TargetEpoch target) {
             targetEpoch = target.epoch();
-            targetMadeMs = target.assignedMs();
+            targetComputedMs = target.assignedMs();
         } else if (event instanceof StreamsGroupEvent.MemberSpecified member) {
-            change(member.memberId(), before -> before.with(member.spec()));
+            updateMember(member.memberId(), before -> before.with(member.spec()));
         } else if (event instanceof StreamsGroupEvent.TargetAssigned target) {
-            change(target.memberId(), before -> before.with(target.target()));
+            updateMember(target.memberId(), before -> before.with(target.target()));
         } else if (event instanceof StreamsGroupEvent.MemberProgressed member) {
-            change(member.memberId(), before -> before.with(member.progress()));
+            updateMember(member.memberId(), before -> before.with(member.progress()));
         } else {
-            forget(event);
+            applyTombstone(event);
         }
     }
 
     /** Compaction may have left only the tombstone, so it must not create a member. */
-    private void forget(StreamsGroupEvent event) {
+    private void applyTombstone(StreamsGroupEvent event) {
         if (event instanceof StreamsGroupEvent.TopologyForgotten) {
             topology = Optional.empty();
             topologyBytes = 0;
         } else if (event instanceof StreamsGroupEvent.TargetForgotten) {
             targetEpoch = NO_TARGET;
-            targetMadeMs = 0;
+            targetComputedMs = 0;
         } else if (event instanceof StreamsGroupEvent.MemberForgotten member) {
             members.remove(member.memberId());
-            moment.forget(member.memberId());
+            softState.removeMember(member.memberId());
         } else if (event instanceof StreamsGroupEvent.MemberTargetForgotten target) {
             members.update(target.memberId(), member -> member.with(Tasks.NONE));
         } else if (event instanceof StreamsGroupEvent.MemberProgressForgotten progress) {
@@ -97,8 +97,8 @@ public final class StreamsGroup implements Group {
         }
     }
 
-    private void change(String memberId, UnaryOperator<StreamsMember> change) {
-        members.put(memberId, change.apply(members.getOrDefault(memberId, StreamsMember.unknown(memberId))));
+    private void updateMember(String memberId, UnaryOperator<StreamsMember> updateMember) {
+        members.put(memberId, updateMember.apply(members.getOrDefault(memberId, StreamsMember.placeholder(memberId))));
     }
 
     public Optional<StreamsMember> member(String memberId) {
@@ -121,27 +121,27 @@ public final class StreamsGroup implements Group {
     }
 
     /** Returns the group's mutable soft state. */
-    StreamsSoftState moment() {
-        return moment;
+    StreamsSoftState softState() {
+        return softState;
     }
 
     /** Returns the wall-clock time at which a member was last seen, or empty if not since the group was loaded. */
-    public Optional<Long> lastHeardMs(String memberId) {
-        return moment.lastHeardMs(memberId);
+    public Optional<Long> lastSeenMs(String memberId) {
+        return softState.lastSeenMs(memberId);
     }
 
     /** Returns the event that started the current group epoch. */
-    StreamsGroupEvent.GroupEpoch latest() {
-        return latest;
+    StreamsGroupEvent.GroupEpoch epochEvent() {
+        return epochEvent;
     }
 
     int groupEpoch() {
-        return latest.epoch();
+        return epochEvent.epoch();
     }
 
     /** Returns the next group epoch. The first one is 2, as in Kafka. */
     int nextEpoch() {
-        return Math.max(1, latest.epoch()) + 1;
+        return Math.max(1, epochEvent.epoch()) + 1;
     }
 
     int targetEpoch() {
@@ -150,7 +150,7 @@ public final class StreamsGroup implements Group {
 
     /** Returns whether the group has no records in the log yet. */
     public boolean isUnwritten() {
-        return latest.epoch() == 0 && members.isEmpty() && topology.isEmpty();
+        return epochEvent.epoch() == 0 && members.isEmpty() && topology.isEmpty();
     }
 
     /** Returns whether the group has never had a target assignment. */
@@ -160,17 +160,17 @@ public final class StreamsGroup implements Group {
 
     /** Whether the group has had members before, which may have left state on their disks. */
     boolean hasRun() {
-        return latest.readyTopologyEpoch() != NO_TOPOLOGY;
+        return epochEvent.readyTopologyEpoch() != NO_TOPOLOGY;
     }
 
     /** Returns whether the target assignment is outdated. */
-    boolean wantsTarget() {
-        return latest.epoch() > targetEpoch;
+    boolean isTargetOutdated() {
+        return epochEvent.epoch() > targetEpoch;
     }
 
     /** Returns whether the assignment interval has elapsed. */
-    boolean mayHaveTarget(long nowMs, int intervalMs) {
-        return nowMs < targetMadeMs || nowMs - targetMadeMs >= intervalMs;
+    boolean hasAssignmentIntervalPassed(long nowMs, int intervalMs) {
+        return nowMs < targetComputedMs || nowMs - targetComputedMs >= intervalMs;
     }
 
     @Override
@@ -188,20 +188,20 @@ public final class StreamsGroup implements Group {
         if (members.isEmpty()) {
             return "Empty";
         }
-        boolean ready = topology.map(known -> known.epoch() == latest.readyTopologyEpoch())
+        boolean ready = topology.map(known -> known.epoch() == epochEvent.readyTopologyEpoch())
                 .orElse(false);
         if (!ready) {
             return "NotReady";
         }
-        if (wantsTarget()) {
+        if (isTargetOutdated()) {
             return "Assigning";
         }
-        return members.values().stream().allMatch(this::isSettled) ? "Stable" : "Reconciling";
+        return members.values().stream().allMatch(this::isReconciled) ? "Stable" : "Reconciling";
     }
 
-    private boolean isSettled(StreamsMember member) {
-        return member.progress().phase() == ReconciliationState.STABLE
-                && member.progress().memberEpoch() == targetEpoch;
+    private boolean isReconciled(StreamsMember member) {
+        return member.assignment().phase() == ReconciliationState.STABLE
+                && member.assignment().memberEpoch() == targetEpoch;
     }
 
     @Override
@@ -216,27 +216,28 @@ public final class StreamsGroup implements Group {
     }
 
     @Override
-    public Optional<OperationError> admitCommit(OffsetCommit commit) {
-        return StreamsMemberValidator.refusalOf(this, commit);
+    public Optional<OperationError> validateOffsetCommit(OffsetCommit commit) {
+        return StreamsMemberValidator.validate(this, commit);
     }
 
     @Override
-    public Optional<OperationError> admitPosition(OffsetCommit commit, OffsetCommit.Position position) {
-        return StreamsMemberValidator.refusalOf(this, commit, position);
+    public Optional<OperationError> validatePartitionCommit(
+            OffsetCommit commit, OffsetCommit.PartitionOffset position) {
+        return StreamsMemberValidator.validate(this, commit, position);
     }
 
     @Override
-    public Optional<OperationError> admitFetch(OffsetFetch fetch) {
-        return StreamsMemberValidator.refusalOf(this, fetch);
+    public Optional<OperationError> validateOffsetFetch(OffsetFetch fetch) {
+        return StreamsMemberValidator.validate(this, fetch);
     }
 
     @Override
-    public Optional<OperationError> admitOffsetDelete() {
+    public Optional<OperationError> validateOffsetDelete() {
         return Optional.empty();
     }
 
     @Override
-    public Optional<OperationError> admitDelete() {
+    public Optional<OperationError> validateDeleteGroup() {
         return members.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new OperationError(
@@ -255,7 +256,7 @@ public final class StreamsGroup implements Group {
     }
 
     @Override
-    public List<GroupEvent> forgetting() {
+    public List<GroupEvent> tombstones() {
         return List.of(
                 new StreamsGroupEvent.TargetForgotten(groupId),
                 new StreamsGroupEvent.TopologyForgotten(groupId),
@@ -273,7 +274,7 @@ public final class StreamsGroup implements Group {
                 + EXTRA_BYTES
                 + members.heapBytes()
                 + topologyBytes
-                + moment.heapBytes()
+                + softState.heapBytes()
                 + history.heapBytes();
     }
 
@@ -283,12 +284,13 @@ public final class StreamsGroup implements Group {
         int tasks = heartbeat
                         .progress()
                         .offsets()
-                        .map(said -> said.size() - moment.offsets(memberId).size())
+                        .map(said -> said.size() - softState.offsets(memberId).size())
                         .orElse(0)
                 + heartbeat
                         .progress()
-                        .ends()
-                        .map(said -> said.size() - moment.ends(memberId).size())
+                        .endOffsets()
+                        .map(said ->
+                                said.size() - softState.endOffsets(memberId).size())
                         .orElse(0);
         return heartbeat
                         .topology()

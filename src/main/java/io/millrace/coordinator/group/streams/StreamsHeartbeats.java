@@ -6,16 +6,16 @@ import io.millrace.common.Outcome;
 import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat;
+import io.millrace.coordinator.group.common.RebalanceCause;
+import io.millrace.coordinator.group.common.StreamsGroupConfig;
+import io.millrace.coordinator.group.common.StreamsSettings;
+import io.millrace.coordinator.group.common.TopicCatalog;
 import io.millrace.coordinator.group.event.CurrentAssignment;
 import io.millrace.coordinator.group.event.CurrentTaskAssignment;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.ReconciliationState;
 import io.millrace.coordinator.group.event.StreamsGroupEvent;
 import io.millrace.coordinator.group.event.StreamsTopology;
-import io.millrace.coordinator.group.common.RebalanceCause;
-import io.millrace.coordinator.group.common.StreamsGroupConfig;
-import io.millrace.coordinator.group.common.StreamsSettings;
-import io.millrace.coordinator.group.common.TopicCatalog;
 import io.millrace.coordinator.group.streams.task.Tasks;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,14 +28,14 @@ import java.util.Optional;
 public final class StreamsHeartbeats {
     private final StreamsSettings settings;
     private final TopicCatalog catalog;
-    private final StreamsMembership enrolment;
+    private final StreamsMembership membership;
     private final StreamsSessions sessions;
 
     public StreamsHeartbeats(int maxSize, StreamsSettings settings, TopicCatalog catalog) {
         this.settings = settings;
         this.catalog = catalog;
-        this.enrolment = new StreamsMembership(maxSize);
-        this.sessions = new StreamsSessions(settings, enrolment);
+        this.membership = new StreamsMembership(maxSize);
+        this.sessions = new StreamsSessions(settings, membership);
     }
 
     public StreamsSessions sessions() {
@@ -47,29 +47,29 @@ public final class StreamsHeartbeats {
             StreamsGroupHeartbeat heartbeat,
             ReplyToken<StreamsGroupHeartbeat.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
-        decisionBuilder.conclude(
+        decisionBuilder.complete(
                 replyTo,
-                enrolment.find(group, heartbeat).flatMap(known -> proceed(group, known, heartbeat, decisionBuilder)));
+                membership.find(group, heartbeat).flatMap(known -> process(group, known, heartbeat, decisionBuilder)));
     }
 
     /** All validation happens before any event is emitted. */
-    private Outcome<StreamsGroupHeartbeat.Reply> proceed(
+    private Outcome<StreamsGroupHeartbeat.Reply> process(
             StreamsGroup group,
             Optional<StreamsMember> known,
             StreamsGroupHeartbeat heartbeat,
             DecisionBuilder<GroupEvent> decisionBuilder) {
         return topologyOf(group, heartbeat).flatMap(topology -> {
-            long hash = group.moment().hashOf(topology, catalog);
-            return group.moment().planOf(topology, hash, catalog).flatMap(plan -> {
-                Optional<OperationError> noTasks = StreamsMemberValidator.refusalOf(plan, heartbeat.owned());
+            long hash = group.softState().hashOf(topology, catalog);
+            return group.softState().planOf(topology, hash, catalog).flatMap(plan -> {
+                Optional<OperationError> noTasks = StreamsMemberValidator.validate(plan, heartbeat.owned());
                 if (noTasks.isPresent()) {
                     return new Outcome.Refused<>(noTasks.get());
                 }
                 boolean topicsFirst = heartbeat.topicsFirst() && !plan.missing().isEmpty();
                 return Outcome.done(
                         topicsFirst
-                                ? StreamsGroupHeartbeat.Reply.missing(heartbeat.memberId(), plan.missing())
-                                : proceed(group, known, heartbeat, topology, plan, decisionBuilder));
+                                ? StreamsGroupHeartbeat.Reply.forMissingTopics(heartbeat.memberId(), plan.missing())
+                                : process(group, known, heartbeat, topology, plan, decisionBuilder));
             });
         });
     }
@@ -99,7 +99,7 @@ public final class StreamsHeartbeats {
                                 + ". The member must rejoin the group."));
     }
 
-    private StreamsGroupHeartbeat.Reply proceed(
+    private StreamsGroupHeartbeat.Reply process(
             StreamsGroup group,
             Optional<StreamsMember> known,
             StreamsGroupHeartbeat heartbeat,
@@ -108,58 +108,58 @@ public final class StreamsHeartbeats {
             DecisionBuilder<GroupEvent> decisionBuilder) {
         StreamsGroupConfig rules = settings.of(group.groupId());
         if (known.isEmpty()) {
-            group.moment().joined(group.members().isEmpty(), decisionBuilder.nowMs());
-            group.moment().returning().joining(group, heartbeat.processId().orElse(""), decisionBuilder.nowMs());
+            group.softState().recordJoin(group.members().isEmpty(), decisionBuilder.nowMs());
+            group.softState().returning().onJoining(group, heartbeat.processId().orElse(""), decisionBuilder.nowMs());
         }
-        group.moment().returning().resolved(heartbeat.memberId());
+        group.softState().returning().resolved(heartbeat.memberId());
         List<RebalanceCause> causes = new ArrayList<>();
         boolean otherTopology = !group.topology().equals(Optional.of(topology));
         if (otherTopology) {
             decisionBuilder.emit(new StreamsGroupEvent.TopologyStored(group.groupId(), topology));
         }
-        Tasks before = known.map(member -> member.progress().assigned()).orElse(Tasks.NONE);
+        Tasks before = known.map(member -> member.assignment().assigned()).orElse(Tasks.NONE);
         boolean hadEndpoint = known.flatMap(member -> member.spec().endpoint()).isPresent();
-        enrolment.enrol(group, known, heartbeat, decisionBuilder).ifPresent(causes::add);
+        membership.register(group, known, heartbeat, decisionBuilder).ifPresent(causes::add);
         if (otherTopology) {
-            causes.add(RebalanceCause.wish("the topology changed"));
+            causes.add(RebalanceCause.requested("the topology changed"));
         }
-        group.moment().note(heartbeat.memberId(), heartbeat.progress(), topology);
+        group.softState().recordTaskOffsets(heartbeat.memberId(), heartbeat.progress(), topology);
         changeEpoch(group, topology, plan, rules, causes, decisionBuilder);
-        if (group.wantsTarget() && !isDelayed(group, plan, rules, decisionBuilder.nowMs())) {
-            StreamsTargets.make(group, plan, rules, decisionBuilder);
+        if (group.isTargetOutdated() && !isDelayed(group, plan, rules, decisionBuilder.nowMs())) {
+            StreamsTargets.compute(group, plan, rules, decisionBuilder);
             if (plan.isReady()) {
-                group.moment().hasGrown();
-                group.moment().returning().assigned(group, plan);
+                group.softState().endInitialDelay();
+                group.softState().returning().onAssigned(group, plan);
             }
         }
         StreamsMember member = reconcile(group, heartbeat, decisionBuilder);
         sessions.start(group, member.memberId(), decisionBuilder);
         if (heartbeat.shutdown()) {
-            group.moment().shutDown(member.memberId());
+            group.softState().requestShutdown(member.memberId());
         }
         if (group.history().isRebalancing() && group.stateLabel().equals("Stable")) {
-            group.moment().returning().stable(group);
+            group.softState().returning().onStable(group);
             group.history().finish(group.groupEpoch(), group.members().size(), decisionBuilder.nowMs());
         }
-        boolean changed = !member.progress().assigned().equals(before);
+        boolean changed = !member.assignment().assigned().equals(before);
         boolean hasEndpoint = member.spec().endpoint().isPresent();
         if (hadEndpoint != hasEndpoint || (hasEndpoint && changed)) {
-            group.moment().endpointsChanged();
+            group.softState().endpointsChanged();
         }
         return new StreamsResponseBuilder(group, member, plan, rules, decisionBuilder.nowMs())
-                .to(heartbeat, changed || mayNotKnow(known, member, heartbeat), catalog);
+                .build(heartbeat, changed || mayHaveMissedResponse(known, member, heartbeat), catalog);
     }
 
     /**
      * Returns whether a response may have been lost: the member sends its previous epoch or reports different tasks.
      */
-    private static boolean mayNotKnow(
+    private static boolean mayHaveMissedResponse(
             Optional<StreamsMember> known, StreamsMember member, StreamsGroupHeartbeat heartbeat) {
-        boolean inEpoch = known.filter(before -> before.progress().memberEpoch() == heartbeat.memberEpoch())
+        boolean inEpoch = known.filter(before -> before.assignment().memberEpoch() == heartbeat.memberEpoch())
                 .isPresent();
         boolean runsOthers = heartbeat
                 .owned()
-                .filter(tasks -> !tasks.equals(member.progress().assigned()))
+                .filter(tasks -> !tasks.equals(member.assignment().assigned()))
                 .isPresent();
         return !inEpoch || runsOthers;
     }
@@ -171,52 +171,53 @@ public final class StreamsHeartbeats {
             StreamsGroupConfig rules,
             List<RebalanceCause> causes,
             DecisionBuilder<GroupEvent> decisionBuilder) {
-        StreamsGroupEvent.GroupEpoch latest = group.latest();
-        long hash = group.moment().hashOf(topology, catalog);
+        StreamsGroupEvent.GroupEpoch latest = group.epochEvent();
+        long hash = group.softState().hashOf(topology, catalog);
         int ready = plan.isReady() ? topology.epoch() : StreamsGroup.NO_TOPOLOGY;
         if (hash != latest.metadataHash() || ready != latest.readyTopologyEpoch()) {
             boolean complete = latest.readyTopologyEpoch() == StreamsGroup.NO_TOPOLOGY && plan.isReady();
-            causes.add(RebalanceCause.wish(
+            causes.add(RebalanceCause.requested(
                     complete
                             ? "all topics of the topology are available"
                             : "the metadata of the topology's topics changed"));
         }
         if (!rules.assignmentConfigs().equals(latest.configs())) {
-            causes.add(RebalanceCause.wish("the group config changed"));
+            causes.add(RebalanceCause.requested("the group config changed"));
         }
         if (!causes.isEmpty()) {
             if (latest.epoch() == 0) {
                 causes.subList(1, causes.size()).clear(); // Everything differs for a new group.
             }
-            causes.forEach(cause -> group.history().note(cause, decisionBuilder.nowMs()));
+            causes.forEach(cause -> group.history().recordCause(cause, decisionBuilder.nowMs()));
             decisionBuilder.emit(new StreamsGroupEvent.GroupEpoch(
                     group.groupId(), group.nextEpoch(), hash, ready, rules.assignmentConfigs()));
         }
     }
 
     static boolean isDelayed(StreamsGroup group, TopologyPlan plan, StreamsGroupConfig rules, long nowMs) {
-        return !group.mayHaveTarget(nowMs, rules.assignmentIntervalMs())
-                || (plan.isReady() && group.moment().isGrowing(nowMs, rules.initialDelayMs(), rules.initialQuietMs()))
-                || (plan.isReady() && group.moment().returning().areAwaited(group, plan, rules, nowMs));
+        return !group.hasAssignmentIntervalPassed(nowMs, rules.assignmentIntervalMs())
+                || (plan.isReady()
+                        && group.softState().isInInitialDelay(nowMs, rules.initialDelayMs(), rules.initialQuietMs()))
+                || (plan.isReady() && group.softState().returning().shouldDelayAssignment(group, plan, rules, nowMs));
     }
 
     private StreamsMember reconcile(
             StreamsGroup group, StreamsGroupHeartbeat heartbeat, DecisionBuilder<GroupEvent> decisionBuilder) {
         StreamsMember member = group.member(heartbeat.memberId()).orElseThrow();
-        if (member.progress().phase() == ReconciliationState.STABLE
-                && member.progress().memberEpoch() == group.targetEpoch()) {
+        if (member.assignment().phase() == ReconciliationState.STABLE
+                && member.assignment().memberEpoch() == group.targetEpoch()) {
             return member; // The common case, which must avoid indexing the tasks of all members.
         }
-        boolean joins = heartbeat.memberEpoch() == StreamsGroupHeartbeat.JOINS;
+        boolean joins = heartbeat.memberEpoch() == StreamsGroupHeartbeat.JOIN_EPOCH;
         CurrentTaskAssignment next = new TaskReconciliation(
                         member,
                         group.targetEpoch(),
                         new TaskHolders(group.members()),
                         joins ? Optional.of(Tasks.NONE) : heartbeat.owned())
                 .next();
-        if (!next.equals(member.progress())) {
+        if (!next.equals(member.assignment())) {
             decisionBuilder.emit(new StreamsGroupEvent.MemberProgressed(group.groupId(), member.memberId(), next));
-            sessions.watchRevocation(group, member.with(next), decisionBuilder);
+            sessions.scheduleRevocationTimeout(group, member.with(next), decisionBuilder);
         }
         return member.with(next);
     }
@@ -228,30 +229,30 @@ public final class StreamsHeartbeats {
             ReplyToken<StreamsGroupHeartbeat.Reply> replyTo,
             DecisionBuilder<GroupEvent> decisionBuilder) {
         Outcome<StreamsMember> known =
-                StreamsMemberValidator.known(group, heartbeat.memberId(), heartbeat.instanceId());
+                StreamsMemberValidator.requireMember(group, heartbeat.memberId(), heartbeat.instanceId());
         if (known instanceof Outcome.Done<StreamsMember> done) {
             StreamsMember member = done.value();
             if (heartbeat.shutdown()) {
-                group.moment().shutDown(member.memberId());
+                group.softState().requestShutdown(member.memberId());
             }
             if (heartbeat.memberEpoch() == CurrentAssignment.AWAY) {
-                CurrentTaskAssignment resting = member.progress().resting(CurrentAssignment.AWAY);
+                CurrentTaskAssignment resting = member.assignment().resting(CurrentAssignment.AWAY);
                 decisionBuilder.emit(
                         new StreamsGroupEvent.MemberProgressed(group.groupId(), member.memberId(), resting));
-                sessions.watchRevocation(group, member.with(resting), decisionBuilder);
+                sessions.scheduleRevocationTimeout(group, member.with(resting), decisionBuilder);
                 sessions.start(group, member.memberId(), decisionBuilder);
             } else {
-                group.moment().returning().leaving(group, member, true, decisionBuilder.nowMs());
-                enrolment.remove(
+                group.softState().returning().onLeaving(group, member, true, decisionBuilder.nowMs());
+                membership.remove(
                         group,
                         member.memberId(),
-                        RebalanceCause.wish("member " + member.memberId() + " left"),
+                        RebalanceCause.requested("member " + member.memberId() + " left"),
                         decisionBuilder);
             }
         }
-        decisionBuilder.conclude(
+        decisionBuilder.complete(
                 replyTo,
-                known.map(
-                        member -> StreamsGroupHeartbeat.Reply.farewell(heartbeat.memberId(), heartbeat.memberEpoch())));
+                known.map(member ->
+                        StreamsGroupHeartbeat.Reply.forLeavingMember(heartbeat.memberId(), heartbeat.memberEpoch())));
     }
 }

@@ -1,9 +1,9 @@
 package io.millrace.coordinator.group.streams;
 
 import io.millrace.coordinator.HeapSizes;
+import io.millrace.coordinator.group.common.GroupSizes;
 import io.millrace.coordinator.group.event.CurrentTaskAssignment;
 import io.millrace.coordinator.group.event.StreamsMemberSpec;
-import io.millrace.coordinator.group.common.GroupSizes;
 import io.millrace.coordinator.group.streams.task.Tasks;
 
 /**
@@ -11,17 +11,17 @@ import io.millrace.coordinator.group.streams.task.Tasks;
  *
  * @param target its target assignment
  */
-public record StreamsMember(String memberId, StreamsMemberSpec spec, CurrentTaskAssignment progress, Tasks target) {
+public record StreamsMember(String memberId, StreamsMemberSpec spec, CurrentTaskAssignment assignment, Tasks target) {
     /** The sorted maps of its tags and epochs, and its share of the group's soft state. */
     private static final int EXTRA_BYTES = 350;
 
     /** Creates a placeholder for a member that has been only partly replayed from a compacted log. */
-    static StreamsMember unknown(String memberId) {
+    static StreamsMember placeholder(String memberId) {
         return new StreamsMember(memberId, StreamsMemberSpec.UNKNOWN, CurrentTaskAssignment.NEW, Tasks.NONE);
     }
 
     StreamsMember with(StreamsMemberSpec newSpec) {
-        return new StreamsMember(memberId, newSpec, progress, target);
+        return new StreamsMember(memberId, newSpec, assignment, target);
     }
 
     StreamsMember with(CurrentTaskAssignment newProgress) {
@@ -29,14 +29,14 @@ public record StreamsMember(String memberId, StreamsMemberSpec spec, CurrentTask
     }
 
     StreamsMember with(Tasks newTarget) {
-        return new StreamsMember(memberId, spec, progress, newTarget);
+        return new StreamsMember(memberId, spec, assignment, newTarget);
     }
 
     /** Returns all tasks that it may be running, including those pending revocation. */
     public Tasks running() {
-        return progress.pendingRevocation().isEmpty()
-                ? progress.assigned()
-                : progress.assigned().plus(progress.pendingRevocation());
+        return assignment.pendingRevocation().isEmpty()
+                ? assignment.assigned()
+                : assignment.assigned().plus(assignment.pendingRevocation());
     }
 
     /** Tasks that it runs also have an assignment epoch. */
@@ -44,7 +44,7 @@ public record StreamsMember(String memberId, StreamsMemberSpec spec, CurrentTask
         return EXTRA_BYTES
                 + specBytes()
                 + GroupSizes.of(target)
-                + 2 * (GroupSizes.of(progress.assigned()) + GroupSizes.of(progress.pendingRevocation()));
+                + 2 * (GroupSizes.of(assignment.assigned()) + GroupSizes.of(assignment.pendingRevocation()));
     }
 
     /** The size without tasks. */

@@ -6,8 +6,8 @@ import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat;
-import io.millrace.coordinator.group.event.StreamsTopology;
 import io.millrace.coordinator.group.common.GroupErrors;
+import io.millrace.coordinator.group.event.StreamsTopology;
 import io.millrace.coordinator.group.streams.task.TaskId;
 import io.millrace.coordinator.group.streams.task.Tasks;
 import java.util.Collection;
@@ -18,16 +18,16 @@ import java.util.stream.Stream;
 final class StreamsMemberValidator {
     private StreamsMemberValidator() {}
 
-    static Outcome<StreamsMember> known(StreamsGroup group, String memberId) {
+    static Outcome<StreamsMember> requireMember(StreamsGroup group, String memberId) {
         return group.member(memberId)
                 .map(Outcome::done)
-                .orElseGet(() -> new Outcome.Refused<>(GroupErrors.stranger(group.groupId(), memberId)));
+                .orElseGet(() -> new Outcome.Refused<>(GroupErrors.unknownMember(group.groupId(), memberId)));
     }
 
     /** Validates the member ID and, if present, the instance ID. */
-    static Outcome<StreamsMember> known(StreamsGroup group, String memberId, Optional<String> instanceId) {
+    static Outcome<StreamsMember> requireMember(StreamsGroup group, String memberId, Optional<String> instanceId) {
         if (instanceId.isEmpty()) {
-            return known(group, memberId);
+            return requireMember(group, memberId);
         }
         Optional<StreamsMember> holder = group.staticMember(instanceId.get());
         if (holder.isPresent() && !holder.get().memberId().equals(memberId)) {
@@ -38,21 +38,21 @@ final class StreamsMemberValidator {
                             + ". Two instances use the same group.instance.id, or the instance was restarted.");
         }
         return holder.map(Outcome::done)
-                .orElseGet(() -> new Outcome.Refused<>(GroupErrors.stranger(group.groupId(), memberId)));
+                .orElseGet(() -> new Outcome.Refused<>(GroupErrors.unknownMember(group.groupId(), memberId)));
     }
 
     /**
      * Validates the epoch of a heartbeat. The previous epoch is accepted, in case a response was lost, if the member
      * runs only tasks that are assigned to it.
      */
-    static Outcome<StreamsMember> inEpoch(StreamsMember member, StreamsGroupHeartbeat heartbeat) {
+    static Outcome<StreamsMember> validateEpoch(StreamsMember member, StreamsGroupHeartbeat heartbeat) {
         int received = heartbeat.memberEpoch();
-        int epoch = member.progress().memberEpoch();
+        int epoch = member.assignment().memberEpoch();
         boolean lostAnswer = received < epoch
-                && received == member.progress().previousEpoch()
+                && received == member.assignment().previousEpoch()
                 && heartbeat
                         .owned()
-                        .map(tasks -> member.progress().assigned().hasAllOf(tasks))
+                        .map(tasks -> member.assignment().assigned().hasAllOf(tasks))
                         .orElse(false);
         return received == epoch || lostAnswer
                 ? Outcome.done(member)
@@ -62,7 +62,7 @@ final class StreamsMemberValidator {
                                 + epoch + ". The member must abandon all its tasks and rejoin.");
     }
 
-    static Optional<OperationError> refusalOf(StreamsGroup group, OffsetCommit commit) {
+    static Optional<OperationError> validate(StreamsGroup group, OffsetCommit commit) {
         boolean ofNobody = commit.generationId() < 0
                 && commit.memberId().isEmpty()
                 && commit.groupInstanceId().isEmpty();
@@ -72,22 +72,24 @@ final class StreamsMemberValidator {
         }
         Optional<StreamsMember> member = group.member(commit.memberId());
         if (member.isEmpty()) {
-            return Optional.of(GroupErrors.stranger(group.groupId(), commit.memberId()));
+            return Optional.of(GroupErrors.unknownMember(group.groupId(), commit.memberId()));
         }
         if (!commit.supportsMemberEpochs() && commit.transaction().isEmpty()) {
             return Optional.of(new OperationError(
                     Reason.UNSUPPORTED_VERSION,
                     "Members of streams group " + group.groupId() + " must use OffsetCommit version 9 or later."));
         }
-        return commit.generationId() > member.get().progress().memberEpoch()
-                ? Optional.of(stale(member.get(), commit.generationId()))
+        return commit.generationId() > member.get().assignment().memberEpoch()
+                ? Optional.of(staleEpochError(member.get(), commit.generationId()))
                 : Optional.empty();
     }
 
     /** A commit with an earlier epoch is valid for tasks that the member has owned since that epoch. */
-    static Optional<OperationError> refusalOf(StreamsGroup group, OffsetCommit commit, OffsetCommit.Position position) {
+    static Optional<OperationError> validate(
+            StreamsGroup group, OffsetCommit commit, OffsetCommit.PartitionOffset position) {
         Optional<StreamsMember> member = group.member(commit.memberId());
-        if (member.isEmpty() || commit.generationId() == member.get().progress().memberEpoch()) {
+        if (member.isEmpty()
+                || commit.generationId() == member.get().assignment().memberEpoch()) {
             return Optional.empty();
         }
         boolean held = group.topology()
@@ -96,35 +98,35 @@ final class StreamsMemberValidator {
                         Optional.ofNullable(readers.get(position.partition().topic())))
                 .map(part -> new TaskId(part.id(), position.partition().partition()))
                 .flatMap(task ->
-                        Optional.ofNullable(member.get().progress().since().get(task)))
+                        Optional.ofNullable(member.get().assignment().since().get(task)))
                 .filter(since -> since <= commit.generationId())
                 .isPresent();
-        return held ? Optional.empty() : Optional.of(stale(member.get(), commit.generationId()));
+        return held ? Optional.empty() : Optional.of(staleEpochError(member.get(), commit.generationId()));
     }
 
-    static Optional<OperationError> refusalOf(StreamsGroup group, OffsetFetch fetch) {
+    static Optional<OperationError> validate(StreamsGroup group, OffsetFetch fetch) {
         if (fetch.memberId().isEmpty() && fetch.memberEpoch() < 0) {
             return Optional.empty();
         }
         String memberId = fetch.memberId().orElse("");
         Optional<StreamsMember> member = group.member(memberId);
         if (member.isEmpty()) {
-            return Optional.of(GroupErrors.stranger(group.groupId(), memberId));
+            return Optional.of(GroupErrors.unknownMember(group.groupId(), memberId));
         }
-        return member.get().progress().memberEpoch() == fetch.memberEpoch()
+        return member.get().assignment().memberEpoch() == fetch.memberEpoch()
                 ? Optional.empty()
-                : Optional.of(stale(member.get(), fetch.memberEpoch()));
+                : Optional.of(staleEpochError(member.get(), fetch.memberEpoch()));
     }
 
-    private static OperationError stale(StreamsMember member, int epoch) {
+    private static OperationError staleEpochError(StreamsMember member, int epoch) {
         return new OperationError(
                 Reason.STALE_MEMBER_EPOCH,
                 "Member " + member.memberId() + " sent epoch " + epoch + ", but its current epoch is "
-                        + member.progress().memberEpoch() + ". Retry after the next heartbeat.");
+                        + member.assignment().memberEpoch() + ". Retry after the next heartbeat.");
     }
 
     /** Rejects tasks that are not in the topology. */
-    static Optional<OperationError> refusalOf(TopologyPlan plan, Optional<Tasks> owned) {
+    static Optional<OperationError> validate(TopologyPlan plan, Optional<Tasks> owned) {
         return !plan.isReady()
                 ? Optional.empty()
                 : owned.flatMap(tasks -> Stream.of(tasks.active(), tasks.standby(), tasks.warmup())

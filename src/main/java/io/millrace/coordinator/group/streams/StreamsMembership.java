@@ -4,12 +4,12 @@ import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat;
+import io.millrace.coordinator.group.common.GroupTimer;
+import io.millrace.coordinator.group.common.RebalanceCause;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.StreamsGroupEvent;
 import io.millrace.coordinator.group.event.StreamsMemberSpec;
 import io.millrace.coordinator.group.event.StreamsTopology;
-import io.millrace.coordinator.group.common.GroupTimer;
-import io.millrace.coordinator.group.common.RebalanceCause;
 import java.util.Optional;
 
 /** Adds, updates and removes the members of a streams group. Stateless. */
@@ -24,11 +24,11 @@ final class StreamsMembership {
      * Looks up the member that sent a heartbeat, without side effects. Returns empty for a new member that may join.
      */
     Outcome<Optional<StreamsMember>> find(StreamsGroup group, StreamsGroupHeartbeat heartbeat) {
-        if (heartbeat.memberEpoch() != StreamsGroupHeartbeat.JOINS) {
+        if (heartbeat.memberEpoch() != StreamsGroupHeartbeat.JOIN_EPOCH) {
             Outcome<StreamsMember> known =
-                    StreamsMemberValidator.known(group, heartbeat.memberId(), heartbeat.instanceId());
+                    StreamsMemberValidator.requireMember(group, heartbeat.memberId(), heartbeat.instanceId());
             return (known instanceof Outcome.Done<StreamsMember> member
-                            ? StreamsMemberValidator.inEpoch(member.value(), heartbeat)
+                            ? StreamsMemberValidator.validateEpoch(member.value(), heartbeat)
                             : known)
                     .map(Optional::of);
         }
@@ -43,7 +43,7 @@ final class StreamsMembership {
                                     + " members (group.streams.max.size).");
         }
         boolean released = holder.get().memberId().equals(heartbeat.memberId())
-                || holder.get().progress().isAway();
+                || holder.get().assignment().isAway();
         return released
                 ? Outcome.done(holder)
                 : Outcome.refused(
@@ -54,16 +54,16 @@ final class StreamsMembership {
     }
 
     /** Persists the member's metadata. Returns the cause if tasks must be reassigned, otherwise empty. */
-    Optional<RebalanceCause> enrol(
+    Optional<RebalanceCause> register(
             StreamsGroup group,
             Optional<StreamsMember> known,
             StreamsGroupHeartbeat heartbeat,
             DecisionBuilder<GroupEvent> decisionBuilder) {
         String memberId = heartbeat.memberId();
-        StreamsMember before = known.orElseGet(() -> StreamsMember.unknown(memberId));
-        StreamsMemberSpec spec = updated(before.spec(), heartbeat);
+        StreamsMember before = known.orElseGet(() -> StreamsMember.placeholder(memberId));
+        StreamsMemberSpec spec = updatedSpec(before.spec(), heartbeat);
         boolean comesBack = known.isPresent()
-                && (!before.memberId().equals(memberId) || before.progress().isAway());
+                && (!before.memberId().equals(memberId) || before.assignment().isAway());
         if (comesBack) {
             drop(group, before.memberId(), decisionBuilder);
         }
@@ -73,19 +73,19 @@ final class StreamsMembership {
         if (comesBack) {
             decisionBuilder.emit(new StreamsGroupEvent.TargetAssigned(group.groupId(), memberId, before.target()));
             decisionBuilder.emit(new StreamsGroupEvent.MemberProgressed(
-                    group.groupId(), memberId, before.progress().resting(0)));
+                    group.groupId(), memberId, before.assignment().resting(0)));
         }
         if (known.isEmpty()) {
-            return Optional.of(RebalanceCause.wish("member " + memberId + " joined"));
+            return Optional.of(RebalanceCause.requested("member " + memberId + " joined"));
         }
         return before.spec().changesAssignment(spec)
-                ? Optional.of(RebalanceCause.wish("member " + memberId + " changed its metadata"))
+                ? Optional.of(RebalanceCause.requested("member " + memberId + " changed its metadata"))
                 : Optional.empty();
     }
 
     /** Merges a heartbeat into the member's metadata. A join carries all fields. */
-    private static StreamsMemberSpec updated(StreamsMemberSpec spec, StreamsGroupHeartbeat heartbeat) {
-        boolean joins = heartbeat.memberEpoch() == StreamsGroupHeartbeat.JOINS;
+    private static StreamsMemberSpec updatedSpec(StreamsMemberSpec spec, StreamsGroupHeartbeat heartbeat) {
+        boolean joins = heartbeat.memberEpoch() == StreamsGroupHeartbeat.JOIN_EPOCH;
         return new StreamsMemberSpec(
                 heartbeat.instanceId().or(spec::instanceId),
                 heartbeat.rackId().or(spec::rackId),
@@ -105,10 +105,10 @@ final class StreamsMembership {
                 .isPresent();
         drop(group, memberId, decisionBuilder);
         if (hasEndpoint) {
-            group.moment().endpointsChanged();
+            group.softState().endpointsChanged();
         }
-        group.history().note(cause, decisionBuilder.nowMs());
-        StreamsGroupEvent.GroupEpoch latest = group.latest();
+        group.history().recordCause(cause, decisionBuilder.nowMs());
+        StreamsGroupEvent.GroupEpoch latest = group.epochEvent();
         decisionBuilder.emit(new StreamsGroupEvent.GroupEpoch(
                 group.groupId(),
                 group.nextEpoch(),

@@ -2,10 +2,10 @@ package io.millrace.coordinator.group.streams;
 
 import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.StreamsGroupDescribe.TaskMove;
-import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.StateProgress;
-import io.millrace.coordinator.group.event.StreamsTopology;
+import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.TaskOffsets;
 import io.millrace.coordinator.group.common.GroupSizes;
 import io.millrace.coordinator.group.common.TopicCatalog;
+import io.millrace.coordinator.group.event.StreamsTopology;
 import io.millrace.coordinator.group.streams.task.TaskId;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -21,38 +21,38 @@ import org.jspecify.annotations.Nullable;
  * group.
  */
 final class StreamsSoftState {
-    private static final int MOST_MOVES = 500;
+    private static final int MAX_MOVES = 500;
     private static final int MOVE_BYTES = 160;
 
     /** The maximum number of task offsets kept per member. The assignor ignores the rest. */
-    private static final int MOST_STATES = 10_000;
+    private static final int MAX_TASK_OFFSETS = 10_000;
 
-    private final Map<String, Long> lastHeardMs = new HashMap<>();
+    private final Map<String, Long> lastSeenMs = new HashMap<>();
     private final Map<String, Map<TaskId, Long>> offsets = new HashMap<>();
-    private final Map<String, Map<TaskId, Long>> ends = new HashMap<>();
+    private final Map<String, Map<TaskId, Long>> endOffsets = new HashMap<>();
     private final Deque<TaskMove> moves = new ArrayDeque<>();
     private final ReturningMembers returning = new ReturningMembers();
     private Optional<String> shutdownBy = Optional.empty();
-    private long beganMs = Long.MIN_VALUE;
-    private long grownMs;
+    private long firstJoinMs = Long.MIN_VALUE;
+    private long lastJoinMs;
     private int endpointEpoch;
-    private @Nullable Planned planned;
-    private @Nullable Hashed hashed;
+    private @Nullable CachedPlan cachedPlan;
+    private @Nullable CachedHash cachedHash;
     private long taskOffsets;
 
-    private record Hashed(StreamsTopology topology, long catalogVersion, long metadataHash) {}
+    private record CachedHash(StreamsTopology topology, long catalogVersion, long metadataHash) {}
 
-    private record Planned(StreamsTopology topology, long metadataHash, Outcome<TopologyPlan> plan) {}
+    private record CachedPlan(StreamsTopology topology, long metadataHash, Outcome<TopologyPlan> plan) {}
 
     /** Returns the metadata hash of a topology's topics. Recomputed when the topology or the catalog changes. */
     long hashOf(StreamsTopology topology, TopicCatalog catalog) {
         long version = catalog.version();
-        Hashed known = hashed;
+        CachedHash known = cachedHash;
         if (known == null
                 || known.catalogVersion() != version
                 || !known.topology().equals(topology)) {
-            known = new Hashed(topology, version, catalog.hashOf(topology.topics()));
-            hashed = known;
+            known = new CachedHash(topology, version, catalog.hashOf(topology.topics()));
+            cachedHash = known;
         }
         return known.metadataHash();
     }
@@ -63,19 +63,19 @@ final class StreamsSoftState {
 
     /** Returns the plan for a topology and the current topics. Recomputed when either changes. */
     Outcome<TopologyPlan> planOf(StreamsTopology topology, long metadataHash, TopicCatalog catalog) {
-        Planned known = planned;
+        CachedPlan known = cachedPlan;
         if (known == null
                 || known.metadataHash() != metadataHash
                 || !known.topology().equals(topology)) {
-            known = new Planned(topology, metadataHash, TopologyPlan.of(topology, catalog));
-            planned = known;
+            known = new CachedPlan(topology, metadataHash, TopologyPlan.of(topology, catalog));
+            cachedPlan = known;
         }
         return known.plan();
     }
 
     /** Whether a task is stateful in the latest plan. */
     boolean isStateful(TaskId task) {
-        Planned known = planned;
+        CachedPlan known = cachedPlan;
         return known != null
                 && known.plan() instanceof Outcome.Done<TopologyPlan> plan
                 && plan.value().tasks().isStateful(task);
@@ -85,39 +85,39 @@ final class StreamsSoftState {
         return returning;
     }
 
-    void heard(String memberId, long nowMs) {
+    void markSeen(String memberId, long nowMs) {
         returning.resolved(memberId);
-        lastHeardMs.put(memberId, nowMs);
+        lastSeenMs.put(memberId, nowMs);
     }
 
-    Optional<Long> lastHeardMs(String memberId) {
-        return Optional.ofNullable(lastHeardMs.get(memberId));
+    Optional<Long> lastSeenMs(String memberId) {
+        return Optional.ofNullable(lastSeenMs.get(memberId));
     }
 
-    void forget(String memberId) {
+    void removeMember(String memberId) {
         returning.resolved(memberId);
-        lastHeardMs.remove(memberId);
+        lastSeenMs.remove(memberId);
         taskOffsets -= countOf(memberId);
         offsets.remove(memberId);
-        ends.remove(memberId);
+        endOffsets.remove(memberId);
     }
 
     /** Records a member's task offsets, ignoring local state of other topologies. */
-    void note(String memberId, StateProgress progress, StreamsTopology topology) {
+    void recordTaskOffsets(String memberId, TaskOffsets progress, StreamsTopology topology) {
         taskOffsets -= countOf(memberId);
         progress.offsets().ifPresent(known -> offsets.put(memberId, ofTopology(known, topology)));
-        progress.ends().ifPresent(known -> ends.put(memberId, ofTopology(known, topology)));
+        progress.endOffsets().ifPresent(known -> endOffsets.put(memberId, ofTopology(known, topology)));
         taskOffsets += countOf(memberId);
     }
 
     private int countOf(String memberId) {
-        return offsets(memberId).size() + ends(memberId).size();
+        return offsets(memberId).size() + endOffsets(memberId).size();
     }
 
     private static Map<TaskId, Long> ofTopology(Map<TaskId, Long> known, StreamsTopology topology) {
         return known.entrySet().stream()
                 .filter(entry -> topology.part(entry.getKey().subtopology()).isPresent())
-                .limit(MOST_STATES)
+                .limit(MAX_TASK_OFFSETS)
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
@@ -125,30 +125,30 @@ final class StreamsSoftState {
         return offsets.getOrDefault(memberId, Map.of());
     }
 
-    Map<TaskId, Long> ends(String memberId) {
-        return ends.getOrDefault(memberId, Map.of());
+    Map<TaskId, Long> endOffsets(String memberId) {
+        return endOffsets.getOrDefault(memberId, Map.of());
     }
 
     /** Records a join. The first member starts the initial rebalance delay. */
-    void joined(boolean first, long nowMs) {
+    void recordJoin(boolean first, long nowMs) {
         if (first) {
-            beganMs = nowMs;
+            firstJoinMs = nowMs;
             shutdownBy = Optional.empty();
         }
-        grownMs = nowMs;
+        lastJoinMs = nowMs;
     }
 
     /** Returns whether the group is in its initial rebalance delay, which avoids one assignment per joining member. */
-    boolean isGrowing(long nowMs, int longestMs, int quietMs) {
-        return beganMs != Long.MIN_VALUE && nowMs < beganMs + longestMs && nowMs < grownMs + quietMs;
+    boolean isInInitialDelay(long nowMs, int longestMs, int quietMs) {
+        return firstJoinMs != Long.MIN_VALUE && nowMs < firstJoinMs + longestMs && nowMs < lastJoinMs + quietMs;
     }
 
     /** Ends the initial rebalance delay, because the first target assignment exists. */
-    void hasGrown() {
-        beganMs = Long.MIN_VALUE;
+    void endInitialDelay() {
+        firstJoinMs = Long.MIN_VALUE;
     }
 
-    void shutDown(String memberId) {
+    void requestShutdown(String memberId) {
         shutdownBy = shutdownBy.or(() -> Optional.of(memberId));
     }
 
@@ -156,9 +156,9 @@ final class StreamsSoftState {
         return shutdownBy;
     }
 
-    void moved(List<TaskMove> news) {
+    void recordMoves(List<TaskMove> news) {
         moves.addAll(news);
-        while (moves.size() > MOST_MOVES) {
+        while (moves.size() > MAX_MOVES) {
             moves.removeFirst();
         }
     }
@@ -176,7 +176,7 @@ final class StreamsSoftState {
     }
 
     /** After a failover, members hold endpoint epochs of the previous coordinator, which must not be reused. */
-    void loaded(long nowMs) {
+    void onLoaded(long nowMs) {
         endpointEpoch = (int) Math.floorMod(nowMs / 1_000, (long) Integer.MAX_VALUE);
     }
 }

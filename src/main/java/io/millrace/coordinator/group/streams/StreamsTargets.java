@@ -2,9 +2,9 @@ package io.millrace.coordinator.group.streams;
 
 import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.group.command.StreamsGroupDescribe.TaskMove;
+import io.millrace.coordinator.group.common.StreamsGroupConfig;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.StreamsGroupEvent;
-import io.millrace.coordinator.group.common.StreamsGroupConfig;
 import io.millrace.coordinator.group.streams.task.StreamsTaskAssignor;
 import io.millrace.coordinator.group.streams.task.TaskAssignee;
 import io.millrace.coordinator.group.streams.task.TaskId;
@@ -21,7 +21,7 @@ final class StreamsTargets {
     private StreamsTargets() {}
 
     /** Computes the target assignment for the group epoch and persists the changes. */
-    static void make(
+    static void compute(
             StreamsGroup group,
             TopologyPlan plan,
             StreamsGroupConfig rules,
@@ -37,7 +37,7 @@ final class StreamsTargets {
                 .toList();
         Map<String, Tasks> targets =
                 StreamsTaskAssignor.assign(runners, plan.tasks(), rules.standbyReplicas(), rules.rackTags());
-        group.moment().moved(moves(runners, targets, decisionBuilder.nowMs()));
+        group.softState().recordMoves(moves(runners, targets, decisionBuilder.nowMs()));
         for (TaskAssignee runner : runners) {
             Tasks target = targets.getOrDefault(runner.memberId(), Tasks.NONE);
             if (!target.equals(runner.current())) {
@@ -54,12 +54,12 @@ final class StreamsTargets {
         Map<String, Map<TaskId, Long>> states = new HashMap<>();
         for (StreamsMember member : group.members()) {
             Map<TaskId, Long> own = states.computeIfAbsent(member.spec().processId(), unused -> new HashMap<>());
-            group.moment()
+            group.softState()
                     .offsets(member.memberId())
                     .forEach((task, offset) -> own.merge(task, Math.max(0, offset), Math::max));
             member.running().active().forEach(task -> own.put(task, TaskAssignee.CAUGHT_UP));
         }
-        group.moment().returning().lastProcesses().forEach((task, processId) -> {
+        group.softState().returning().lastProcesses().forEach((task, processId) -> {
             Map<TaskId, Long> own = states.get(processId);
             if (own != null) {
                 own.put(task, TaskAssignee.CAUGHT_UP);
@@ -84,17 +84,17 @@ final class StreamsTargets {
                             Optional.ofNullable(holder).map(TaskAssignee::memberId),
                             runner.memberId(),
                             nowMs,
-                            why(task, holder, runner, targets)));
+                            moveReason(task, holder, runner, targets)));
                 }
             }
         }
         return moves;
     }
 
-    private static String why(
+    private static String moveReason(
             TaskId task, @Nullable TaskAssignee holder, TaskAssignee taker, Map<String, Tasks> targets) {
         String there =
-                taker.current().standby().contains(task) || taker.states().containsKey(task)
+                taker.current().standby().contains(task) || taker.stateOffsets().containsKey(task)
                         ? " and has local state for the task"
                         : "";
         if (holder == null) {

@@ -17,15 +17,15 @@ import java.util.Set;
 public final class StreamsValidation {
     private StreamsValidation() {}
 
-    public static Optional<OperationError> refusalOf(StreamsGroupHeartbeat heartbeat) {
-        String wrong = contradiction(heartbeat);
+    public static Optional<OperationError> validate(StreamsGroupHeartbeat heartbeat) {
+        String wrong = findProblem(heartbeat);
         if (!wrong.isEmpty()) {
             return Optional.of(new OperationError(Reason.INVALID_REQUEST, wrong));
         }
-        return heartbeat.topology().flatMap(StreamsValidation::refusalOf);
+        return heartbeat.topology().flatMap(StreamsValidation::validate);
     }
 
-    private static String contradiction(StreamsGroupHeartbeat heartbeat) {
+    private static String findProblem(StreamsGroupHeartbeat heartbeat) {
         if (heartbeat.memberId().isBlank()) {
             return "MemberId can't be empty.";
         }
@@ -45,13 +45,13 @@ public final class StreamsValidation {
                 && heartbeat.instanceId().isEmpty()) {
             return "InstanceId can't be null. Only a static member can leave temporarily.";
         }
-        if (heartbeat.memberEpoch() != StreamsGroupHeartbeat.JOINS) {
+        if (heartbeat.memberEpoch() != StreamsGroupHeartbeat.JOIN_EPOCH) {
             return heartbeat.topology().isPresent() ? "Topology can only be provided when (re-)joining." : "";
         }
-        return contradictionOfJoin(heartbeat);
+        return findJoinProblem(heartbeat);
     }
 
-    private static String contradictionOfJoin(StreamsGroupHeartbeat join) {
+    private static String findJoinProblem(StreamsGroupHeartbeat join) {
         if (join.rebalanceTimeoutMs() < 0) {
             return "RebalanceTimeoutMs must be provided in first request.";
         }
@@ -61,7 +61,7 @@ public final class StreamsValidation {
         return join.topology().isEmpty() ? "Topology must be non-null when (re-)joining." : "";
     }
 
-    private static Optional<OperationError> refusalOf(StreamsTopology topology) {
+    private static Optional<OperationError> validate(StreamsTopology topology) {
         Set<String> ids = new HashSet<>();
         for (Subtopology part : topology.subtopologies()) {
             if (!part.sourcePatterns().isEmpty()) {
@@ -72,7 +72,7 @@ public final class StreamsValidation {
             }
             String wrong = !ids.add(part.id())
                     ? "Subtopology " + part.id() + " is defined more than once."
-                    : contradiction(part);
+                    : findProblem(part);
             if (!wrong.isEmpty()) {
                 return Optional.of(new OperationError(Reason.STREAMS_INVALID_TOPOLOGY, wrong));
             }
@@ -83,7 +83,7 @@ public final class StreamsValidation {
                 : Optional.empty();
     }
 
-    private static String contradiction(Subtopology part) {
+    private static String findProblem(Subtopology part) {
         if (part.reads().isEmpty()) {
             return "No source topics found for subtopology " + part.id() + ".";
         }
@@ -93,20 +93,20 @@ public final class StreamsValidation {
                         + topic.partitions() + ".";
             }
         }
-        boolean known = part.copartitioned().stream().allMatch(places -> areIn(part, places));
+        boolean known = part.copartitioned().stream().allMatch(places -> areValidIndexes(part, places));
         return known
                 ? ""
                 : "A copartition group of subtopology " + part.id()
                         + " refers to a topic that is not one of its sources.";
     }
 
-    private static boolean areIn(Subtopology part, Copartitioned places) {
-        return areIn(part.sourceTopics(), places.sourceTopics())
-                && areIn(part.sourcePatterns(), places.sourcePatterns())
-                && areIn(part.repartitionSources(), places.repartitionSources());
+    private static boolean areValidIndexes(Subtopology part, Copartitioned places) {
+        return areValidIndexes(part.sourceTopics(), places.sourceTopics())
+                && areValidIndexes(part.sourcePatterns(), places.sourcePatterns())
+                && areValidIndexes(part.repartitionSources(), places.repartitionSources());
     }
 
-    private static boolean areIn(List<?> topics, List<Integer> places) {
+    private static boolean areValidIndexes(List<?> topics, List<Integer> places) {
         return places.stream().allMatch(place -> place >= 0 && place < topics.size());
     }
 }

@@ -11,42 +11,42 @@ import java.util.Set;
 final class TaskHolders {
     private final Map<TaskId, String> active = new HashMap<>();
     private final Map<TaskId, String> activeProcess = new HashMap<>();
-    private final Map<TaskId, Set<Copy>> copies = new HashMap<>();
+    private final Map<TaskId, Set<StateHolder>> stateHolders = new HashMap<>();
 
-    private record Copy(String processId, String memberId) {}
+    private record StateHolder(String processId, String memberId) {}
 
     TaskHolders(Collection<StreamsMember> members) {
         for (StreamsMember member : members) {
             String processId = member.spec().processId();
-            Copy copy = new Copy(processId, member.memberId());
+            StateHolder copy = new StateHolder(processId, member.memberId());
             member.running().active().forEach(task -> {
                 active.put(task, member.memberId());
                 activeProcess.put(task, processId);
             });
-            member.running().standby().forEach(task -> note(task, copy));
-            member.running().warmup().forEach(task -> note(task, copy));
+            member.running().standby().forEach(task -> addHolder(task, copy));
+            member.running().warmup().forEach(task -> addHolder(task, copy));
         }
     }
 
-    private void note(TaskId task, Copy copy) {
-        copies.computeIfAbsent(task, unused -> new HashSet<>(2)).add(copy);
+    private void addHolder(TaskId task, StateHolder copy) {
+        stateHolders.computeIfAbsent(task, unused -> new HashSet<>(2)).add(copy);
     }
 
     /** Returns whether no other member runs the task and no other member of the same process has its state open. */
-    boolean isFreeToRun(StreamsMember member, TaskId task) {
+    boolean isFreeForActive(StreamsMember member, TaskId task) {
         String holder = active.get(task);
-        return (holder == null || holder.equals(member.memberId())) && !isOpenBeside(member, task);
+        return (holder == null || holder.equals(member.memberId())) && !isOpenInSameProcess(member, task);
     }
 
     /** Whether no other member of the same process runs a task or has its state open. */
-    boolean isFreeToFollow(StreamsMember member, TaskId task) {
+    boolean isFreeForStandby(StreamsMember member, TaskId task) {
         boolean runsBeside = member.spec().processId().equals(activeProcess.get(task))
                 && !member.memberId().equals(active.get(task));
-        return !runsBeside && !isOpenBeside(member, task);
+        return !runsBeside && !isOpenInSameProcess(member, task);
     }
 
-    private boolean isOpenBeside(StreamsMember member, TaskId task) {
-        return copies.getOrDefault(task, Set.of()).stream()
+    private boolean isOpenInSameProcess(StreamsMember member, TaskId task) {
+        return stateHolders.getOrDefault(task, Set.of()).stream()
                 .anyMatch(copy -> copy.processId().equals(member.spec().processId())
                         && !copy.memberId().equals(member.memberId()));
     }

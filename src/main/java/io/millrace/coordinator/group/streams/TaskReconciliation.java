@@ -27,7 +27,7 @@ import java.util.TreeSet;
 record TaskReconciliation(StreamsMember member, int targetEpoch, TaskHolders holders, Optional<Tasks> owned) {
 
     CurrentTaskAssignment next() {
-        CurrentTaskAssignment progress = member.progress();
+        CurrentTaskAssignment progress = member.assignment();
         return switch (progress.phase()) {
             case STABLE -> progress.memberEpoch() == targetEpoch ? progress : step(progress.memberEpoch());
             case UNREVOKED_PARTITIONS -> mayRunAnyOf(progress.pendingRevocation()) ? progress : step(targetEpoch);
@@ -36,7 +36,7 @@ record TaskReconciliation(StreamsMember member, int targetEpoch, TaskHolders hol
     }
 
     private CurrentTaskAssignment step(int epochUntilRevoked) {
-        Tasks assigned = member.progress().assigned();
+        Tasks assigned = member.assignment().assigned();
         Tasks target = member.target();
         Tasks kept = assigned.and(target);
         Tasks leaving = assigned.minus(target);
@@ -44,7 +44,7 @@ record TaskReconciliation(StreamsMember member, int targetEpoch, TaskHolders hol
                 new Tasks(leaving.active(), without(leaving.standby(), target), without(leaving.warmup(), target));
         Tasks rolesKept = rolesKept(assigned, target, kept);
         if (!toRevoke.isEmpty() && mayRunAnyOf(toRevoke)) {
-            return member.progress()
+            return member.assignment()
                     .to(epochUntilRevoked, ReconciliationState.UNREVOKED_PARTITIONS, rolesKept, toRevoke);
         }
         SortedSet<TaskId> active = new TreeSet<>(kept.active());
@@ -53,7 +53,7 @@ record TaskReconciliation(StreamsMember member, int targetEpoch, TaskHolders hol
         boolean complete = true;
         for (TaskId task : target.active()) {
             if (!active.contains(task)) {
-                if (holders.isFreeToRun(member, task)) {
+                if (holders.isFreeForActive(member, task)) {
                     active.add(task);
                     standby.remove(task);
                     warmup.remove(task);
@@ -62,9 +62,9 @@ record TaskReconciliation(StreamsMember member, int targetEpoch, TaskHolders hol
                 }
             }
         }
-        complete &= take(target.standby(), standby);
-        complete &= take(target.warmup(), warmup);
-        return member.progress()
+        complete &= acquireFree(target.standby(), standby);
+        complete &= acquireFree(target.warmup(), warmup);
+        return member.assignment()
                 .to(
                         targetEpoch,
                         complete ? ReconciliationState.STABLE : ReconciliationState.UNRELEASED_PARTITIONS,
@@ -73,11 +73,11 @@ record TaskReconciliation(StreamsMember member, int targetEpoch, TaskHolders hol
     }
 
     /** Acquires the standby or warm-up tasks that are free, and returns whether all of them were. */
-    private boolean take(SortedSet<TaskId> wanted, SortedSet<TaskId> having) {
+    private boolean acquireFree(SortedSet<TaskId> wanted, SortedSet<TaskId> having) {
         boolean complete = true;
         for (TaskId task : wanted) {
             if (!having.contains(task)) {
-                if (holders.isFreeToFollow(member, task)) {
+                if (holders.isFreeForStandby(member, task)) {
                     having.add(task);
                 } else {
                     complete = false;

@@ -2,12 +2,12 @@ package io.millrace.coordinator.group.streams;
 
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.Hindrance;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.Status;
+import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.StatusCode;
+import io.millrace.coordinator.group.common.TopicCatalog;
 import io.millrace.coordinator.group.event.StreamsTopology;
 import io.millrace.coordinator.group.event.StreamsTopology.InternalTopic;
 import io.millrace.coordinator.group.event.StreamsTopology.Subtopology;
-import io.millrace.coordinator.group.common.TopicCatalog;
 import io.millrace.coordinator.group.streams.task.TopologyTasks;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
  */
 record TopologyPlan(
         StreamsTopology topology, TopologyTasks tasks, Optional<Status> problem, List<InternalTopic> missing) {
-    private static final int MOST_NAMED = 3;
+    private static final int MAX_LISTED_TOPICS = 3;
 
     TopologyPlan {
         missing = List.copyOf(missing);
@@ -46,56 +46,58 @@ record TopologyPlan(
                 .filter(topic -> catalog.byName(topic).isEmpty())
                 .collect(Collectors.toCollection(TreeSet::new));
         if (!absent.isEmpty()) {
-            return Outcome.done(hindered(
-                    topology, Hindrance.MISSING_SOURCE_TOPICS, "Source topics " + named(absent) + " are missing."));
+            return Outcome.done(notReady(
+                    topology,
+                    StatusCode.MISSING_SOURCE_TOPICS,
+                    "Source topics " + formatTopics(absent) + " are missing."));
         }
         PartitionCounts counts = new PartitionCounts(topology, catalog);
-        Optional<String> open = counts.decideRepartitions();
+        Optional<String> open = counts.resolveRepartitionTopics();
         if (open.isPresent()) {
             return Outcome.refused(Reason.STREAMS_INVALID_TOPOLOGY, open.get());
         }
         Optional<String> uneven = counts.copartition();
         if (uneven.isPresent()) {
-            return Outcome.done(hindered(topology, Hindrance.INCORRECTLY_PARTITIONED_TOPICS, uneven.get()));
+            return Outcome.done(notReady(topology, StatusCode.INCORRECTLY_PARTITIONED_TOPICS, uneven.get()));
         }
-        counts.decideChangelogs();
-        return Outcome.done(withTopics(counted(topology, counts), counts, catalog));
+        counts.resolveChangelogTopics();
+        return Outcome.done(withTopics(withPartitionCounts(topology, counts), counts, catalog));
     }
 
     private static TopologyPlan withTopics(StreamsTopology topology, PartitionCounts counts, TopicCatalog catalog) {
         SortedMap<String, InternalTopic> missing = new TreeMap<>();
-        for (InternalTopic topic : own(topology)) {
+        for (InternalTopic topic : internalTopics(topology)) {
             Optional<Integer> there = catalog.byName(topic.name()).map(TopicCatalog.Topic::partitionCount);
             if (there.isEmpty()) {
                 missing.put(topic.name(), topic);
             } else if (there.get() != topic.partitions()) {
-                return hindered(
+                return notReady(
                         topology,
-                        Hindrance.INCORRECTLY_PARTITIONED_TOPICS,
+                        StatusCode.INCORRECTLY_PARTITIONED_TOPICS,
                         "Existing topic " + topic.name() + " has different number of partitions: expected "
                                 + topic.partitions() + ", found " + there.get()
                                 + ". The source topics have changed. Reset the application with"
                                 + " kafka-streams-application-reset.sh, or use a different application.id.");
             }
         }
-        SortedMap<String, TopologyTasks.Part> parts = new TreeMap<>();
+        SortedMap<String, TopologyTasks.SubtopologyTasks> parts = new TreeMap<>();
         topology.subtopologies()
                 .forEach(part -> parts.put(
                         part.id(),
-                        new TopologyTasks.Part(
-                                counts.tasksOf(part), !part.changelogs().isEmpty())));
+                        new TopologyTasks.SubtopologyTasks(
+                                counts.taskCount(part), !part.changelogs().isEmpty())));
         return missing.isEmpty()
                 ? new TopologyPlan(topology, new TopologyTasks(parts), Optional.empty(), List.of())
                 : new TopologyPlan(
                         topology,
                         TopologyTasks.NONE,
                         Optional.of(new Status(
-                                Hindrance.MISSING_INTERNAL_TOPICS,
-                                "Internal topics are missing: " + named(missing.keySet()))),
+                                StatusCode.MISSING_INTERNAL_TOPICS,
+                                "Internal topics are missing: " + formatTopics(missing.keySet()))),
                         List.copyOf(missing.values()));
     }
 
-    private static List<InternalTopic> own(StreamsTopology topology) {
+    private static List<InternalTopic> internalTopics(StreamsTopology topology) {
         List<InternalTopic> topics = new ArrayList<>();
         for (Subtopology part : topology.subtopologies()) {
             topics.addAll(part.repartitionSources());
@@ -104,7 +106,7 @@ record TopologyPlan(
         return topics;
     }
 
-    private static StreamsTopology counted(StreamsTopology topology, PartitionCounts counts) {
+    private static StreamsTopology withPartitionCounts(StreamsTopology topology, PartitionCounts counts) {
         return new StreamsTopology(
                 topology.epoch(),
                 topology.subtopologies().stream()
@@ -112,28 +114,28 @@ record TopologyPlan(
                                 part.id(),
                                 part.sourceTopics(),
                                 part.sourcePatterns(),
-                                counted(part.changelogs(), counts),
+                                withPartitionCounts(part.changelogs(), counts),
                                 part.repartitionSinks(),
-                                counted(part.repartitionSources(), counts),
+                                withPartitionCounts(part.repartitionSources(), counts),
                                 part.copartitioned()))
                         .toList());
     }
 
-    private static List<InternalTopic> counted(List<InternalTopic> topics, PartitionCounts counts) {
+    private static List<InternalTopic> withPartitionCounts(List<InternalTopic> topics, PartitionCounts counts) {
         return topics.stream()
                 .map(topic -> new InternalTopic(
-                        topic.name(), counts.wanted(topic), topic.replicationFactor(), topic.configs()))
+                        topic.name(), counts.requiredCount(topic), topic.replicationFactor(), topic.configs()))
                 .toList();
     }
 
-    private static TopologyPlan hindered(StreamsTopology topology, Hindrance hindrance, String detail) {
+    private static TopologyPlan notReady(StreamsTopology topology, StatusCode hindrance, String detail) {
         return new TopologyPlan(topology, TopologyTasks.NONE, Optional.of(new Status(hindrance, detail)), List.of());
     }
 
-    private static String named(Collection<String> topics) {
-        String first = topics.stream().limit(MOST_NAMED).collect(Collectors.joining(", "));
-        return topics.size() > MOST_NAMED
-                ? first + " and " + (topics.size() - MOST_NAMED) + " additional topics"
+    private static String formatTopics(Collection<String> topics) {
+        String first = topics.stream().limit(MAX_LISTED_TOPICS).collect(Collectors.joining(", "));
+        return topics.size() > MAX_LISTED_TOPICS
+                ? first + " and " + (topics.size() - MAX_LISTED_TOPICS) + " additional topics"
                 : first;
     }
 }

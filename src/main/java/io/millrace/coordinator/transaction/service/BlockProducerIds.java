@@ -1,9 +1,9 @@
 package io.millrace.coordinator.transaction.service;
 
-import io.millrace.metadata.controller.Controller;
-import io.millrace.metadata.runtime.MetadataCommands;
 import io.millrace.common.Outcome;
 import io.millrace.coordinator.transaction.ProducerIdentity;
+import io.millrace.metadata.controller.Controller;
+import io.millrace.metadata.runtime.MetadataCommands;
 import io.vertx.core.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -19,16 +19,16 @@ public final class BlockProducerIds implements ProducerIdService {
 
     private final MetadataCommands metadata;
     private final Controller controller;
-    private final LongSupplier leastId;
+    private final LongSupplier minId;
     private volatile Block block = new Block(0, 0);
 
     /**
      * Creates the allocator.
      *
-     * @param leastId IDs below this are no longer issued, even if already claimed
+     * @param minId IDs below this are no longer issued, even if already claimed
      */
-    public BlockProducerIds(MetadataCommands metadata, Controller controller, LongSupplier leastId) {
-        this.leastId = leastId;
+    public BlockProducerIds(MetadataCommands metadata, Controller controller, LongSupplier minId) {
+        this.minId = minId;
         this.metadata = metadata;
         this.controller = controller;
     }
@@ -37,10 +37,10 @@ public final class BlockProducerIds implements ProducerIdService {
     public Future<Outcome<ProducerIdentity>> next() {
         Block current = block;
         long id = current.next.getAndIncrement();
-        if (id < current.endExclusive && id >= leastId.getAsLong()) {
+        if (id < current.endExclusive && id >= minId.getAsLong()) {
             return Future.succeededFuture(Outcome.done(new ProducerIdentity(id, FIRST_EPOCH)));
         }
-        return metadata.submit(controller::claimProducerIds)
+        return metadata.submit(controller::allocateProducerIds)
                 .map(claimed -> claimed.map(first -> {
                     block = new Block(first + 1, first + Controller.PRODUCER_ID_BLOCK);
                     return new ProducerIdentity(first, FIRST_EPOCH);

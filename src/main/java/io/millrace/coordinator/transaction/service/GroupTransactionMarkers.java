@@ -1,12 +1,12 @@
 package io.millrace.coordinator.transaction.service;
 
-import io.millrace.metadata.InternalTopics;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.command.EndOffsetTransaction;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.runtime.CoordinatorDirectory;
+import io.millrace.metadata.InternalTopics;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,10 +35,10 @@ public final class GroupTransactionMarkers implements TransactionMarkers {
     @Override
     public Future<List<Optional<OperationError>>> write(TransactionMarker marker) {
         List<TopicPartition> others = marker.partitions().stream()
-                .filter(partition -> !isOfGroups(partition))
+                .filter(partition -> !isOffsetsPartition(partition))
                 .toList();
         List<Future<Optional<OperationError>>> ended = marker.partitions().stream()
-                .filter(GroupTransactionMarkers::isOfGroups)
+                .filter(GroupTransactionMarkers::isOffsetsPartition)
                 .map(partition -> end(marker, partition))
                 .toList();
         return partitions
@@ -47,7 +47,7 @@ public final class GroupTransactionMarkers implements TransactionMarkers {
                         .map(all -> inOrder(marker.partitions(), written, all.<Optional<OperationError>>list())));
     }
 
-    private static boolean isOfGroups(TopicPartition partition) {
+    private static boolean isOffsetsPartition(TopicPartition partition) {
         return partition.topic().equals(InternalTopics.CONSUMER_OFFSETS);
     }
 
@@ -59,15 +59,15 @@ public final class GroupTransactionMarkers implements TransactionMarkers {
                 marker.commit(),
                 marker.transactionVersion() >= EPOCH_PER_TRANSACTION);
         return groups.find(partition.partition())
-                .map(shard -> shard.submit(end).map(GroupTransactionMarkers::refusal))
+                .map(shard -> shard.submit(end).map(GroupTransactionMarkers::errorOf))
                 .orElseGet(() -> Future.succeededFuture(Optional.of(new OperationError(
                         OperationError.Reason.NOT_LEADER,
                         "this broker is not the leader of " + partition + "; retry on the leader"))));
     }
 
-    private static Optional<OperationError> refusal(Outcome<EndOffsetTransaction.Reply> outcome) {
+    private static Optional<OperationError> errorOf(Outcome<EndOffsetTransaction.Reply> outcome) {
         return outcome instanceof Outcome.Refused<EndOffsetTransaction.Reply> refused
-                ? Optional.of(refused.refusal())
+                ? Optional.of(refused.error())
                 : Optional.empty();
     }
 
@@ -77,7 +77,7 @@ public final class GroupTransactionMarkers implements TransactionMarkers {
         int nextWritten = 0;
         int nextEnded = 0;
         for (TopicPartition partition : asked) {
-            merged.add(isOfGroups(partition) ? ended.get(nextEnded++) : written.get(nextWritten++));
+            merged.add(isOffsetsPartition(partition) ? ended.get(nextEnded++) : written.get(nextWritten++));
         }
         return merged;
     }

@@ -1,10 +1,5 @@
 package io.millrace.coordinator.transaction.service;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
-import io.millrace.metadata.MirrorLink;
-import io.millrace.metadata.MirrorTopic;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
@@ -21,6 +16,11 @@ import io.millrace.coordinator.transaction.ProducerIdentity;
 import io.millrace.coordinator.transaction.Transaction;
 import io.millrace.coordinator.transaction.TransactionCommand;
 import io.millrace.coordinator.transaction.TransactionEvent;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.MirrorTopic;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -45,7 +45,7 @@ public final class HostedTransactionService implements TransactionService {
     }
 
     @Override
-    public Future<Outcome<ProducerIdentity>> begin(
+    public Future<Outcome<ProducerIdentity>> initProducer(
             String transactionalId, int timeoutMs, Optional<ProducerIdentity> expected) {
         // Always pass a fresh ID, although it is rarely used: an increment is cheaper than a second round trip to the
         // shard.
@@ -59,19 +59,19 @@ public final class HostedTransactionService implements TransactionService {
                                                 timeoutMs,
                                                 expected,
                                                 fresh.value().producerId(),
-                                                leastProducerId(fresh.value().producerId())))
+                                                minProducerId(fresh.value().producerId())))
                                 .map(outcome -> outcome.map(InitProducer.Reply::producer))
                         : refused(next));
     }
 
     private static <R> Future<Outcome<R>> refused(Outcome<?> outcome) {
-        return Future.succeededFuture(new Outcome.Refused<>(((Outcome.Refused<?>) outcome).refusal()));
+        return Future.succeededFuture(new Outcome.Refused<>(((Outcome.Refused<?>) outcome).error()));
     }
 
     @Override
-    public Future<List<Optional<OperationError>>> add(AddPartitions command) {
+    public Future<List<Optional<OperationError>>> addPartitions(AddPartitions command) {
         List<Optional<OperationError>> unknown =
-                command.partitions().stream().map(this::absence).toList();
+                command.partitions().stream().map(this::checkExists).toList();
         if (!command.verifyOnly() && unknown.stream().anyMatch(Optional::isPresent)) {
             return Future.succeededFuture(unknown.stream()
                     .map(refusal -> refusal.or(() -> Optional.of(new OperationError(
@@ -81,14 +81,14 @@ public final class HostedTransactionService implements TransactionService {
         }
         return submit(command.transactionalId(), command)
                 .map(outcome -> outcome instanceof Outcome.Done<AddPartitions.Reply> done
-                        ? done.value().refusals()
+                        ? done.value().errors()
                         : Collections.nCopies(
                                 command.partitions().size(),
-                                Optional.of(((Outcome.Refused<AddPartitions.Reply>) outcome).refusal())));
+                                Optional.of(((Outcome.Refused<AddPartitions.Reply>) outcome).error())));
     }
 
     /** A partition that is not in the metadata image cannot get a marker, so it must not join a transaction. */
-    private Optional<OperationError> absence(TopicPartition partition) {
+    private Optional<OperationError> checkExists(TopicPartition partition) {
         boolean known = cluster.image()
                 .topic(partition.topic())
                 .filter(topic -> topic.partition(partition.partition()).isPresent())
@@ -111,7 +111,7 @@ public final class HostedTransactionService implements TransactionService {
         TopicPartition partition = new TopicPartition(
                 InternalTopics.CONSUMER_OFFSETS,
                 ShardHash.partitionOf(groupId, offsets.get().partitions().size()));
-        return add(new AddPartitions(transactionalId, producer, List.of(partition), 0, false))
+        return addPartitions(new AddPartitions(transactionalId, producer, List.of(partition), 0, false))
                 .map(refusals -> refusals.get(0));
     }
 
@@ -122,7 +122,7 @@ public final class HostedTransactionService implements TransactionService {
                         transactionalId,
                         new EndTransaction(transactionalId, producer, commit, clientVersion, OptionalLong.empty()))
                 .compose(outcome -> outcome instanceof Outcome.Done<EndTransaction.Reply> done
-                                && done.value() instanceof EndTransaction.Reply.FreshProducerIdWanted
+                                && done.value() instanceof EndTransaction.Reply.NewProducerIdRequired
                         ? endWithFreshId(transactionalId, producer, commit, clientVersion)
                         : Future.succeededFuture(outcome))
                 .map(outcome -> outcome.map(reply -> ((EndTransaction.Reply.Decided) reply).next()));
@@ -163,7 +163,7 @@ public final class HostedTransactionService implements TransactionService {
             if (answer instanceof Outcome.Done<ListTransactions.Reply> done) {
                 listed.addAll(done.value().transactions());
             } else if (((Outcome.Refused<ListTransactions.Reply>) answer)
-                            .refusal()
+                            .error()
                             .reason()
                     != Reason.NOT_COORDINATOR) {
                 return answer;
@@ -189,8 +189,8 @@ public final class HostedTransactionService implements TransactionService {
      * A promoted mirror can have records of another producer with an ID that this cluster issued before its first link, and with an epoch that
      * would fence the owner here. Such IDs are replaced with ones from the range that came with the link.
      */
-    private long leastProducerId(long freshId) {
-        long rangeStart = freshId - freshId % MirrorLink.OWN_PRODUCER_IDS;
+    private long minProducerId(long freshId) {
+        long rangeStart = freshId - freshId % MirrorLink.PRODUCER_ID_RANGE_SIZE;
         return rangeStart > 0 && cluster.image().topicsById().values().stream().anyMatch(MirrorTopic::wasPromoted)
                 ? rangeStart
                 : 0;

@@ -21,7 +21,7 @@ public final class OffsetTransactionEffects implements Effects {
     }
 
     @Override
-    public void begin(Effect effect, ServingShard shard) {
+    public void execute(Effect effect, ServingShard shard) {
         VerifyTransaction question = (VerifyTransaction) effect;
         OffsetTransaction transaction = question.transaction();
         TransactionCheck check = new TransactionCheck(
@@ -29,20 +29,20 @@ public final class OffsetTransactionEffects implements Effects {
                 transaction.producerId(),
                 transaction.producerEpoch(),
                 List.of(shard.topicPartition()),
-                transaction.adds());
+                transaction.addsPartition());
         coordinators.check(check).onSuccess(refusals -> {
             if (shard.isServing()) {
                 shard.submit(new TransactionVerified(
                         transaction.producerId(),
                         transaction.producerEpoch(),
                         question.attempt(),
-                        refusals.get(0).map(OffsetTransactionEffects::asRefusalOfCommit)));
+                        refusals.get(0).map(OffsetTransactionEffects::toCommitError)));
             }
         });
     }
 
     /** A coordinator error would make the client rediscover its group coordinator, which is the wrong one. */
-    private static OperationError asRefusalOfCommit(OperationError operationError) {
+    private static OperationError toCommitError(OperationError operationError) {
         return switch (operationError.reason()) {
             case NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS, NODE_NOT_AVAILABLE, THROTTLED ->
                 new OperationError(

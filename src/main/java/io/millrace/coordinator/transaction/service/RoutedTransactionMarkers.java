@@ -1,13 +1,13 @@
 package io.millrace.coordinator.transaction.service;
 
-import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.PartitionRegistration;
+import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
-import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.PartitionRegistration;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,7 +46,7 @@ public final class RoutedTransactionMarkers implements TransactionMarkers {
                 byLeader.computeIfAbsent(known.value(), node -> new ArrayList<>())
                         .add(partition);
             } else {
-                results.put(partition, Optional.of(((Outcome.Refused<Integer>) leader).refusal()));
+                results.put(partition, Optional.of(((Outcome.Refused<Integer>) leader).error()));
             }
         }
         List<Future<List<Optional<OperationError>>>> calls = new ArrayList<>();
@@ -74,6 +74,6 @@ public final class RoutedTransactionMarkers implements TransactionMarkers {
 
     private Future<List<Optional<OperationError>>> write(int node, TransactionMarker marker) {
         return peers.call(node, TransactionMessages.MARKERS, marker, TIMEOUT_MS)
-                .map(answer -> TransactionMessages.forEach(marker.partitions(), answer));
+                .map(answer -> TransactionMessages.perPartitionResults(marker.partitions(), answer));
     }
 }

@@ -1,8 +1,6 @@
 package io.millrace.coordinator.transaction.service;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
-import io.millrace.metadata.TopicRegistration;
+import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
@@ -10,7 +8,9 @@ import io.millrace.coordinator.runtime.ShardHash;
 import io.millrace.coordinator.transaction.AddPartitions;
 import io.millrace.coordinator.transaction.ProducerIdentity;
 import io.millrace.coordinator.transaction.Transaction;
-import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -31,12 +31,12 @@ public final class RoutedTransactionVerification implements TransactionVerificat
     public static Future<Void> serve(PeerCalls peers, TransactionService here) {
         return peers.serve(
                 TransactionMessages.CHECK,
-                check -> here.add(new AddPartitions(
+                check -> here.addPartitions(new AddPartitions(
                                 check.transactionalId(),
                                 new ProducerIdentity(check.producerId(), check.producerEpoch()),
                                 check.partitions(),
-                                check.adds() ? Transaction.EPOCH_FOR_EACH : 0,
-                                !check.adds()))
+                                check.addsPartitions() ? Transaction.EPOCH_FOR_EACH : 0,
+                                !check.addsPartitions()))
                         .map(Outcome::done));
     }
 
@@ -45,8 +45,8 @@ public final class RoutedTransactionVerification implements TransactionVerificat
         Outcome<Integer> coordinator = coordinator(check.transactionalId());
         Future<Outcome<List<Optional<OperationError>>>> answer = coordinator instanceof Outcome.Done<Integer> known
                 ? peers.call(known.value(), TransactionMessages.CHECK, check, TIMEOUT_MS)
-                : Future.succeededFuture(new Outcome.Refused<>(((Outcome.Refused<Integer>) coordinator).refusal()));
-        return answer.map(answers -> TransactionMessages.forEach(check.partitions(), answers));
+                : Future.succeededFuture(new Outcome.Refused<>(((Outcome.Refused<Integer>) coordinator).error()));
+        return answer.map(answers -> TransactionMessages.perPartitionResults(check.partitions(), answers));
     }
 
     private Outcome<Integer> coordinator(String transactionalId) {

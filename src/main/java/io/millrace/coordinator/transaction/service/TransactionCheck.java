@@ -6,11 +6,15 @@ import java.util.List;
 /**
  * A verification request to the transaction coordinator, sent before a transactional append. Immutable.
  *
- * @param adds whether partitions that are not yet in the transaction are added (transaction version 2); otherwise they
+ * @param addsPartitions whether partitions that are not yet in the transaction are added (transaction version 2); otherwise they
  *     are rejected
  */
 public record TransactionCheck(
-        String transactionalId, long producerId, short producerEpoch, List<TopicPartition> partitions, boolean adds) {
+        String transactionalId,
+        long producerId,
+        short producerEpoch,
+        List<TopicPartition> partitions,
+        boolean addsPartitions) {
     public TransactionCheck {
         partitions = List.copyOf(partitions);
     }

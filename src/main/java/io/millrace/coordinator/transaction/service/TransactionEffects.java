@@ -1,8 +1,5 @@
 package io.millrace.coordinator.transaction.service;
 
-import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.PartitionRegistration;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
@@ -15,6 +12,9 @@ import io.millrace.coordinator.transaction.FreshProducerIdForAbort;
 import io.millrace.coordinator.transaction.MarkersWritten;
 import io.millrace.coordinator.transaction.TransactionCommand;
 import io.millrace.coordinator.transaction.WriteMarkers;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.PartitionRegistration;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,8 +30,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class TransactionEffects implements Effects {
     private static final Logger log = LoggerFactory.getLogger(TransactionEffects.class);
-    private static final long FIRST_PAUSE_MS = 20;
-    private static final long LONGEST_PAUSE_MS = 1_000;
+    private static final long INITIAL_BACKOFF_MS = 20;
+    private static final long MAX_BACKOFF_MS = 1_000;
 
     private final Vertx vertx;
     private final ClusterView cluster;
@@ -47,15 +47,16 @@ public final class TransactionEffects implements Effects {
     }
 
     @Override
-    public void begin(Effect effect, ServingShard shard) {
+    public void execute(Effect effect, ServingShard shard) {
         if (effect instanceof WriteMarkers wanted) {
-            write(wanted, wanted.partitions(), shard, FIRST_PAUSE_MS);
+            write(wanted, wanted.partitions(), shard, INITIAL_BACKOFF_MS);
         } else {
-            fetchId((FreshProducerIdForAbort) effect, shard, FIRST_PAUSE_MS);
+            fetchId((FreshProducerIdForAbort) effect, shard, INITIAL_BACKOFF_MS);
         }
     }
 
-    private void write(WriteMarkers wanted, List<TopicPartition> left, ServingShard shard, long pauseMs) {
+    private void write(
+            WriteMarkers wanted, List<TopicPartition> remainingPartitions, ServingShard shard, long pauseMs) {
         if (!shard.isServing()) {
             return;
         }
@@ -65,21 +66,24 @@ public final class TransactionEffects implements Effects {
                 shard.leaderEpoch(),
                 wanted.commit(),
                 (short) wanted.transactionVersion(),
-                left);
+                remainingPartitions);
         markers.write(marker).onComplete(written -> {
-            List<TopicPartition> stillLeft = written.succeeded() ? left(wanted, left, written.result(), shard) : left;
+            List<TopicPartition> stillLeft = written.succeeded()
+                    ? remainingPartitions(wanted, remainingPartitions, written.result(), shard)
+                    : remainingPartitions;
             if (written.failed()) {
                 log.error("Failed to write the transaction markers of '{}'", wanted.transactionalId(), written.cause());
             }
             if (stillLeft.isEmpty()) {
-                tell(new MarkersWritten(wanted.transactionalId(), wanted.producer()), shard, FIRST_PAUSE_MS);
+                submitWithRetry(
+                        new MarkersWritten(wanted.transactionalId(), wanted.producer()), shard, INITIAL_BACKOFF_MS);
             } else {
-                vertx.setTimer(pauseMs, later -> write(wanted, stillLeft, shard, longer(pauseMs)));
+                vertx.setTimer(pauseMs, later -> write(wanted, stillLeft, shard, nextBackoffMs(pauseMs)));
             }
         });
     }
 
-    private List<TopicPartition> left(
+    private List<TopicPartition> remainingPartitions(
             WriteMarkers wanted,
             List<TopicPartition> asked,
             List<Optional<OperationError>> refusals,
@@ -88,7 +92,7 @@ public final class TransactionEffects implements Effects {
         for (int i = 0; i < asked.size(); i++) {
             TopicPartition partition = asked.get(i);
             Optional<OperationError> refusal = refusals.get(i);
-            if (refusal.isPresent() && !isOver(wanted, partition, refusal.get(), shard)) {
+            if (refusal.isPresent() && !isMarkerObsolete(wanted, partition, refusal.get(), shard)) {
                 log.debug("A transaction marker of '{}' is delayed: {}", wanted.transactionalId(), refusal.get());
                 left.add(partition);
             }
@@ -97,7 +101,7 @@ public final class TransactionEffects implements Effects {
     }
 
     /** Returns whether a rejected marker is no longer needed. */
-    private boolean isOver(
+    private boolean isMarkerObsolete(
             WriteMarkers wanted, TopicPartition partition, OperationError operationError, ServingShard shard) {
         if (operationError.reason() == Reason.INVALID_PRODUCER_EPOCH
                 || operationError.reason() == Reason.TRANSACTION_COORDINATOR_FENCED) {
@@ -109,14 +113,14 @@ public final class TransactionEffects implements Effects {
                     operationError.message());
             return true;
         }
-        return isGone(cluster.image(), partition, shard);
+        return isDeleted(cluster.image(), partition, shard);
     }
 
     /**
      * Returns whether a partition was deleted. Only an image that includes the shard's epoch can tell, because it is
      * newer than all topics in the shard's transactions. A broker that has just started briefly has an older image.
      */
-    private static boolean isGone(ClusterImage image, TopicPartition partition, ServingShard shard) {
+    private static boolean isDeleted(ClusterImage image, TopicPartition partition, ServingShard shard) {
         return registration(image, shard.topicPartition())
                         .filter(own -> own.leaderEpoch() >= shard.leaderEpoch())
                         .isPresent()
@@ -134,25 +138,28 @@ public final class TransactionEffects implements Effects {
         producerIds.next().onSuccess(next -> {
             if (next instanceof Outcome.Done<ProducerIdService.ProducerIdentity> fresh) {
                 long producerId = fresh.value().producerId();
-                tell(new AbortTimedOut(wanted.transactionalId(), wanted.producer(), producerId), shard, FIRST_PAUSE_MS);
+                submitWithRetry(
+                        new AbortTimedOut(wanted.transactionalId(), wanted.producer(), producerId),
+                        shard,
+                        INITIAL_BACKOFF_MS);
             } else {
-                vertx.setTimer(pauseMs, later -> fetchId(wanted, shard, longer(pauseMs)));
+                vertx.setTimer(pauseMs, later -> fetchId(wanted, shard, nextBackoffMs(pauseMs)));
             }
         });
     }
 
     /** Submits a command to the state machine, retrying while it is busy. */
-    private void tell(TransactionCommand<?> news, ServingShard shard, long pauseMs) {
+    private void submitWithRetry(TransactionCommand<?> news, ServingShard shard, long pauseMs) {
         if (shard.isServing()) {
             shard.submit(news).onSuccess(outcome -> {
                 if (outcome instanceof Outcome.Refused<?>) {
-                    vertx.setTimer(pauseMs, later -> tell(news, shard, longer(pauseMs)));
+                    vertx.setTimer(pauseMs, later -> submitWithRetry(news, shard, nextBackoffMs(pauseMs)));
                 }
             });
         }
     }
 
-    private static long longer(long pauseMs) {
-        return Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
+    private static long nextBackoffMs(long pauseMs) {
+        return Math.min(2 * pauseMs, MAX_BACKOFF_MS);
     }
 }

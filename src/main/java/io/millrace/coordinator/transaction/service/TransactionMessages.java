@@ -1,11 +1,11 @@
 package io.millrace.coordinator.transaction.service;
 
+import io.millrace.cluster.rpc.PeerCodec;
+import io.millrace.cluster.rpc.PeerRequest;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
-import io.millrace.cluster.rpc.PeerCodec;
-import io.millrace.cluster.rpc.PeerRequest;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -29,22 +29,22 @@ final class TransactionMessages {
     private static final int VERSION = 1;
 
     static final PeerRequest<TransactionMarker, List<Optional<OperationError>>> MARKERS =
-            new PeerRequest<>("markers", VERSION, new MarkerCodec(), new AnswersCodec());
+            new PeerRequest<>("markers", VERSION, new MarkerCodec(), new ResultsCodec());
 
     static final PeerRequest<TransactionCheck, List<Optional<OperationError>>> CHECK =
-            new PeerRequest<>("transaction-check", VERSION, new CheckCodec(), new AnswersCodec());
+            new PeerRequest<>("transaction-check", VERSION, new CheckCodec(), new ResultsCodec());
 
     private TransactionMessages() {}
 
     /** Returns another broker's per-partition results, or the RPC's error for every partition. */
-    static List<Optional<OperationError>> forEach(
+    static List<Optional<OperationError>> perPartitionResults(
             List<TopicPartition> partitions, Outcome<List<Optional<OperationError>>> answer) {
         if (answer instanceof Outcome.Done<List<Optional<OperationError>>> done
                 && done.value().size() == partitions.size()) {
             return done.value();
         }
         OperationError operationError = answer instanceof Outcome.Refused<List<Optional<OperationError>>> refused
-                ? refused.refusal()
+                ? refused.error()
                 : new OperationError(
                         Reason.UNKNOWN_SERVER_ERROR,
                         "The response from another broker does not match the requested partitions.");
@@ -93,7 +93,7 @@ final class TransactionMessages {
             out.writeUTF(check.transactionalId());
             out.writeLong(check.producerId());
             out.writeShort(check.producerEpoch());
-            out.writeBoolean(check.adds());
+            out.writeBoolean(check.addsPartitions());
             writePartitions(out, check.partitions());
         }
 
@@ -107,7 +107,7 @@ final class TransactionMessages {
         }
     }
 
-    private static final class AnswersCodec implements PeerCodec<List<Optional<OperationError>>> {
+    private static final class ResultsCodec implements PeerCodec<List<Optional<OperationError>>> {
         @Override
         public void write(DataOutput out, List<Optional<OperationError>> answers) throws IOException {
             out.writeInt(answers.size());

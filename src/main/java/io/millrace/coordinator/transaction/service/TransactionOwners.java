@@ -1,9 +1,9 @@
 package io.millrace.coordinator.transaction.service;
 
+import io.millrace.coordinator.runtime.ShardHash;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.PartitionRegistration;
-import io.millrace.coordinator.runtime.ShardHash;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -24,7 +24,7 @@ import java.util.Optional;
  */
 public final class TransactionOwners {
     static final String ADDRESS = "millrace.transaction-owners";
-    private static final int MOST_IDS = 10_000;
+    private static final int MAX_IDS = 10_000;
     private static final int MAX_ID_CHARS = 1_000;
     private static final int SHOWN_CLIENT_CHARS = 200;
 
@@ -32,7 +32,7 @@ public final class TransactionOwners {
     private final int nodeId;
     private final EventBus events;
     private final Context context;
-    private final Map<String, Seen> seen;
+    private final Map<String, OwnerEntry> seen;
 
     /** A client, as identified by its requests. */
     public record Owner(String clientId, String clientHost) {
@@ -42,16 +42,16 @@ public final class TransactionOwners {
     }
 
     /** An owner and the coordinator epoch in which it was seen. */
-    private record Seen(Owner owner, int coordinatorEpoch) {
+    private record OwnerEntry(Owner owner, int coordinatorEpoch) {
         /** After more than one epoch change, an owner in between may have been missed. */
-        boolean countsIn(int term) {
+        boolean isValidIn(int term) {
             return term == coordinatorEpoch || term == coordinatorEpoch + 1;
         }
     }
 
     /** Creates the tracker for one broker. */
     public TransactionOwners(Vertx vertx, ClusterView cluster, int nodeId) {
-        this(vertx, cluster, nodeId, MOST_IDS);
+        this(vertx, cluster, nodeId, MAX_IDS);
     }
 
     TransactionOwners(Vertx vertx, ClusterView cluster, int nodeId, int most) {
@@ -63,32 +63,32 @@ public final class TransactionOwners {
             private static final long serialVersionUID = 1L;
 
             @Override
-            protected boolean removeEldestEntry(Map.Entry<String, Seen> eldest) {
+            protected boolean removeEldestEntry(Map.Entry<String, OwnerEntry> eldest) {
                 return size() > most;
             }
         };
-        events.<JsonObject>consumer(ADDRESS, message -> heard(message.body()));
+        events.<JsonObject>consumer(ADDRESS, message -> onBroadcast(message.body()));
     }
 
     /**
      * Records the owner of an ID and notifies the other brokers of a change. Ignored unless this broker coordinates the
      * ID.
      */
-    public void saw(String transactionalId, Owner owner) {
+    public void recordOwner(String transactionalId, Owner owner) {
         if (transactionalId.length() > MAX_ID_CHARS) {
             return; // Entries this long would break the memory bound.
         }
-        termOf(transactionalId)
+        coordinatorEpochOf(transactionalId)
                 .ifPresent(term -> context.runOnContext(write -> {
-                    Seen now = new Seen(owner, term);
+                    OwnerEntry now = new OwnerEntry(owner, term);
                     if (!now.equals(seen.put(transactionalId, now))) {
-                        tell(transactionalId, now);
+                        broadcast(transactionalId, now);
                     }
                 }));
     }
 
     /** Fire and forget: if the message is lost, the owner is shown as unknown after the coordinator moves. */
-    private void tell(String transactionalId, Seen now) {
+    private void broadcast(String transactionalId, OwnerEntry now) {
         events.publish(
                 ADDRESS,
                 new JsonObject()
@@ -99,12 +99,12 @@ public final class TransactionOwners {
                         .put("term", now.coordinatorEpoch()));
     }
 
-    private void heard(JsonObject told) {
+    private void onBroadcast(JsonObject told) {
         if (Integer.valueOf(nodeId).equals(told.getInteger("node"))) {
             return; // This broker's own message arrives late and could overwrite a newer owner.
         }
         Owner owner = new Owner(told.getString("client_id"), told.getString("client_host"));
-        Seen theirs = new Seen(owner, told.getInteger("term"));
+        OwnerEntry theirs = new OwnerEntry(owner, told.getInteger("term"));
         context.runOnContext(write -> seen.merge(
                 told.getString("id"),
                 theirs,
@@ -117,8 +117,9 @@ public final class TransactionOwners {
         context.runOnContext(read -> {
             Map<String, Owner> owners = new HashMap<>();
             for (String id : transactionalIds) {
-                Seen known = seen.get(id);
-                if (known != null && termOf(id).filter(known::countsIn).isPresent()) {
+                OwnerEntry known = seen.get(id);
+                if (known != null
+                        && coordinatorEpochOf(id).filter(known::isValidIn).isPresent()) {
                     owners.put(id, known.owner());
                 }
             }
@@ -131,7 +132,7 @@ public final class TransactionOwners {
      * Returns the epoch in which this broker coordinates an ID. An owner from another epoch may have been replaced
      * elsewhere.
      */
-    private Optional<Integer> termOf(String transactionalId) {
+    private Optional<Integer> coordinatorEpochOf(String transactionalId) {
         return cluster.image()
                 .topic(InternalTopics.TRANSACTION_STATE)
                 .map(topic -> topic.partitions()

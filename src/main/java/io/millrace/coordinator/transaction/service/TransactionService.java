@@ -16,14 +16,15 @@ import java.util.Optional;
  */
 public interface TransactionService {
     /** Initializes a producer with the transactional ID and fences the previous one. */
-    Future<Outcome<ProducerIdentity>> begin(String transactionalId, int timeoutMs, Optional<ProducerIdentity> expected);
+    Future<Outcome<ProducerIdentity>> initProducer(
+            String transactionalId, int timeoutMs, Optional<ProducerIdentity> expected);
 
     /**
      * Adds partitions to the transaction, or verifies that they belong to it.
      *
      * @return for each partition in order, the error, or empty on success
      */
-    Future<List<Optional<OperationError>>> add(AddPartitions command);
+    Future<List<Optional<OperationError>>> addPartitions(AddPartitions command);
 
     /** Adds the partition that holds the offsets of a group. */
     Future<Optional<OperationError>> addOffsets(String transactionalId, ProducerIdentity producer, String groupId);

@@ -29,7 +29,7 @@ public final class TableCommand implements Runnable {
     }
 
     static String path(String table) {
-        return "/admin/tables/" + BrokerHttpClient.escaped(table);
+        return "/admin/tables/" + BrokerHttpClient.urlEncode(table);
     }
 
     @Override

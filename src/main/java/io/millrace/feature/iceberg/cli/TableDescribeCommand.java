@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 /** Shows a table's structure, its lag behind the topic, and the rejected records. */
 @Command(name = "describe", description = "Show a table's columns, its lag, and the reasons for rejected records.")
 final class TableDescribeCommand implements Callable<Integer> {
-    private static final int REASONS = 5;
+    private static final int MAX_REASONS = 5;
 
     private final Console console;
 
@@ -33,16 +33,17 @@ final class TableDescribeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        JsonObject table = options.node().ask(TableCommand.path(name));
-        console.say(name + ": " + DisplayFormat.count(table.getLong("rows"), "row") + " in "
+        JsonObject table = options.httpClient().get(TableCommand.path(name));
+        console.printlnAndFlush(name + ": " + DisplayFormat.count(table.getLong("rows"), "row") + " in "
                 + DisplayFormat.count(table.getLong("files"), "file") + " of "
-                + DisplayFormat.bytes(table.getLong("bytes")) + behind(table));
+                + DisplayFormat.bytes(table.getLong("bytes")) + formatLag(table));
         if (!table.getString("trouble").isEmpty()) {
-            console.say("The table is stalled: " + table.getString("trouble"));
+            console.printlnAndFlush("The table is stalled: " + table.getString("trouble"));
         }
         if (table.getLong("lost_records") > 0) {
-            console.say("The table is missing " + DisplayFormat.count(table.getLong("lost_records"), "record")
-                    + " that the topic deleted before conversion.");
+            console.printlnAndFlush(
+                    "The table is missing " + DisplayFormat.count(table.getLong("lost_records"), "record")
+                            + " that the topic deleted before conversion.");
         }
         Table columns = new Table("column", "type", "source");
         objects(table.getJsonArray("columns"))
@@ -53,20 +54,21 @@ final class TableDescribeCommand implements Callable<Integer> {
                                 .map(String::valueOf)
                                 .collect(Collectors.joining(", "))));
         if (table.getBoolean("columns_hidden", false)) {
-            console.say("The columns are hidden because you do not have DESCRIBE permission on the subject of their"
-                    + " schema.");
+            console.printlnAndFlush(
+                    "The columns are hidden because you do not have DESCRIBE permission on the subject of their"
+                            + " schema.");
         } else {
             columns.print(console);
         }
         if (!table.getString("note", "").isEmpty()) {
-            console.say(table.getString("note"));
+            console.printlnAndFlush(table.getString("note"));
         }
-        rejected(table);
+        printRejected(table);
         return ExitCode.OK;
     }
 
     /** The lag of a stalled table may be unknown. */
-    private static String behind(JsonObject table) {
+    private static String formatLag(JsonObject table) {
         long records = table.getLong("lag_records");
         boolean known = table.getBoolean("lag_known", table.getString("trouble").isEmpty());
         return records == 0 && !known
@@ -74,23 +76,25 @@ final class TableDescribeCommand implements Callable<Integer> {
                 : (known ? "; " : "; at least ") + DisplayFormat.count(records, "record") + " behind the topic.";
     }
 
-    private void rejected(JsonObject table) {
+    private void printRejected(JsonObject table) {
         if (table.getLong("rejected") == 0) {
             return;
         }
         boolean isLatest = table.getString("mode").equals("latest"); // Newer records may exist for the same keys.
-        console.say(DisplayFormat.count(table.getLong("rejected"), "record")
+        console.printlnAndFlush(DisplayFormat.count(table.getLong("rejected"), "record")
                 + " could not be converted. See the table rejected."
                 + name + ". Run 'millrace table " + (isLatest ? "drop " : "retry ") + name + "' "
                 + (isLatest ? "to rebuild the table." : "to convert them again."));
         if (table.getBoolean("reasons_hidden", false)) {
-            console.say("The reasons are hidden because they quote records and schemas. You need READ permission on"
-                    + " the topic and DESCRIBE permission on its subjects.");
+            console.printlnAndFlush(
+                    "The reasons are hidden because they quote records and schemas. You need READ permission on"
+                            + " the topic and DESCRIBE permission on its subjects.");
         }
         table.getJsonArray("reasons").stream()
-                .limit(REASONS)
+                .limit(MAX_REASONS)
                 .map(JsonObject.class::cast)
-                .forEach(reason -> console.say("  " + reason.getLong("records") + ": " + reason.getString("reason")));
+                .forEach(reason ->
+                        console.printlnAndFlush("  " + reason.getLong("records") + ": " + reason.getString("reason")));
     }
 
     private static List<JsonObject> objects(JsonArray array) {

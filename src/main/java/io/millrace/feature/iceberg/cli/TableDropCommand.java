@@ -38,7 +38,7 @@ final class TableDropCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, IOException {
-        BrokerHttpClient node = options.node();
+        BrokerHttpClient node = options.httpClient();
         JsonObject plan = node.delete(TableCommand.path(name) + "?dry_run=true");
         List<String> lines = new ArrayList<>(List.of("Table " + name + " with "
                 + DisplayFormat.count(plan.getLong("rows"), "row") + " will be permanently deleted."));
@@ -47,7 +47,7 @@ final class TableDropCommand implements Callable<Integer> {
         }
         Confirmation.require(console, lines, yes);
         node.delete(TableCommand.path(name));
-        console.say("Dropped table " + name + ".");
+        console.printlnAndFlush("Dropped table " + name + ".");
         return ExitCode.OK;
     }
 }

@@ -27,7 +27,7 @@ final class TableListCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Table table = new Table("table", "rows", "size", "files", "rejected", "lag");
-        JsonObject response = options.node().ask("/admin/tables");
+        JsonObject response = options.httpClient().get("/admin/tables");
         List<JsonObject> found = response.getJsonArray("tables").stream()
                 .map(JsonObject.class::cast)
                 .toList();
@@ -37,11 +37,11 @@ final class TableListCommand implements Callable<Integer> {
                 DisplayFormat.bytes(one.getLong("bytes")),
                 one.getLong("files"),
                 one.getLong("rejected"),
-                recordsBehind(one)));
+                lagRecords(one)));
         table.print(console);
         found.stream()
                 .filter(one -> !one.getString("trouble").isEmpty())
-                .forEach(one -> console.note(one.getString("name") + " is stalled: " + one.getString("trouble")));
+                .forEach(one -> console.printErr(one.getString("name") + " is stalled: " + one.getString("trouble")));
         if (!response.getJsonArray("unanswered").isEmpty()) {
             throw CommandFailure.failed("The list may be incomplete: no response from "
                     + DisplayFormat.names(response.getJsonArray("unanswered").stream()
@@ -52,7 +52,7 @@ final class TableListCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private static Object recordsBehind(JsonObject table) {
+    private static Object lagRecords(JsonObject table) {
         long records = table.getLong("lag_records");
         if (table.getBoolean("lag_known", true)) {
             return records;

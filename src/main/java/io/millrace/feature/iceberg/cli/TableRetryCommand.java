@@ -29,16 +29,16 @@ final class TableRetryCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        JsonObject done = options.node().post(TableCommand.path(name) + "/retry", new JsonObject());
+        JsonObject done = options.httpClient().post(TableCommand.path(name) + "/retry", new JsonObject());
         long before = done.getLong("rejected_before");
         if (before == 0) {
-            console.say("Nothing to do: table " + name + " has no rejected records.");
+            console.printlnAndFlush("Nothing to do: table " + name + " has no rejected records.");
         } else if (done.getString("state").equals("running")) {
-            console.say("The retry continues in the background. Run 'millrace table describe " + name
+            console.printlnAndFlush("The retry continues in the background. Run 'millrace table describe " + name
                     + "' to check progress.");
         } else {
             long left = done.getLong("rejected");
-            console.say("Added " + DisplayFormat.count(before - left, "record") + " to the table; "
+            console.printlnAndFlush("Added " + DisplayFormat.count(before - left, "record") + " to the table; "
                     + DisplayFormat.count(left, "record") + " still rejected.");
         }
         return ExitCode.OK;

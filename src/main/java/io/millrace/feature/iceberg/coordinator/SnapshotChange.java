@@ -38,14 +38,14 @@ final class SnapshotChange {
         this.version = version;
         this.schemaId = schemaId;
         this.ranges = ranges;
-        this.sequence = version.newest() + 1;
+        this.sequence = version.lastSequence() + 1;
         version.currentFiles().forEach(file -> kept.put(file.file().name(), file));
     }
 
     /** Removes files, and the delete files that apply to no remaining one. */
     SnapshotChange remove(Set<String> names) {
         removeIf(file -> names.contains(file.file().name()));
-        removeIf(file -> file.isDeletes() && file.deletes().keySet().stream().noneMatch(kept::containsKey));
+        removeIf(file -> file.isDeleteFile() && file.deletes().keySet().stream().noneMatch(kept::containsKey));
         return this;
     }
 
@@ -59,7 +59,7 @@ final class SnapshotChange {
     /** Adds data files. They take the place of the removed ones in {@link TableFile#order}, or else go to the end. */
     SnapshotChange add(List<DataFile> files, Map<String, Long> reasons) {
         long order = removed.stream()
-                .filter(file -> !file.isDeletes())
+                .filter(file -> !file.isDeleteFile())
                 .mapToLong(TableFile::order)
                 .max()
                 .orElse(sequence << ORDER_BITS);
@@ -113,10 +113,10 @@ final class SnapshotChange {
 
     /** Derived from the row counts, so that a snapshot never claims {@code replace} when the number of rows changes. */
     private Operation operation(List<TableFile> files) {
-        boolean addsData = files.stream().anyMatch(file -> !file.isDeletes());
-        boolean removesData = removed.stream().anyMatch(file -> !file.isDeletes());
+        boolean addsData = files.stream().anyMatch(file -> !file.isDeleteFile());
+        boolean removesData = removed.stream().anyMatch(file -> !file.isDeleteFile());
         if (addsData && !removesData) {
-            return files.stream().anyMatch(TableFile::isDeletes) ? Operation.OVERWRITE : Operation.APPEND;
+            return files.stream().anyMatch(TableFile::isDeleteFile) ? Operation.OVERWRITE : Operation.APPEND;
         }
         long rowsAfter = TableFile.liveRows(
                 Stream.concat(kept.values().stream(), files.stream()).toList());
@@ -131,7 +131,7 @@ final class SnapshotChange {
      * free to take the time of its records.
      */
     private long timestamp(Operation operation, long wantedMs) {
-        return version.current()
+        return version.currentSnapshot()
                 .map(parent -> operation == Operation.REPLACE
                         ? parent.timestampMs() + 1
                         : Math.max(wantedMs, parent.timestampMs() + 1))

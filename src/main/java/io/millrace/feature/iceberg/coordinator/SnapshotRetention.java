@@ -4,18 +4,18 @@ package io.millrace.feature.iceberg.coordinator;
  * The retention limits of table snapshots. Immutable.
  *
  * @param snapshotMs the age at which snapshots expire
- * @param leastSnapshots the number of newest snapshots that are kept regardless of age
- * @param mostSnapshots the maximum number of listed snapshots, because every reader receives an entry for each
+ * @param minSnapshots the number of newest snapshots that are kept regardless of age
+ * @param maxSnapshots the maximum number of listed snapshots, because every reader receives an entry for each
  * @param graceMs how long an expired snapshot stays readable for readers that have already found it
  */
-public record SnapshotRetention(long snapshotMs, int leastSnapshots, int mostSnapshots, long graceMs) {
-    public static final SnapshotRetention USUAL = new SnapshotRetention(24 * 3_600_000L, 20, 500, 3_600_000L);
+public record SnapshotRetention(long snapshotMs, int minSnapshots, int maxSnapshots, long graceMs) {
+    public static final SnapshotRetention DEFAULT = new SnapshotRetention(24 * 3_600_000L, 20, 500, 3_600_000L);
 
     /** For each listed snapshot, two expired ones may wait out their grace period. */
     private static final int KEPT_PER_LISTED = 3;
 
     /** The budget of listed snapshots that the tables of one broker share. */
-    private static final int NODE_SNAPSHOTS = 5_000;
+    private static final int MAX_SNAPSHOTS_PER_BROKER = 5_000;
 
     /** A snapshot and its files hold offsets for each partition. With this many partitions it counts twice. */
     private static final int PARTITIONS_PER_SNAPSHOT = 16;
@@ -26,14 +26,14 @@ public record SnapshotRetention(long snapshotMs, int leastSnapshots, int mostSna
      * Returns the default limits, with fewer snapshots if the broker coordinates many tables or the table has many
      * partitions.
      */
-    public static SnapshotRetention shared(int tablesOnNode, int partitions) {
-        int share = NODE_SNAPSHOTS / Math.max(1, tablesOnNode) / (1 + partitions / PARTITIONS_PER_SNAPSHOT);
-        int most = Math.max(MIN_SNAPSHOTS, Math.min(USUAL.mostSnapshots, share));
-        return new SnapshotRetention(USUAL.snapshotMs, Math.min(USUAL.leastSnapshots, most), most, USUAL.graceMs);
+    public static SnapshotRetention scaledFor(int tablesOnNode, int partitions) {
+        int share = MAX_SNAPSHOTS_PER_BROKER / Math.max(1, tablesOnNode) / (1 + partitions / PARTITIONS_PER_SNAPSHOT);
+        int most = Math.max(MIN_SNAPSHOTS, Math.min(DEFAULT.maxSnapshots, share));
+        return new SnapshotRetention(DEFAULT.snapshotMs, Math.min(DEFAULT.minSnapshots, most), most, DEFAULT.graceMs);
     }
 
     /** The most snapshots in memory, expired ones included. Beyond it, the grace period ends early. */
-    int mostKept() {
-        return KEPT_PER_LISTED * mostSnapshots;
+    int maxRetained() {
+        return KEPT_PER_LISTED * maxSnapshots;
     }
 }

@@ -22,10 +22,10 @@ final class SnapshotSummary {
             List<OffsetRange> ranges) {
         List<TableFile> kept = before.currentFiles();
         Map<String, String> summary = new HashMap<>();
-        put(summary, "data-files", file -> file.isDeletes() ? 0 : 1, kept, added, removed, "deleted-data-files");
+        put(summary, "data-files", file -> file.isDeleteFile() ? 0 : 1, kept, added, removed, "deleted-data-files");
         put(summary, "records", file -> rows(file, false), kept, added, removed, "deleted-records");
         put(summary, "files-size", file -> file.file().sizeBytes(), kept, added, removed, "removed-files-size");
-        put(summary, "delete-files", file -> file.isDeletes() ? 1 : 0, kept, added, removed, "removed-delete-files");
+        put(summary, "delete-files", file -> file.isDeleteFile() ? 1 : 0, kept, added, removed, "removed-delete-files");
         put(summary, "position-deletes", file -> rows(file, true), kept, added, removed, "removed-position-deletes");
         summary.put("total-equality-deletes", "0");
         summary.put("millrace.topic.id", topic.toString());
@@ -38,7 +38,7 @@ final class SnapshotSummary {
     }
 
     private static long rows(TableFile file, boolean isDeletes) {
-        return file.isDeletes() == isDeletes ? file.file().rowCount() : 0;
+        return file.isDeleteFile() == isDeletes ? file.file().rowCount() : 0;
     }
 
     private static void put(

@@ -1,7 +1,7 @@
 package io.millrace.feature.iceberg.coordinator;
 
 import io.millrace.coordinator.DecisionBuilder;
-import io.millrace.feature.iceberg.coordinator.TableCommand.Tidy;
+import io.millrace.feature.iceberg.coordinator.TableCommand.CleanUp;
 import io.millrace.feature.iceberg.table.metadata.TableFile;
 import io.millrace.feature.iceberg.table.metadata.TableSnapshot;
 import io.millrace.feature.iceberg.table.metadata.TableVersion;
@@ -27,13 +27,13 @@ final class TableCleanup {
         this.commit = commit;
     }
 
-    void tidy(Tidy tidy) {
+    void cleanUp(CleanUp cleanUp) {
         for (TableVersion version :
                 List.of(commit.table().rows(), commit.table().rejected())) {
-            expire(version, tidy.upkeep(), tidy.retentionMs() >= 0);
-            forget(version, tidy.upkeep());
-            if (tidy.retentionMs() >= 0) {
-                drop(version, (decisionBuilder.nowMs() - tidy.retentionMs()) * MICROS_PER_MS);
+            expireSnapshots(version, cleanUp.snapshotRetention(), cleanUp.retentionMs() >= 0);
+            purgeSnapshots(version, cleanUp.snapshotRetention());
+            if (cleanUp.retentionMs() >= 0) {
+                deleteExpiredFiles(version, (decisionBuilder.nowMs() - cleanUp.retentionMs()) * MICROS_PER_MS);
             }
         }
     }
@@ -42,22 +42,22 @@ final class TableCleanup {
      * With retention, the minimum snapshot count does not apply. Otherwise an idle table would keep deleted rows in old
      * snapshots.
      */
-    private void expire(TableVersion version, SnapshotRetention snapshotRetention, boolean forgets) {
-        List<TableSnapshot> listed = version.listed();
-        int least = forgets ? 1 : snapshotRetention.leastSnapshots();
+    private void expireSnapshots(TableVersion version, SnapshotRetention snapshotRetention, boolean forgets) {
+        List<TableSnapshot> listed = version.listedSnapshots();
+        int least = forgets ? 1 : snapshotRetention.minSnapshots();
         for (int index = 0; index < listed.size(); index++) {
             int newer = listed.size() - 1 - index;
             TableSnapshot snapshot = listed.get(index);
             boolean isOld =
                     snapshot.timestampMs() < decisionBuilder.nowMs() - snapshotRetention.snapshotMs() && newer >= least;
-            if (isOld || newer >= snapshotRetention.mostSnapshots()) {
+            if (isOld || newer >= snapshotRetention.maxSnapshots()) {
                 decisionBuilder.emit(new TableEvent.SnapshotSet(
                         version.uuid(), snapshot.sequence(), snapshot.expired(decisionBuilder.nowMs())));
             }
         }
     }
 
-    private void forget(TableVersion version, SnapshotRetention snapshotRetention) {
+    private void purgeSnapshots(TableVersion version, SnapshotRetention snapshotRetention) {
         String uuid = version.uuid();
         List<TableSnapshot> all = version.snapshots();
         if (all.isEmpty()) {
@@ -72,7 +72,7 @@ final class TableCleanup {
         List<TableSnapshot> left = new ArrayList<>();
         for (int index = 0; index < all.size(); index++) {
             TableSnapshot snapshot = all.get(index);
-            boolean isSurplus = all.size() - index > snapshotRetention.mostKept();
+            boolean isSurplus = all.size() - index > snapshotRetention.maxRetained();
             if (isSurplus || (snapshot.isExpired() && snapshot.expiredMs() <= expiredBeforeMs)) {
                 decisionBuilder.emit(new TableEvent.SnapshotSet(uuid, snapshot.sequence(), null));
             } else {
@@ -97,7 +97,7 @@ final class TableCleanup {
     }
 
     /** Deletes the files whose newest row is past retention. */
-    private void drop(TableVersion version, long beforeMicros) {
+    private void deleteExpiredFiles(TableVersion version, long beforeMicros) {
         Set<String> old = version.currentFiles().stream()
                 .filter(file -> file.file().newestMicros() < beforeMicros)
                 .map(file -> file.file().name())

@@ -27,40 +27,40 @@ public sealed interface TableCommand<R> extends Command<R> {
     /**
      * Creates the empty tables of a topic. Does nothing if they exist.
      *
-     * @param isLatest whether the table keeps one row per key
+     * @param isUpsert whether the table keeps one row per key
      */
-    record Begin(TopicId topic, String name, String rowsId, String rejectedId, boolean isLatest)
+    record CreateTable(TopicId topic, String name, String rowsId, String rejectedId, boolean isUpsert)
             implements TableCommand<Outcome<TopicTable>> {}
 
     /**
      * Records the start offsets of partitions. Earlier records that are not in the table count as lost. A partition
      * that is new to the table starts at its given offset.
      *
-     * @param starts the first readable offset by partition; the end offsets if the topic was deleted
+     * @param startOffsets the first readable offset by partition; the end offsets if the topic was deleted
      */
-    record Skip(TopicId topic, Map<Integer, Long> starts) implements TableCommand<Outcome<TopicTable>> {
-        public Skip {
-            starts = Map.copyOf(starts);
+    record SkipOffsets(TopicId topic, Map<Integer, Long> startOffsets) implements TableCommand<Outcome<TopicTable>> {
+        public SkipOffsets {
+            startOffsets = Map.copyOf(startOffsets);
         }
     }
 
     /**
      * Sets the expected columns of an empty table. Does nothing if the table has since received rows or other columns.
      *
-     * @param basis the table's schema ID when the command was prepared
+     * @param baseSchemaId the table's schema ID when the command was prepared
      * @param schemas the registry schemas that the columns come from
      */
-    record Expect(TopicId topic, int basis, TableColumns columns, Set<String> schemas)
+    record SetExpectedColumns(TopicId topic, int baseSchemaId, TableColumns columns, Set<String> schemas)
             implements TableCommand<Outcome<TopicTable>> {}
 
     /**
      * Appends the records of some offset ranges. Fails if the table already has some of them, or if its columns have
      * changed since the translation.
      *
-     * @param basis the table's schema ID when the translation began
+     * @param baseSchemaId the table's schema ID when the translation began
      * @param timestampMs the snapshot's timestamp; raised if it is not after the previous one
      */
-    record Append(TopicId topic, int basis, List<OffsetRange> ranges, Content content, long timestampMs)
+    record Append(TopicId topic, int baseSchemaId, List<OffsetRange> ranges, Content content, long timestampMs)
             implements TableCommand<Outcome<TopicTable>> {}
 
     /**
@@ -70,12 +70,17 @@ public sealed interface TableCommand<R> extends Command<R> {
      * @param rejected the names of the files to replace in the table of rejected records
      */
     record Replace(
-            TopicId topic, int basis, Set<String> rows, Set<String> rejected, List<OffsetRange> ranges, Content content)
+            TopicId topic,
+            int baseSchemaId,
+            Set<String> rows,
+            Set<String> rejected,
+            List<OffsetRange> ranges,
+            Content content)
             implements TableCommand<Outcome<TopicTable>> {
         /**
          * Creates a command that replaces files of one of the two tables with merged files. The columns do not change.
          */
-        public static Replace merging(
+        public static Replace forMerge(
                 TopicTable table,
                 List<TableFile> files,
                 List<DataFile> merged,
@@ -104,7 +109,7 @@ public sealed interface TableCommand<R> extends Command<R> {
      *
      * @param retentionMs the age at which rows are deleted, in whole files; -1 to keep them
      */
-    record Tidy(TopicId topic, SnapshotRetention upkeep, long retentionMs)
+    record CleanUp(TopicId topic, SnapshotRetention snapshotRetention, long retentionMs)
             implements TableCommand<Outcome<TopicTable>> {}
 
     /** Drops the tables of a topic. */

@@ -4,7 +4,7 @@ import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.feature.iceberg.coordinator.TableCommand.Append;
 import io.millrace.feature.iceberg.coordinator.TableCommand.Content;
 import io.millrace.feature.iceberg.coordinator.TableCommand.Replace;
-import io.millrace.feature.iceberg.coordinator.TableHead.End;
+import io.millrace.feature.iceberg.coordinator.TableHead.EndOffset;
 import io.millrace.feature.iceberg.table.TableColumns;
 import io.millrace.feature.iceberg.table.metadata.Deletes;
 import io.millrace.feature.iceberg.table.metadata.OffsetRange;
@@ -33,10 +33,10 @@ final class TableCommit {
     /** Appends records. Returns an error if the table already has some of them. */
     Optional<String> append(Append append) {
         TableHead head = table.head();
-        TreeMap<Integer, End> ends = new TreeMap<>(head.ends());
+        TreeMap<Integer, EndOffset> ends = new TreeMap<>(head.endOffsets());
         long lost = 0;
         for (OffsetRange range : append.ranges()) {
-            End end = ends.get(range.partition());
+            EndOffset end = ends.get(range.partition());
             if (end != null && range.fromInclusive() < end.offset()) {
                 return Optional.of("Table " + head.name() + " already contains the records of partition "
                         + range.partition() + " before offset " + end.offset() + ", but this commit starts at offset "
@@ -44,52 +44,52 @@ final class TableCommit {
             }
             lost += end == null ? 0 : range.fromInclusive() - end.offset();
             int epoch = range.leaderEpoch() < 0 && end != null ? end.leaderEpoch() : range.leaderEpoch();
-            ends.put(range.partition(), new End(range.toExclusive(), epoch));
+            ends.put(range.partition(), new EndOffset(range.toExclusive(), epoch));
         }
-        Optional<String> outdated = outdated(append.basis(), append.content());
+        Optional<String> outdated = checkConflict(append.baseSchemaId(), append.content());
         if (outdated.isPresent()) {
             return outdated;
         }
         write(append.content(), append.ranges(), Set.of(), Set.of(), append.timestampMs());
         decisionBuilder.emit(new TableEvent.TopicSet(
                 table.topic(),
-                head.losing(lost, ends, decisionBuilder.nowMs())
-                        .endingAt(ends, decisionBuilder.nowMs())
-                        .using(append.content().schemas())));
+                head.withLostOffsets(lost, ends, decisionBuilder.nowMs())
+                        .withEndOffsets(ends, decisionBuilder.nowMs())
+                        .withSchemas(append.content().schemas())));
         return Optional.empty();
     }
 
     /** Skips records that are no longer readable. */
     void skip(Map<Integer, Long> starts) {
         TableHead head = table.head();
-        TreeMap<Integer, End> ends = new TreeMap<>(head.ends());
+        TreeMap<Integer, EndOffset> ends = new TreeMap<>(head.endOffsets());
         long lost = 0;
         for (Map.Entry<Integer, Long> start : starts.entrySet()) {
-            End end = ends.get(start.getKey());
+            EndOffset end = ends.get(start.getKey());
             if (end == null) {
-                ends.put(start.getKey(), new End(start.getValue(), -1));
+                ends.put(start.getKey(), new EndOffset(start.getValue(), -1));
             } else if (end.offset() < start.getValue()) {
                 lost += start.getValue() - end.offset();
-                ends.put(start.getKey(), new End(start.getValue(), end.leaderEpoch()));
+                ends.put(start.getKey(), new EndOffset(start.getValue(), end.leaderEpoch()));
             }
         }
-        if (!ends.equals(head.ends())) {
+        if (!ends.equals(head.endOffsets())) {
             decisionBuilder.emit(
-                    new TableEvent.TopicSet(table.topic(), head.losing(lost, ends, decisionBuilder.nowMs())));
+                    new TableEvent.TopicSet(table.topic(), head.withLostOffsets(lost, ends, decisionBuilder.nowMs())));
         }
     }
 
     /** Changes the columns of an empty table. */
-    void expect(TableCommand.Expect expect) {
+    void setExpectedColumns(TableCommand.SetExpectedColumns setExpectedColumns) {
         if (table.rows().snapshots().isEmpty()
-                && expect.basis() == table.rows().schemas().lastKey()) {
-            schemaId(expect.columns());
-            use(expect.schemas());
+                && setExpectedColumns.baseSchemaId() == table.rows().schemas().lastKey()) {
+            schemaId(setExpectedColumns.columns());
+            addSourceSchemas(setExpectedColumns.schemas());
         }
     }
 
-    private void use(Set<String> schemas) {
-        TableHead head = table.head().using(schemas);
+    private void addSourceSchemas(Set<String> schemas) {
+        TableHead head = table.head().withSchemas(schemas);
         if (!head.equals(table.head())) {
             decisionBuilder.emit(new TableEvent.TopicSet(table.topic(), head));
         }
@@ -97,19 +97,19 @@ final class TableCommit {
 
     /** Replaces files. Returns an error if one of them has already been removed. */
     Optional<String> replace(Replace replace) {
-        if (!has(table.rows(), replace.rows()) || !has(table.rejected(), replace.rejected())) {
+        if (!containsFiles(table.rows(), replace.rows()) || !containsFiles(table.rejected(), replace.rejected())) {
             return Optional.of(
                     "Table " + table.head().name() + " no longer contains all of the data files to be replaced.");
         }
-        Optional<String> outdated = outdated(replace.basis(), replace.content());
+        Optional<String> outdated = checkConflict(replace.baseSchemaId(), replace.content());
         if (outdated.isEmpty()) {
             write(replace.content(), replace.ranges(), replace.rows(), replace.rejected(), decisionBuilder.nowMs());
-            use(replace.content().schemas());
+            addSourceSchemas(replace.content().schemas());
         }
         return outdated;
     }
 
-    private static boolean has(TableVersion version, Set<String> names) {
+    private static boolean containsFiles(TableVersion version, Set<String> names) {
         return version.currentFiles().stream()
                 .map(file -> file.file().name())
                 .collect(Collectors.toSet())
@@ -119,12 +119,12 @@ final class TableCommit {
     /**
      * Detects a concurrent commit. Column IDs must not be reused, and deletes must refer to the current row positions.
      */
-    private Optional<String> outdated(int basis, Content content) {
+    private Optional<String> checkConflict(int basis, Content content) {
         if (basis != table.rows().schemas().lastKey()) {
             return Optional.of("The schema of table " + table.head().name() + " was changed by a concurrent commit.");
         }
         Deletes deletes = content.deletes();
-        return deletes == null || deletes.basis() == table.rows().newest()
+        return deletes == null || deletes.baseSequence() == table.rows().lastSequence()
                 ? Optional.empty()
                 : Optional.of(
                         "The data files of table " + table.head().name() + " were changed by a concurrent commit.");

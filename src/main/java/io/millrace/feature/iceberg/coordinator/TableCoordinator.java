@@ -10,13 +10,13 @@ import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.TimerKey;
 import io.millrace.feature.iceberg.coordinator.TableCommand.Append;
-import io.millrace.feature.iceberg.coordinator.TableCommand.Begin;
+import io.millrace.feature.iceberg.coordinator.TableCommand.CleanUp;
+import io.millrace.feature.iceberg.coordinator.TableCommand.CreateTable;
 import io.millrace.feature.iceberg.coordinator.TableCommand.Drop;
-import io.millrace.feature.iceberg.coordinator.TableCommand.Expect;
 import io.millrace.feature.iceberg.coordinator.TableCommand.FindTable;
 import io.millrace.feature.iceberg.coordinator.TableCommand.Replace;
-import io.millrace.feature.iceberg.coordinator.TableCommand.Skip;
-import io.millrace.feature.iceberg.coordinator.TableCommand.Tidy;
+import io.millrace.feature.iceberg.coordinator.TableCommand.SetExpectedColumns;
+import io.millrace.feature.iceberg.coordinator.TableCommand.SkipOffsets;
 import io.millrace.feature.iceberg.table.TableColumns;
 import io.millrace.feature.iceberg.table.metadata.TableVersion;
 import java.util.Comparator;
@@ -37,38 +37,38 @@ public final class TableCoordinator implements Coordinator<TableEvent> {
     static final int MAX_TABLES = 500;
 
     private final Map<TopicId, TableHead> topics = new HashMap<>();
-    private final Map<String, TableState> books = new HashMap<>();
+    private final Map<String, TableState> tableStates = new HashMap<>();
 
     @Override
     public <R> Decision<TableEvent> decide(Command<R> command, ReplyToken<R> replyTo, long nowMs) {
         DecisionBuilder<TableEvent> decisionBuilder = new DecisionBuilder<>(nowMs, this::apply);
-        decisionBuilder.answer(replyTo, answer(decisionBuilder, command));
-        return decisionBuilder.decision();
+        decisionBuilder.respond(replyTo, handle(decisionBuilder, command));
+        return decisionBuilder.build();
     }
 
     @SuppressWarnings("unchecked") // Each handler below returns the result type of its command.
-    private <R> R answer(DecisionBuilder<TableEvent> decisionBuilder, Command<R> command) {
+    private <R> R handle(DecisionBuilder<TableEvent> decisionBuilder, Command<R> command) {
         if (command instanceof FindTable find) {
             return (R) table(find.topic());
-        } else if (command instanceof Begin begin) {
-            return (R) begin(decisionBuilder, begin);
+        } else if (command instanceof CreateTable begin) {
+            return (R) createTable(decisionBuilder, begin);
         } else if (command instanceof Append append) {
-            return (R) changed(decisionBuilder, append.topic(), commit -> commit.append(append));
-        } else if (command instanceof Skip skip) {
-            return (R) changed(decisionBuilder, skip.topic(), commit -> {
-                commit.skip(skip.starts());
+            return (R) applyChange(decisionBuilder, append.topic(), commit -> commit.append(append));
+        } else if (command instanceof SkipOffsets skip) {
+            return (R) applyChange(decisionBuilder, skip.topic(), commit -> {
+                commit.skip(skip.startOffsets());
                 return Optional.empty();
             });
-        } else if (command instanceof Expect expect) {
-            return (R) changed(decisionBuilder, expect.topic(), commit -> {
-                commit.expect(expect);
+        } else if (command instanceof SetExpectedColumns expect) {
+            return (R) applyChange(decisionBuilder, expect.topic(), commit -> {
+                commit.setExpectedColumns(expect);
                 return Optional.empty();
             });
         } else if (command instanceof Replace replace) {
-            return (R) changed(decisionBuilder, replace.topic(), commit -> commit.replace(replace));
-        } else if (command instanceof Tidy tidy) {
-            return (R) changed(decisionBuilder, tidy.topic(), commit -> {
-                new TableCleanup(decisionBuilder, commit).tidy(tidy);
+            return (R) applyChange(decisionBuilder, replace.topic(), commit -> commit.replace(replace));
+        } else if (command instanceof CleanUp tidy) {
+            return (R) applyChange(decisionBuilder, tidy.topic(), commit -> {
+                new TableCleanup(decisionBuilder, commit).cleanUp(tidy);
                 return Optional.empty();
             });
         } else if (command instanceof Drop drop) {
@@ -90,63 +90,63 @@ public final class TableCoordinator implements Coordinator<TableEvent> {
     }
 
     private TableVersion version(TableHead head, String uuid) {
-        return books.computeIfAbsent(uuid, TableState::new).version(head.createdMs());
+        return tableStates.computeIfAbsent(uuid, TableState::new).version(head.createdMs());
     }
 
-    private Outcome<TopicTable> begin(DecisionBuilder<TableEvent> decisionBuilder, Begin begin) {
+    private Outcome<TopicTable> createTable(DecisionBuilder<TableEvent> decisionBuilder, CreateTable createTable) {
         Optional<TableHead> namesake = topics.entrySet().stream()
-                .filter(other -> !other.getKey().equals(begin.topic()))
+                .filter(other -> !other.getKey().equals(createTable.topic()))
                 .map(Map.Entry::getValue)
-                .filter(head -> head.name().equals(begin.name()))
+                .filter(head -> head.name().equals(createTable.name()))
                 .findFirst();
         if (namesake.isPresent()) {
             return Outcome.refused(
                     Reason.INVALID_REQUEST,
-                    "Table " + begin.name()
+                    "Table " + createTable.name()
                             + " already exists and belongs to a deleted topic with the same name. Drop it first: millrace"
-                            + " table drop " + begin.name());
+                            + " table drop " + createTable.name());
         }
-        if (!topics.containsKey(begin.topic())) {
+        if (!topics.containsKey(createTable.topic())) {
             if (topics.size() >= MAX_TABLES) {
                 return Outcome.refused(
                         Reason.INVALID_REQUEST,
-                        "Cannot create table " + begin.name()
+                        "Cannot create table " + createTable.name()
                                 + ": its partition of __tables already has the maximum of " + MAX_TABLES
                                 + " tables. Drop tables that are no longer needed: millrace table drop NAME");
             }
             decisionBuilder.emit(new TableEvent.TopicSet(
-                    begin.topic(),
+                    createTable.topic(),
                     new TableHead(
-                            begin.name(),
-                            begin.rowsId(),
-                            begin.rejectedId(),
+                            createTable.name(),
+                            createTable.rowsId(),
+                            createTable.rejectedId(),
                             decisionBuilder.nowMs(),
                             decisionBuilder.nowMs(),
                             0,
                             0,
-                            begin.isLatest(),
+                            createTable.isUpsert(),
                             new TreeMap<>(),
                             Set.of())));
             decisionBuilder.emit(
-                    new TableEvent.ColumnsSet(begin.rowsId(), TableVersion.FIRST_SCHEMA, TableColumns.FIRST));
-            decisionBuilder.emit(
-                    new TableEvent.ColumnsSet(begin.rejectedId(), TableVersion.FIRST_SCHEMA, TableColumns.REJECTED));
+                    new TableEvent.ColumnsSet(createTable.rowsId(), TableVersion.FIRST_SCHEMA, TableColumns.INITIAL));
+            decisionBuilder.emit(new TableEvent.ColumnsSet(
+                    createTable.rejectedId(), TableVersion.FIRST_SCHEMA, TableColumns.REJECTED));
         }
-        return Outcome.done(table(begin.topic()).orElseThrow());
+        return Outcome.done(table(createTable.topic()).orElseThrow());
     }
 
     /** A change to a table, which returns an error if it cannot be applied. */
     @FunctionalInterface
     private interface Change {
-        Optional<String> to(TableCommit commit);
+        Optional<String> applyTo(TableCommit commit);
     }
 
-    private Outcome<TopicTable> changed(DecisionBuilder<TableEvent> decisionBuilder, TopicId topic, Change change) {
+    private Outcome<TopicTable> applyChange(DecisionBuilder<TableEvent> decisionBuilder, TopicId topic, Change change) {
         Optional<TopicTable> table = table(topic);
         if (table.isEmpty()) {
             return Outcome.refused(Reason.UNKNOWN_TOPIC_ID, "Topic " + topic + " has no table.");
         }
-        Optional<String> refusal = change.to(new TableCommit(decisionBuilder, table.get()));
+        Optional<String> refusal = change.applyTo(new TableCommit(decisionBuilder, table.get()));
         return refusal.isPresent()
                 ? Outcome.refused(Reason.INVALID_REQUEST, refusal.get())
                 : Outcome.done(table(topic).orElseThrow());
@@ -172,7 +172,7 @@ public final class TableCoordinator implements Coordinator<TableEvent> {
     }
 
     @Override
-    public Decision<TableEvent> fire(TimerKey timer, long nowMs) {
+    public Decision<TableEvent> onTimer(TimerKey timer, long nowMs) {
         throw new IllegalArgumentException("unexpected timer in the table coordinator: " + timer);
     }
 
@@ -191,15 +191,15 @@ public final class TableCoordinator implements Coordinator<TableEvent> {
                 : event instanceof TableEvent.SnapshotSet snapshot
                         ? snapshot.table()
                         : ((TableEvent.FileSet) event).table();
-        TableState book = books.computeIfAbsent(uuid, TableState::new);
+        TableState book = tableStates.computeIfAbsent(uuid, TableState::new);
         book.apply(event);
         if (book.isEmpty()) {
-            books.remove(uuid);
+            tableStates.remove(uuid);
         }
     }
 
     @Override
-    public Decision<TableEvent> loaded(long nowMs) {
-        return new DecisionBuilder<>(nowMs, this::apply).decision();
+    public Decision<TableEvent> onLoaded(long nowMs) {
+        return new DecisionBuilder<>(nowMs, this::apply).build();
     }
 }

@@ -46,7 +46,7 @@ final class TableFileJson {
             ObjectNode reasons = json.putObject("reasons");
             new TreeMap<>(file.reasons()).forEach(reasons::put);
         }
-        if (file.isDeletes()) {
+        if (file.isDeleteFile()) {
             ObjectNode deletes = json.putObject("deletes");
             new TreeMap<>(file.deletes()).forEach(deletes::put);
         }

@@ -16,8 +16,8 @@ import java.util.TreeMap;
  * @param committedMs when the table's end offsets last advanced
  * @param lostOffsets the number of records deleted from the topic before they reached the table
  * @param lostMs when such a loss was last detected, or 0 if never
- * @param isLatest whether the table has one row per key rather than one per record; fixed for the table's lifetime
- * @param ends the table's end offset by partition; absent for partitions that it has not started
+ * @param isUpsert whether the table has one row per key rather than one per record; fixed for the table's lifetime
+ * @param endOffsets the table's end offset by partition; absent for partitions that it has not started
  * @param schemas see {@link SourceSchemas}
  */
 public record TableHead(
@@ -28,16 +28,16 @@ public record TableHead(
         long committedMs,
         long lostOffsets,
         long lostMs,
-        boolean isLatest,
-        SortedMap<Integer, End> ends,
+        boolean isUpsert,
+        SortedMap<Integer, EndOffset> endOffsets,
         Set<String> schemas) {
     public TableHead {
-        ends = Collections.unmodifiableSortedMap(new TreeMap<>(ends));
+        endOffsets = Collections.unmodifiableSortedMap(new TreeMap<>(endOffsets));
         schemas = Set.copyOf(schemas);
     }
 
     /** Returns a copy with additional source schemas. */
-    TableHead using(Set<String> more) {
+    TableHead withSchemas(Set<String> more) {
         return new TableHead(
                 name,
                 rows,
@@ -46,18 +46,18 @@ public record TableHead(
                 committedMs,
                 lostOffsets,
                 lostMs,
-                isLatest,
-                ends,
+                isUpsert,
+                endOffsets,
                 SourceSchemas.union(schemas, more));
     }
 
     /** Returns a copy with new end offsets. */
-    TableHead endingAt(SortedMap<Integer, End> nowEnds, long nowMs) {
-        return new TableHead(name, rows, rejected, createdMs, nowMs, lostOffsets, lostMs, isLatest, nowEnds, schemas);
+    TableHead withEndOffsets(SortedMap<Integer, EndOffset> nowEnds, long nowMs) {
+        return new TableHead(name, rows, rejected, createdMs, nowMs, lostOffsets, lostMs, isUpsert, nowEnds, schemas);
     }
 
     /** Returns a copy whose end offsets skip lost records. */
-    TableHead losing(long offsets, SortedMap<Integer, End> nowEnds, long nowMs) {
+    TableHead withLostOffsets(long offsets, SortedMap<Integer, EndOffset> nowEnds, long nowMs) {
         return new TableHead(
                 name,
                 rows,
@@ -66,7 +66,7 @@ public record TableHead(
                 committedMs,
                 lostOffsets + offsets,
                 offsets > 0 ? nowMs : lostMs,
-                isLatest,
+                isUpsert,
                 nowEnds,
                 schemas);
     }
@@ -76,5 +76,5 @@ public record TableHead(
      *
      * @param leaderEpoch the leader epoch of the preceding record, or -1 if unknown
      */
-    public record End(long offset, int leaderEpoch) {}
+    public record EndOffset(long offset, int leaderEpoch) {}
 }

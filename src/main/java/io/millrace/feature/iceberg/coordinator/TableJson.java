@@ -3,7 +3,7 @@ package io.millrace.feature.iceberg.coordinator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.millrace.feature.iceberg.coordinator.TableHead.End;
+import io.millrace.feature.iceberg.coordinator.TableHead.EndOffset;
 import io.millrace.feature.iceberg.table.metadata.TableSnapshot;
 import io.millrace.feature.iceberg.table.metadata.TableSnapshot.Operation;
 import java.util.HashMap;
@@ -26,10 +26,10 @@ final class TableJson {
                 .put("committed_ms", head.committedMs())
                 .put("lost_offsets", head.lostOffsets())
                 .put("lost_ms", head.lostMs())
-                .put("latest", head.isLatest());
+                .put("latest", head.isUpsert());
         head.schemas().stream().sorted().forEach(json.putArray("schemas")::add);
         ObjectNode ends = json.putObject("ends");
-        head.ends()
+        head.endOffsets()
                 .forEach((partition, end) -> ends.putObject(partition.toString())
                         .put("offset", end.offset())
                         .put("epoch", end.leaderEpoch()));
@@ -37,12 +37,12 @@ final class TableJson {
     }
 
     static TableHead head(JsonNode json) {
-        TreeMap<Integer, End> ends = new TreeMap<>();
+        TreeMap<Integer, EndOffset> ends = new TreeMap<>();
         json.path("ends")
                 .properties()
                 .forEach(end -> ends.put(
                         Integer.valueOf(end.getKey()),
-                        new End(
+                        new EndOffset(
                                 end.getValue().path("offset").longValue(),
                                 end.getValue().path("epoch").asInt(-1))));
         Set<String> schemas = new HashSet<>();

@@ -11,5 +11,5 @@ import io.millrace.feature.iceberg.table.metadata.TableVersion;
  */
 public record TopicTable(TopicId topic, TableHead head, TableVersion rows, TableVersion rejected) {
     /** The name suffix of the table of rejected records. */
-    public static final String REJECTED = "_rejected";
+    public static final String REJECTED_SUFFIX = "_rejected";
 }

@@ -26,7 +26,7 @@ record ByteRange(long fromInclusive, long toExclusive) {
         return first < end ? Optional.of(new ByteRange(first, end)) : Optional.empty();
     }
 
-    static boolean isAsked(@Nullable String header) {
+    static boolean isRequested(@Nullable String header) {
         return header != null && HEADER.matcher(header).matches();
     }
 

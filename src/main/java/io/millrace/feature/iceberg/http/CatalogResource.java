@@ -1,8 +1,10 @@
 package io.millrace.feature.iceberg.http;
 
-import io.millrace.metadata.ClusterView;
 import io.millrace.common.Outcome;
 import io.millrace.feature.iceberg.coordinator.TopicTable;
+import io.millrace.feature.iceberg.http.FileKeys.FileKey;
+import io.millrace.feature.iceberg.http.TableNames.ResolvedName;
+import io.millrace.feature.iceberg.runtime.Tables;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
@@ -14,10 +16,8 @@ import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.ScatterGather;
-import io.millrace.feature.iceberg.http.FileKeys.FileKey;
-import io.millrace.feature.iceberg.http.TableNames.Meant;
+import io.millrace.metadata.ClusterView;
 import io.millrace.security.access.Operation;
-import io.millrace.feature.iceberg.runtime.Tables;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -66,13 +66,13 @@ public final class CatalogResource {
     private final TableNames names;
     private final TableKeys keys;
     private final TableSchemaAccess schemas;
-    private final Answerers load;
-    private final Answerers renew;
+    private final Handlers load;
+    private final Handlers renew;
 
     /**
      * The handlers for a topic's table and for its table of rejected records. Both take the topic name from the path.
      */
-    private record Answerers(ApiHandler rows, ApiHandler rejected) {}
+    private record Handlers(ApiHandler rows, ApiHandler rejected) {}
 
     public CatalogResource(
             Tables tables,
@@ -86,12 +86,13 @@ public final class CatalogResource {
         this.cluster = cluster;
         this.names = new TableNames(cluster, nodes, LIST);
         this.keys = keys;
-        this.load = new Answerers(
-                forwarded.byOwner(LOAD, this::coordinator, TIMEOUT_MS, request -> loadHere(request, false)),
-                forwarded.byOwner(LOAD_REJECTED, this::coordinator, TIMEOUT_MS, request -> loadHere(request, true)));
-        this.renew = new Answerers(
-                forwarded.byOwner(RENEW, this::coordinator, TIMEOUT_MS, request -> renewHere(request, false)),
-                forwarded.byOwner(RENEW_REJECTED, this::coordinator, TIMEOUT_MS, request -> renewHere(request, true)));
+        this.load = new Handlers(
+                forwarded.byOwner(LOAD, this::coordinator, TIMEOUT_MS, request -> loadLocally(request, false)),
+                forwarded.byOwner(LOAD_REJECTED, this::coordinator, TIMEOUT_MS, request -> loadLocally(request, true)));
+        this.renew = new Handlers(
+                forwarded.byOwner(RENEW, this::coordinator, TIMEOUT_MS, request -> renewLocally(request, false)),
+                forwarded.byOwner(
+                        RENEW_REJECTED, this::coordinator, TIMEOUT_MS, request -> renewLocally(request, true)));
         nodes.register(
                 LIST,
                 request -> tables.all()
@@ -101,42 +102,45 @@ public final class CatalogResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        routes.get("/iceberg/v1/config", RequiredPermissions.NOTHING, request -> config(), "warehouse")
+        routes.get("/iceberg/v1/config", RequiredPermissions.NONE, request -> config(), "warehouse")
                 .inCatalog()
                 .get(
                         "/iceberg/v1/namespaces",
-                        RequiredPermissions.NOTHING,
+                        RequiredPermissions.NONE,
                         this::namespaces,
                         "parent",
                         "pageToken",
                         "pageSize")
                 .inCatalog()
-                .get("/iceberg/v1/namespaces/{namespace}", RequiredPermissions.NOTHING, this::namespace)
+                .get("/iceberg/v1/namespaces/{namespace}", RequiredPermissions.NONE, this::namespace)
                 .inCatalog()
-                .head("/iceberg/v1/namespaces/{namespace}", RequiredPermissions.NOTHING, this::namespace)
+                .head("/iceberg/v1/namespaces/{namespace}", RequiredPermissions.NONE, this::namespace)
                 .inCatalog()
                 .get(
                         "/iceberg/v1/namespaces/{namespace}/tables",
-                        RequiredPermissions.ASKED_BY_RESOURCE,
+                        RequiredPermissions.CHECKED_BY_RESOURCE,
                         this::list,
                         "pageToken",
                         "pageSize")
                 .inCatalog()
                 .get(
                         TABLE,
-                        RequiredPermissions.ASKED_BY_RESOURCE,
-                        request -> of(request, Operation.READ, load),
+                        RequiredPermissions.CHECKED_BY_RESOURCE,
+                        request -> dispatch(request, Operation.READ, load),
                         "snapshots",
                         "referenced-by")
                 .inCatalog()
                 .get(
                         KEY,
-                        RequiredPermissions.ASKED_BY_RESOURCE,
-                        request -> of(request, Operation.READ, renew),
+                        RequiredPermissions.CHECKED_BY_RESOURCE,
+                        request -> dispatch(request, Operation.READ, renew),
                         "planId",
                         "referenced-by")
                 .inCatalog()
-                .head(TABLE, RequiredPermissions.ASKED_BY_RESOURCE, request -> of(request, Operation.DESCRIBE, load))
+                .head(
+                        TABLE,
+                        RequiredPermissions.CHECKED_BY_RESOURCE,
+                        request -> dispatch(request, Operation.DESCRIBE, load))
                 .inCatalog();
     }
 
@@ -164,7 +168,7 @@ public final class CatalogResource {
     // ---- tables
 
     private Future<ApiReply> list(ApiRequest request) {
-        return names.in(request).map(found -> {
+        return names.listTables(request).map(found -> {
             JsonArray identifiers = new JsonArray();
             JsonArray namespace = new JsonArray().add(TableNames.namespace(request, ProblemCode.NAMESPACE_NOT_FOUND));
             found.forEach(name ->
@@ -173,21 +177,21 @@ public final class CatalogResource {
         });
     }
 
-    private Future<ApiReply> of(ApiRequest request, Operation operation, Answerers answerers) {
-        return names.meant(request).compose(meant -> {
+    private Future<ApiReply> dispatch(ApiRequest request, Operation operation, Handlers answerers) {
+        return names.resolve(request).compose(meant -> {
             String topic = meant.topic();
-            if (!request.rights().seeTopic(topic)) {
-                throw new RequestRejectedException(missing(request, meant));
+            if (!request.permissions().canSeeTopic(topic)) {
+                throw new RequestRejectedException(notFound(request, meant));
             }
-            request.rights().require(RoutePermission.onTopic(operation, topic));
+            request.permissions().require(RoutePermission.onTopic(operation, topic));
             ApiHandler handler = meant.isRejected() ? answerers.rejected() : answerers.rows();
-            ApiRequest exact = request.at(Map.of("table", topic));
+            ApiRequest exact = request.withPath(Map.of("table", topic));
             if (tables.leader(topic).isPresent()) {
                 return handler.handle(exact);
             }
-            return names.isWanted(topic)
-                    ? tables.prepare().compose(prepared -> handler.handle(exact))
-                    : Future.failedFuture(new RequestRejectedException(missing(request, meant)));
+            return names.isTableEnabled(topic)
+                    ? tables.ensureStateTopic().compose(prepared -> handler.handle(exact))
+                    : Future.failedFuture(new RequestRejectedException(notFound(request, meant)));
         });
     }
 
@@ -198,15 +202,15 @@ public final class CatalogResource {
                         ProblemCode.NO_COORDINATOR, "The table coordinator is not available. Retry shortly.")));
     }
 
-    private Future<ApiReply> loadHere(ApiRequest request, boolean isRejected) {
-        Meant meant = new Meant(request.pathParameter("table"), isRejected);
+    private Future<ApiReply> loadLocally(ApiRequest request, boolean isRejected) {
+        ResolvedName meant = new ResolvedName(request.pathParameter("table"), isRejected);
         boolean isHead = request.method().name().equals("HEAD");
         return cluster.image()
                 .topic(meant.topic())
                 .filter(registered -> !isHead)
                 .map(registered -> tables.findFresh(registered.id(), meant.topic()))
                 .orElseGet(() -> tables.find(meant.topic()))
-                .map(found -> existing(request, meant, found))
+                .map(found -> requireTable(request, meant, found))
                 .compose(table -> {
                     if (isHead) {
                         return Future.succeededFuture(ApiReply.noContent());
@@ -217,37 +221,37 @@ public final class CatalogResource {
                 });
     }
 
-    private Future<FileKey> key(ApiRequest request, Meant meant, TopicTable table) {
+    private Future<FileKey> key(ApiRequest request, ResolvedName meant, TopicTable table) {
         String uuid = (meant.isRejected() ? table.rejected() : table.rows()).uuid();
-        return schemas.require(request.rights(), table)
-                .compose(allowed -> keys.make(
-                        meant.topic(), uuid, request.rights().caller(), holder -> schemas.allows(holder, table)));
+        return schemas.require(request.permissions(), table)
+                .compose(allowed -> keys.issue(
+                        meant.topic(), uuid, request.permissions().caller(), holder -> schemas.allows(holder, table)));
     }
 
-    private Future<ApiReply> renewHere(ApiRequest request, boolean isRejected) {
-        Meant meant = new Meant(request.pathParameter("table"), isRejected);
+    private Future<ApiReply> renewLocally(ApiRequest request, boolean isRejected) {
+        ResolvedName meant = new ResolvedName(request.pathParameter("table"), isRejected);
         return tables.find(meant.topic())
-                .map(found -> existing(request, meant, found))
+                .map(found -> requireTable(request, meant, found))
                 .compose(table -> key(request, meant, table)
                         .map(key -> LoadTableResponses.of(
                                 key, tables.load(table, isRejected).location())));
     }
 
-    private TopicTable existing(ApiRequest request, Meant meant, Outcome<Optional<TopicTable>> found) {
+    private TopicTable requireTable(ApiRequest request, ResolvedName meant, Outcome<Optional<TopicTable>> found) {
         if (found instanceof Outcome.Refused<Optional<TopicTable>> refused) {
             throw new RequestRejectedException(
-                    ProblemCode.NO_COORDINATOR, refused.refusal().message());
+                    ProblemCode.NO_COORDINATOR, refused.error().message());
         }
         TopicTable table = ((Outcome.Done<Optional<TopicTable>>) found)
                 .value()
-                .orElseThrow(() -> new RequestRejectedException(missing(request, meant)));
-        requireLiving(meant.topic(), table);
+                .orElseThrow(() -> new RequestRejectedException(notFound(request, meant)));
+        requireLiveTopic(meant.topic(), table);
         return table;
     }
 
     /** Rows of a deleted topic must not be served for a new topic with the same name. */
-    private void requireLiving(String name, TopicTable table) {
-        if (names.isWanted(name)
+    private void requireLiveTopic(String name, TopicTable table) {
+        if (names.isTableEnabled(name)
                 && cluster.image()
                         .topic(name)
                         .filter(topic -> !topic.id().equals(table.topic()))
@@ -260,13 +264,13 @@ public final class CatalogResource {
         }
     }
 
-    private Problem missing(ApiRequest request, Meant meant) {
+    private Problem notFound(ApiRequest request, ResolvedName meant) {
         String topic = meant.topic();
         return new Problem(
                 ProblemCode.TABLE_NOT_FOUND,
                 "Table '" + request.pathParameter("table") + "' does not exist."
                         + (cluster.image().topic(topic).isPresent()
-                                        && request.rights().seeTopic(topic)
+                                        && request.permissions().canSeeTopic(topic)
                                 ? " The topic exists. To enable its table, run: millrace topic alter " + topic
                                         + " -c table.enable=true"
                                 : ""));

@@ -17,7 +17,7 @@ final class FileErrors {
 
     private FileErrors() {}
 
-    static void answer(HttpServerRequest request, Throwable failure) {
+    static void respond(HttpServerRequest request, Throwable failure) {
         HttpServerResponse response = request.response();
         if (response.headWritten() || response.closed()) {
             return;

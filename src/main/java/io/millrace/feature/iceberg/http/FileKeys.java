@@ -26,47 +26,49 @@ final class FileKeys {
     private static final Pattern NAME = Pattern.compile("([0-9a-f]{32})x([0-9a-f]{1,12})x([A-Za-z0-9_.-]+)");
     private static final String MAC = "HmacSHA256";
 
-    private final String shared;
+    private final String sharedSecret;
 
-    /** @param shared a secret known only to the brokers */
-    FileKeys(String shared) {
-        this.shared = shared;
+    /** @param sharedSecret a secret known only to the brokers */
+    FileKeys(String sharedSecret) {
+        this.sharedSecret = sharedSecret;
     }
 
     /** An access key issued to S3 clients. */
-    record FileKey(String name, String secret, long untilMs) {}
+    record FileKey(String keyId, String secret, long expiresAtMs) {}
 
     /** The scope of a key. */
-    record Use(String topic, String table, Caller holder) {}
+    record KeyScope(String topic, String table, Caller holder) {}
 
-    FileKey make(Use use, long untilMs) {
-        String name = use.table().replace("-", "") + "x" + Long.toHexString(untilMs / 1_000) + "x" + text(use.holder());
+    FileKey issue(KeyScope use, long untilMs) {
+        String name = use.table().replace("-", "") + "x" + Long.toHexString(untilMs / 1_000) + "x"
+                + encodeHolder(use.holder());
         return new FileKey(name, secret(name, use.topic()), untilMs);
     }
 
     /** Encodes the user and groups so that no character of a name can be mistaken for a separator. */
-    private static String text(Caller holder) {
-        return Stream.concat(Stream.of(holder.principal()), holder.groups().stream())
+    private static String encodeHolder(Caller decodeHolder) {
+        return Stream.concat(Stream.of(decodeHolder.principal()), decodeHolder.groups().stream())
                 .map(name -> Base64.getUrlEncoder().withoutPadding().encodeToString(name.getBytes(UTF_8)))
                 .collect(Collectors.joining("."));
     }
 
     /** Returns the holder of a key if it is valid for the table and has not expired, and otherwise the reason. */
-    Verdict check(String name, String topic, String table, String host, long nowMs) {
+    CheckResult check(String name, String topic, String table, String host, long nowMs) {
         Matcher matcher = NAME.matcher(name);
         if (!matcher.matches() || !matcher.group(1).equals(table.replace("-", ""))) {
-            return Verdict.refused("Access key " + name + " is not valid for this table.");
+            return CheckResult.rejected("Access key " + name + " is not valid for this table.");
         }
         return Long.parseLong(matcher.group(2), 16) * 1_000 < nowMs
-                ? Verdict.refused("The access key has expired. Reload the table to get a new key.")
-                : holder(matcher.group(3), host)
-                        .map(holder -> new Verdict(Optional.of(holder), secret(name, topic)))
-                        .orElseGet(() -> Verdict.refused("Access key " + name + " was not issued by this cluster."));
+                ? CheckResult.rejected("The access key has expired. Reload the table to get a new key.")
+                : decodeHolder(matcher.group(3), host)
+                        .map(holder -> new CheckResult(Optional.of(holder), secret(name, topic)))
+                        .orElseGet(
+                                () -> CheckResult.rejected("Access key " + name + " was not issued by this cluster."));
     }
 
-    private static Optional<Caller> holder(String text, String host) {
+    private static Optional<Caller> decodeHolder(String encodeHolder, String host) {
         try {
-            List<String> names = Arrays.stream(text.split("\\.", -1))
+            List<String> names = Arrays.stream(encodeHolder.split("\\.", -1))
                     .map(name -> new String(Base64.getUrlDecoder().decode(name), UTF_8))
                     .toList();
             return Optional.of(new Caller(names.get(0), host, Set.copyOf(names.subList(1, names.size()))));
@@ -81,21 +83,22 @@ final class FileKeys {
      * @param holder the key's holder, provided that the client knows the secret
      * @param text the secret, or the reason why the key is invalid
      */
-    record Verdict(Optional<Caller> holder, String text) {
-        static Verdict refused(String why) {
-            return new Verdict(Optional.empty(), why);
+    record CheckResult(Optional<Caller> holder, String text) {
+        static CheckResult rejected(String why) {
+            return new CheckResult(Optional.empty(), why);
         }
     }
 
     private String secret(String name, String topic) {
-        return HexFormat.of().formatHex(hmac(("millrace table files" + shared).getBytes(UTF_8), name + " " + topic));
+        return HexFormat.of()
+                .formatHex(hmac(("millrace table files" + sharedSecret).getBytes(UTF_8), name + " " + topic));
     }
 
-    static byte[] hmac(byte[] key, String text) {
+    static byte[] hmac(byte[] key, String encodeHolder) {
         try {
             Mac mac = Mac.getInstance(MAC);
             mac.init(new SecretKeySpec(key, MAC));
-            return mac.doFinal(text.getBytes(UTF_8));
+            return mac.doFinal(encodeHolder.getBytes(UTF_8));
         } catch (GeneralSecurityException missing) {
             throw new IllegalStateException(MAC + " is not available in this JVM", missing);
         }

@@ -1,6 +1,8 @@
 package io.millrace.feature.iceberg.http;
 
 import io.millrace.common.Outcome;
+import io.millrace.feature.iceberg.runtime.DataFiles;
+import io.millrace.feature.iceberg.runtime.Tables;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
@@ -12,8 +14,6 @@ import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RouteTable;
 import io.millrace.http.access.CallerHeaders;
 import io.millrace.http.cluster.ForwardedRequests;
-import io.millrace.feature.iceberg.runtime.DataFiles;
-import io.millrace.feature.iceberg.runtime.Tables;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -54,21 +54,21 @@ public final class FileResource {
         this.files = files;
         this.memory = memory;
         this.keys = keys;
-        this.metadata = forwarded.byOwner(METADATA, this::coordinator, TIMEOUT_MS, this::metadataHere);
+        this.metadata = forwarded.byOwner(METADATA, this::coordinator, TIMEOUT_MS, this::localMetadata);
     }
 
     public void addTo(RouteTable.Builder routes) {
-        routes.stream(HttpMethod.GET, PATH, RequiredPermissions.ASKED_BY_RESOURCE, this::serve, OPERATION).stream(
-                HttpMethod.HEAD, PATH, RequiredPermissions.ASKED_BY_RESOURCE, this::serve, OPERATION);
+        routes.stream(HttpMethod.GET, PATH, RequiredPermissions.CHECKED_BY_RESOURCE, this::serve, OPERATION).stream(
+                HttpMethod.HEAD, PATH, RequiredPermissions.CHECKED_BY_RESOURCE, this::serve, OPERATION);
     }
 
     private void serve(RoutingContext context) {
         HttpServerRequest request = context.request();
         request.pause();
-        keys.require(request, context.pathParam("topic"), context.pathParam("table"))
+        keys.authenticate(request, context.pathParam("topic"), context.pathParam("table"))
                 .compose(holder -> source(context, holder))
                 .compose(source -> new TableFileResponse(request, memory, source).send())
-                .onFailure(failure -> FileErrors.answer(request, failure));
+                .onFailure(failure -> FileErrors.respond(request, failure));
     }
 
     private Future<FileSource> source(RoutingContext context, CallerPermissions holder) {
@@ -84,9 +84,9 @@ public final class FileResource {
                                         Map.of(),
                                         callerHeaders(holder),
                                         Buffer.buffer())
-                                .by(holder))
-                        .map(FileResource::found);
-            default -> Future.failedFuture(missing(file));
+                                .withCaller(holder))
+                        .map(FileResource::toFileSource);
+            default -> Future.failedFuture(notFound(file));
         };
     }
 
@@ -97,21 +97,21 @@ public final class FileResource {
         return headers;
     }
 
-    private static FileSource found(ApiReply reply) {
+    private static FileSource toFileSource(ApiReply reply) {
         if (reply.status() == ProblemCode.NOT_ALLOWED.status()) {
             throw new RequestRejectedException(
                     ProblemCode.NOT_ALLOWED, "The access key does not cover the table's schemas. Reload the table.");
         }
         if (reply.status() != 200) {
             throw reply.status() == ProblemCode.TABLE_NOT_FOUND.status()
-                    ? missing("")
+                    ? notFound("")
                     : new RequestRejectedException(
                             ProblemCode.NO_COORDINATOR, reply.body().toString());
         }
         return FileSource.of(ByteBuffer.wrap(reply.body().getBytes()));
     }
 
-    private static RequestRejectedException missing(String file) {
+    private static RequestRejectedException notFound(String file) {
         return new RequestRejectedException(
                 ProblemCode.TABLE_NOT_FOUND, "File " + file + " does not exist or has been deleted. Reload the table.");
     }
@@ -123,20 +123,20 @@ public final class FileResource {
                         ProblemCode.NO_COORDINATOR, "The table coordinator is not available. Retry shortly.")));
     }
 
-    private Future<ApiReply> metadataHere(ApiRequest request) {
+    private Future<ApiReply> localMetadata(ApiRequest request) {
         return tables.metadata(
                         request.pathParameter("topic"),
                         request.pathParameter("table"),
                         request.pathParameter("file"),
-                        table -> schemas.require(request.rights(), table))
+                        table -> schemas.require(request.permissions(), table))
                 .map(outcome -> {
                     if (outcome instanceof Outcome.Refused<Optional<ByteBuffer>> refused) {
                         throw new RequestRejectedException(
-                                ProblemCode.NO_COORDINATOR, refused.refusal().message());
+                                ProblemCode.NO_COORDINATOR, refused.error().message());
                     }
                     ByteBuffer bytes = ((Outcome.Done<Optional<ByteBuffer>>) outcome)
                             .value()
-                            .orElseThrow(() -> missing(request.pathParameter("file")));
+                            .orElseThrow(() -> notFound(request.pathParameter("file")));
                     byte[] copy = new byte[bytes.remaining()];
                     bytes.duplicate().get(copy);
                     return ApiReply.of(200, "application/octet-stream", Buffer.buffer(copy));

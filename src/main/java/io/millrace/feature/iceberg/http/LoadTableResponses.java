@@ -1,10 +1,10 @@
 package io.millrace.feature.iceberg.http;
 
+import io.millrace.feature.iceberg.http.FileKeys.FileKey;
+import io.millrace.feature.iceberg.runtime.Tables.LoadedTable;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.BaseUri;
-import io.millrace.feature.iceberg.http.FileKeys.FileKey;
-import io.millrace.feature.iceberg.runtime.Tables.LoadedTable;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
@@ -31,7 +31,7 @@ final class LoadTableResponses {
                 .put("client.region", "us-east-1")
                 .put("client.refresh-credentials-endpoint", renewal);
         Buffer body = Buffer.buffer("{\"metadata-location\":")
-                .appendString(Json.encode(table.metadataAddress()))
+                .appendString(Json.encode(table.metadataLocation()))
                 .appendString(",\"metadata\":")
                 .appendString(table.metadata())
                 .appendString(",\"config\":")
@@ -51,9 +51,9 @@ final class LoadTableResponses {
 
     private static JsonObject key(FileKey key) {
         return new JsonObject()
-                .put("s3.access-key-id", key.name())
+                .put("s3.access-key-id", key.keyId())
                 .put("s3.secret-access-key", key.secret())
                 .put("s3.session-token", SESSION)
-                .put("s3.session-token-expires-at-ms", Long.toString(key.untilMs()));
+                .put("s3.session-token-expires-at-ms", Long.toString(key.expiresAtMs()));
     }
 }

@@ -2,11 +2,11 @@ package io.millrace.feature.iceberg.http;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
+import io.millrace.feature.iceberg.runtime.DataFiles;
+import io.millrace.feature.iceberg.runtime.FilePart;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
-import io.millrace.feature.iceberg.runtime.DataFiles;
-import io.millrace.feature.iceberg.runtime.FilePart;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -41,20 +41,20 @@ final class TableFileResponse {
 
     /** Fails only if nothing has been sent yet. */
     Future<Void> send() {
-        memory.requireTaken(DataFiles.MAX_PART_BYTES);
+        memory.reserveOrReject(DataFiles.MAX_PART_BYTES);
         response.exceptionHandler(gone -> sent.tryFail(gone)).closeHandler(gone -> sent.tryComplete());
         source.read(0, 0)
                 .map(TableFileResponse::part)
                 .onSuccess(whole -> begin(whole.sizeBytes()))
                 .onFailure(sent::tryFail);
-        return sent.future().onComplete(done -> memory.giveBack(DataFiles.MAX_PART_BYTES));
+        return sent.future().onComplete(done -> memory.release(DataFiles.MAX_PART_BYTES));
     }
 
     private static FilePart part(Outcome<FilePart> outcome) {
         if (outcome instanceof Outcome.Done<FilePart> done) {
             return done.value();
         }
-        OperationError operationError = ((Outcome.Refused<FilePart>) outcome).refusal();
+        OperationError operationError = ((Outcome.Refused<FilePart>) outcome).error();
         boolean isMissing = operationError.reason() == OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION;
         throw new RequestRejectedException(
                 isMissing ? ProblemCode.TABLE_NOT_FOUND : ProblemCode.NODE_NOT_AVAILABLE, operationError.message());
@@ -77,7 +77,7 @@ final class TableFileResponse {
         position = range.get().fromInclusive();
         end = range.get().toExclusive();
         response.putHeader("Content-Length", Long.toString(end - position));
-        if (ByteRange.isAsked(asked)) {
+        if (ByteRange.isRequested(asked)) {
             response.setStatusCode(PARTIAL)
                     .putHeader("Content-Range", "bytes " + position + "-" + (end - 1) + "/" + sizeBytes);
         }

@@ -1,13 +1,13 @@
 package io.millrace.feature.iceberg.http;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
 import io.millrace.common.config.TableSettings;
 import io.millrace.feature.iceberg.coordinator.TopicTable;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -50,7 +50,7 @@ final class TableNames {
             "changes");
 
     /** The separator of namespace levels. */
-    private static final char LEVEL = '\u001F';
+    private static final char LEVEL_SEPARATOR = '\u001F';
 
     private final ClusterView cluster;
     private final ScatterGather nodes;
@@ -64,14 +64,14 @@ final class TableNames {
     }
 
     /** A resolved table name. */
-    record Meant(String topic, boolean isRejected) {
+    record ResolvedName(String topic, boolean isRejected) {
         String path() {
             return "v1/namespaces/" + (isRejected ? REJECTED : TOPICS) + "/tables/" + topic;
         }
     }
 
     static String namespace(ApiRequest request, ProblemCode otherwise) {
-        String name = request.pathParameter("namespace").replace(LEVEL, '.');
+        String name = request.pathParameter("namespace").replace(LEVEL_SEPARATOR, '.');
         if (!NAMESPACES.contains(name)) {
             throw new RequestRejectedException(
                     otherwise,
@@ -87,12 +87,12 @@ final class TableNames {
         JsonObject rows = new JsonObject().put("topic", topic).put("name", topic);
         return table.rejected().snapshots().isEmpty()
                 ? Stream.of(rows)
-                : Stream.of(rows, new JsonObject().put("topic", topic).put("name", topic + TopicTable.REJECTED));
+                : Stream.of(rows, new JsonObject().put("topic", topic).put("name", topic + TopicTable.REJECTED_SUFFIX));
     }
 
     /** Resolves the table named in a request. */
-    Future<Meant> meant(ApiRequest request) {
-        Optional<Meant> dotted = dotted(request);
+    Future<ResolvedName> resolve(ApiRequest request) {
+        Optional<ResolvedName> dotted = resolveDotted(request);
         if (dotted.isPresent()) {
             return Future.succeededFuture(dotted.get());
         }
@@ -100,33 +100,35 @@ final class TableNames {
         // error.
         boolean isRejected = namespace(request, ProblemCode.TABLE_NOT_FOUND).equals(REJECTED);
         String name = request.pathParameter("table");
-        if (isRejected || !name.endsWith(TopicTable.REJECTED) || isWanted(name)) {
-            return Future.succeededFuture(new Meant(name, isRejected));
+        if (isRejected || !name.endsWith(TopicTable.REJECTED_SUFFIX) || isTableEnabled(name)) {
+            return Future.succeededFuture(new ResolvedName(name, isRejected));
         }
         return all(request)
-                .map(answers -> own(answers.found()).contains(name)
-                        ? new Meant(name, false)
-                        : new Meant(name.substring(0, name.length() - TopicTable.REJECTED.length()), true));
+                .map(answers -> own(answers.results()).contains(name)
+                        ? new ResolvedName(name, false)
+                        : new ResolvedName(
+                                name.substring(0, name.length() - TopicTable.REJECTED_SUFFIX.length()), true));
     }
 
     /** Clients that split {@code topics.shop.orders} at every dot request the table {@code orders} in the namespace {@code topics.shop}. */
-    private Optional<Meant> dotted(ApiRequest request) {
-        String[] levels = request.pathParameter("namespace").replace(LEVEL, '.').split("\\.", 2);
+    private Optional<ResolvedName> resolveDotted(ApiRequest request) {
+        String[] levels =
+                request.pathParameter("namespace").replace(LEVEL_SEPARATOR, '.').split("\\.", 2);
         if (levels.length < 2 || !NAMESPACES.contains(levels[0])) {
             return Optional.empty();
         }
         String last = request.pathParameter("table");
         String topic = levels[1] + "." + last;
         boolean isMetadataTable = METADATA_TABLES.contains(last.toLowerCase(Locale.ROOT))
-                && isWanted(levels[1])
-                && request.rights().seeTopic(levels[1]);
-        return isMetadataTable || !request.rights().seeTopic(topic)
+                && isTableEnabled(levels[1])
+                && request.permissions().canSeeTopic(levels[1]);
+        return isMetadataTable || !request.permissions().canSeeTopic(topic)
                 ? Optional.empty()
-                : Optional.of(new Meant(topic, levels[0].equals(REJECTED)));
+                : Optional.of(new ResolvedName(topic, levels[0].equals(REJECTED)));
     }
 
     /** Returns whether a topic is table-enabled. */
-    boolean isWanted(String topic) {
+    boolean isTableEnabled(String topic) {
         return cluster.image()
                 .topic(topic)
                 .filter(found -> TableSettings.isEnabled(found.overrides()))
@@ -134,12 +136,12 @@ final class TableNames {
     }
 
     /** Returns the names in one namespace that are visible to the caller. */
-    Future<List<String>> in(ApiRequest request) {
+    Future<List<String>> listTables(ApiRequest request) {
         boolean isRejected = namespace(request, ProblemCode.NAMESPACE_NOT_FOUND).equals(REJECTED);
         return all(request).map(answers -> {
-            Set<String> own = own(answers.found());
-            return answers.found().stream()
-                    .filter(table -> request.rights().seeTopic(table.getString("topic")))
+            Set<String> own = own(answers.results());
+            return answers.results().stream()
+                    .filter(table -> request.permissions().canSeeTopic(table.getString("topic")))
                     .filter(table ->
                             isRejected ? !isOwn(table) : isOwn(table) || !own.contains(table.getString("name")))
                     .map(table -> table.getString(isRejected ? "topic" : "name"))
@@ -149,11 +151,11 @@ final class TableNames {
     }
 
     /** The Iceberg protocol has no partial lists, and engines treat an unlisted table as dropped. */
-    private Future<ScatterGather.Answers> all(ApiRequest request) {
-        return nodes.ask(list, request)
+    private Future<ScatterGather.Responses> all(ApiRequest request) {
+        return nodes.query(list, request)
                 .compose(answers -> cluster.image()
                                 .topic(InternalTopics.TABLES)
-                                .map(answers::cover)
+                                .map(answers::coversAllLeaders)
                                 .orElse(true)
                         ? Future.succeededFuture(answers)
                         : Future.failedFuture(noCoordinator()));

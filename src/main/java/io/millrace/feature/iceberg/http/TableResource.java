@@ -1,10 +1,9 @@
 package io.millrace.feature.iceberg.http;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.config.TableSettings;
 import io.millrace.feature.iceberg.coordinator.TopicTable;
+import io.millrace.feature.iceberg.runtime.TableLag;
+import io.millrace.feature.iceberg.runtime.Tables;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
@@ -15,9 +14,10 @@ import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.security.access.Operation;
-import io.millrace.feature.iceberg.runtime.TableLag;
-import io.millrace.feature.iceberg.runtime.Tables;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -30,7 +30,7 @@ public final class TableResource {
     private static final String LIST = "admin-tables";
     private static final long TIMEOUT_MS = 10_000;
     /** How long a request waits for records to be translated again. The work then continues in the background. */
-    private static final long PATIENCE_MS = 15_000;
+    private static final long RETRY_WAIT_MS = 15_000;
 
     private static final long RETRY_TIMEOUT_MS = 20_000;
 
@@ -58,29 +58,32 @@ public final class TableResource {
                 LIST,
                 request -> tables.all().map(all -> {
                     JsonArray lines = new JsonArray();
-                    all.forEach(table -> lines.add(TableView.line(table, standing(table))));
+                    all.forEach(table -> lines.add(TableView.summary(table, lag(table))));
                     return ApiReply.json(lines);
                 }));
     }
 
     public void addTo(RouteTable.Builder routes) {
         String table = "/admin/tables/{topic}";
-        routes.get("/admin/tables", RequiredPermissions.ASKED_BY_RESOURCE, this::list)
-                .get(table, RequiredPermissions.onTopic(Operation.DESCRIBE), of("table-view", TIMEOUT_MS, this::view))
+        routes.get("/admin/tables", RequiredPermissions.CHECKED_BY_RESOURCE, this::list)
+                .get(
+                        table,
+                        RequiredPermissions.onTopic(Operation.DESCRIBE),
+                        onCoordinator("table-view", TIMEOUT_MS, this::view))
                 .post(
                         table + "/retry",
                         RequiredPermissions.onTopic(Operation.ALTER),
-                        of("table-retry", RETRY_TIMEOUT_MS, this::retry))
+                        onCoordinator("table-retry", RETRY_TIMEOUT_MS, this::retry))
                 .delete(
                         table,
                         RequiredPermissions.onTopic(Operation.DELETE),
-                        of("table-drop", TIMEOUT_MS, this::drop),
+                        onCoordinator("table-drop", TIMEOUT_MS, this::drop),
                         "dry_run");
     }
 
-    private TableLag standing(TopicTable table) {
-        TableLag known = tables.standing(table.topic(), table.head().name());
-        if (isStillWanted(table) || !known.trouble().isEmpty()) {
+    private TableLag lag(TopicTable table) {
+        TableLag known = tables.lag(table.topic(), table.head().name());
+        if (isStillEnabled(table) || !known.error().isEmpty()) {
             return known;
         }
         String why = cluster.image().topic(table.topic()).isPresent()
@@ -90,23 +93,23 @@ public final class TableResource {
     }
 
     private Future<ApiReply> list(ApiRequest request) {
-        return nodes.askLeaders(LIST, request, InternalTopics.TABLES).map(answers -> {
+        return nodes.queryLeaders(LIST, request, InternalTopics.TABLES).map(answers -> {
             JsonArray lines = new JsonArray();
-            answers.found().stream()
-                    .filter(line -> request.rights().seeTopic(line.getString("name")))
+            answers.results().stream()
+                    .filter(line -> request.permissions().canSeeTopic(line.getString("name")))
                     .sorted(Comparator.comparing(line -> line.getString("name")))
                     .forEach(lines::add);
-            return ApiReply.json(new JsonObject().put("tables", lines).put("unanswered", answers.unanswered()));
+            return ApiReply.json(new JsonObject().put("tables", lines).put("unanswered", answers.unresponsive()));
         });
     }
 
     /** An operation that runs on the table's coordinator. */
     @FunctionalInterface
-    private interface Deed {
-        Future<ApiReply> with(TopicTable table, ApiRequest request);
+    private interface TableAction {
+        Future<ApiReply> run(TopicTable table, ApiRequest request);
     }
 
-    private ApiHandler of(String name, long timeoutMs, Deed deed) {
+    private ApiHandler onCoordinator(String name, long timeoutMs, TableAction deed) {
         ApiHandler handler = forwarded.byOwner(
                 name,
                 request -> Future.succeededFuture(
@@ -114,16 +117,16 @@ public final class TableResource {
                 timeoutMs,
                 request -> tables.find(request.pathParameter("topic"))
                         .map(Problems::valueOf)
-                        .compose(found -> deed.with(found.orElseThrow(() -> missing(request)), request)));
+                        .compose(found -> deed.run(found.orElseThrow(() -> notFound(request)), request)));
         return request -> tables.leader(request.pathParameter("topic")).isEmpty()
                 ? Future.failedFuture(
                         cluster.image().topic(InternalTopics.TABLES).isPresent()
                                 ? TableNames.noCoordinator()
-                                : missing(request))
+                                : notFound(request))
                 : handler.handle(request);
     }
 
-    private RequestRejectedException missing(ApiRequest request) {
+    private RequestRejectedException notFound(ApiRequest request) {
         String name = request.pathParameter("topic");
         return new RequestRejectedException(
                 ProblemCode.TABLE_NOT_FOUND,
@@ -134,10 +137,10 @@ public final class TableResource {
     }
 
     private Future<ApiReply> view(TopicTable table, ApiRequest request) {
-        boolean mayRead = request.rights().mayRead(table.head().name());
-        return schemas.allows(request.rights(), table)
-                .map(seesSchemas -> ApiReply.json(TableView.whole(
-                        table, standing(table), tables.load(table, false).metadataAddress(), seesSchemas, mayRead)));
+        boolean mayRead = request.permissions().mayRead(table.head().name());
+        return schemas.allows(request.permissions(), table)
+                .map(seesSchemas -> ApiReply.json(TableView.details(
+                        table, lag(table), tables.load(table, false).metadataLocation(), seesSchemas, mayRead)));
     }
 
     private Future<ApiReply> retry(TopicTable table, ApiRequest request) {
@@ -150,7 +153,7 @@ public final class TableResource {
         Promise<ApiReply> answer = Promise.promise();
         JsonObject reply = new JsonObject().put("rejected_before", before);
         long timer = vertx.setTimer(
-                PATIENCE_MS,
+                RETRY_WAIT_MS,
                 late -> answer.tryComplete(ApiReply.json(reply.copy().put("state", "running"))));
         tables.retry(topic, table)
                 .map(after -> ApiReply.json(reply.put("state", "done").put("rejected", rejected(after))))
@@ -174,16 +177,16 @@ public final class TableResource {
     }
 
     private Future<ApiReply> drop(TopicTable table, ApiRequest request) {
-        JsonObject dropped = TableView.line(table, standing(table))
-                .put("dry_run", request.querySwitch("dry_run"))
-                .put("begins_again", isStillWanted(table));
-        return request.querySwitch("dry_run")
+        JsonObject dropped = TableView.summary(table, lag(table))
+                .put("dry_run", request.queryFlag("dry_run"))
+                .put("begins_again", isStillEnabled(table));
+        return request.queryFlag("dry_run")
                 ? Future.succeededFuture(ApiReply.json(dropped))
                 : tables.drop(table).map(Problems::valueOf).map(gone -> ApiReply.json(dropped));
     }
 
     /** Returns whether the topic is still table-enabled and will therefore get a new table. */
-    private boolean isStillWanted(TopicTable table) {
+    private boolean isStillEnabled(TopicTable table) {
         return cluster.image()
                 .topic(table.topic())
                 .filter(topic -> TableSettings.isEnabled(topic.overrides()))

@@ -1,16 +1,16 @@
 package io.millrace.feature.iceberg.http;
 
-import io.millrace.metadata.ClusterView;
 import io.millrace.feature.iceberg.coordinator.TopicTable;
+import io.millrace.feature.iceberg.table.SourceSchemas;
+import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.access.SubjectAccess;
+import io.millrace.metadata.ClusterView;
 import io.millrace.security.access.Access;
 import io.millrace.security.access.Operation;
-import io.millrace.feature.schemas.service.SchemaLookup;
-import io.millrace.feature.iceberg.table.SourceSchemas;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -48,34 +48,34 @@ public final class TableSchemaAccess {
     }
 
     Future<Boolean> allows(CallerPermissions callerPermissions, TopicTable table) {
-        if (callerPermissions.access() == Access.EVERYTHING) {
+        if (callerPermissions.access() == Access.ALLOW_ALL) {
             return Future.succeededFuture(true);
         }
-        if (!seesConfiguredSubjects(callerPermissions, table)) {
+        if (!canReadConfiguredSubjects(callerPermissions, table)) {
             return Future.succeededFuture(false);
         }
         List<Future<Boolean>> each = table.head().schemas().stream()
-                .map(schema -> sees(callerPermissions, schema))
+                .map(schema -> canReadSchema(callerPermissions, schema))
                 .toList();
         return Future.all(each).map(all -> !all.list().contains(false));
     }
 
     /** By name, so that the result does not reveal whether a subject exists. */
-    private boolean seesConfiguredSubjects(CallerPermissions callerPermissions, TopicTable table) {
+    private boolean canReadConfiguredSubjects(CallerPermissions callerPermissions, TopicTable table) {
         return cluster.image().topic(table.topic()).stream()
                 .flatMap(topic ->
                         SUBJECT_CONFIGS.stream().map(key -> topic.overrides().getOrDefault(key, "")))
                 .filter(subject -> !subject.isEmpty())
                 .allMatch(subject ->
-                        SubjectAccess.sees(callerPermissions, SubjectAccess.scope(Map.of("subject", subject))));
+                        SubjectAccess.canSee(callerPermissions, SubjectAccess.scope(Map.of("subject", subject))));
     }
 
     /** A schema that was permanently deleted has no subject left that an ACL could name, and does not lock anyone out. */
-    private Future<Boolean> sees(CallerPermissions callerPermissions, String schema) {
+    private Future<Boolean> canReadSchema(CallerPermissions callerPermissions, String schema) {
         if (schema.equals(SourceSchemas.ANY)) {
-            return Future.succeededFuture(callerPermissions.have(RoutePermission.onCluster(Operation.ALTER)));
+            return Future.succeededFuture(callerPermissions.has(RoutePermission.onCluster(Operation.ALTER)));
         }
-        return exists(SubjectAccess.seen(schemas, callerPermissions), schema)
+        return exists(SubjectAccess.visibleSchemas(schemas, callerPermissions), schema)
                 .compose(isSeen -> isSeen
                         ? Future.succeededFuture(true)
                         : exists(schemas, schema).map(isHidden -> !isHidden));

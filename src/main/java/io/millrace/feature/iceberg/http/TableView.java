@@ -2,6 +2,7 @@ package io.millrace.feature.iceberg.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.millrace.feature.iceberg.coordinator.TopicTable;
+import io.millrace.feature.iceberg.runtime.TableLag;
 import io.millrace.feature.iceberg.table.Column;
 import io.millrace.feature.iceberg.table.ColumnsJson;
 import io.millrace.feature.iceberg.table.DataFile;
@@ -9,7 +10,6 @@ import io.millrace.feature.iceberg.table.TableColumns;
 import io.millrace.feature.iceberg.table.metadata.TableFile;
 import io.millrace.feature.iceberg.table.metadata.TableSnapshot;
 import io.millrace.feature.iceberg.table.metadata.TableVersion;
-import io.millrace.feature.iceberg.runtime.TableLag;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
@@ -26,10 +26,10 @@ final class TableView {
     private TableView() {}
 
     /** Renders one row of the table list. */
-    static JsonObject line(TopicTable table, TableLag standing) {
+    static JsonObject summary(TopicTable table, TableLag standing) {
         return new JsonObject()
                 .put("name", table.head().name())
-                .put("mode", table.head().isLatest() ? "latest" : "all")
+                .put("mode", table.head().isUpsert() ? "latest" : "all")
                 .put("rows", TableFile.liveRows(table.rows().currentFiles()))
                 .put("bytes", sum(table.rows(), DataFile::sizeBytes))
                 .put("files", table.rows().currentFiles().size())
@@ -38,7 +38,7 @@ final class TableView {
                 .put("lag_known", standing.lagKnown())
                 .put("lag_ms", standing.lagMs())
                 .put("lost_records", table.head().lostOffsets())
-                .put("trouble", standing.trouble())
+                .put("trouble", standing.error())
                 .put("committed_ms", table.head().committedMs())
                 .put("created_ms", table.head().createdMs());
     }
@@ -50,15 +50,15 @@ final class TableView {
     }
 
     /** The details of a table. Columns reveal schemas; rejection reasons reveal schemas and quote records. */
-    static JsonObject whole(
+    static JsonObject details(
             TopicTable table, TableLag standing, String metadataAddress, boolean seesSchemas, boolean seesRecords) {
         boolean seesReasons = seesSchemas && seesRecords;
         JsonArray partitions = new JsonArray();
         table.head()
-                .ends()
+                .endOffsets()
                 .forEach((partition, end) -> partitions.add(
                         new JsonObject().put("partition", partition).put("end_offset", end.offset())));
-        return line(table, standing)
+        return summary(table, standing)
                 .put("lost_ms", table.head().lostMs())
                 .put("metadata_location", metadataAddress)
                 .put("partitions", partitions)
@@ -133,7 +133,7 @@ final class TableView {
 
     /** Returns the snapshots, newest first. */
     private static JsonArray snapshots(TableVersion version) {
-        List<TableSnapshot> listed = version.listed();
+        List<TableSnapshot> listed = version.listedSnapshots();
         JsonArray found = new JsonArray();
         for (int index = listed.size() - 1; index >= Math.max(0, listed.size() - MAX_SNAPSHOTS); index--) {
             TableSnapshot snapshot = listed.get(index);

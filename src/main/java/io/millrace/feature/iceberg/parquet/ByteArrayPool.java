@@ -12,22 +12,22 @@ final class ByteArrayPool {
     /** Shared by all files in the process, which are written by only one or two threads. */
     static final ByteArrayPool SHARED = new ByteArrayPool();
 
-    private static final int LEAST_BITS = 16;
-    private static final int MOST_BITS = 22;
-    private static final int OF_EACH_SIZE = 3;
+    private static final int MIN_SIZE_BITS = 16;
+    private static final int MAX_SIZE_BITS = 22;
+    private static final int ARRAYS_PER_SIZE = 3;
 
-    private final AtomicReferenceArray<@Nullable SoftReference<byte[]>> spares =
-            new AtomicReferenceArray<>((MOST_BITS - LEAST_BITS + 1) * OF_EACH_SIZE);
+    private final AtomicReferenceArray<@Nullable SoftReference<byte[]>> freeArrays =
+            new AtomicReferenceArray<>((MAX_SIZE_BITS - MIN_SIZE_BITS + 1) * ARRAYS_PER_SIZE);
 
     /** Returns an array of at least the given size, with arbitrary content. */
-    byte[] take(int leastBytes) {
+    byte[] acquire(int leastBytes) {
         int bits = Integer.SIZE - Integer.numberOfLeadingZeros(Math.max(1, leastBytes) - 1);
-        if (bits < LEAST_BITS || bits > MOST_BITS) {
+        if (bits < MIN_SIZE_BITS || bits > MAX_SIZE_BITS) {
             return new byte[leastBytes];
         }
-        int first = (bits - LEAST_BITS) * OF_EACH_SIZE;
-        for (int place = first; place < first + OF_EACH_SIZE; place++) {
-            SoftReference<byte[]> spare = spares.getAndSet(place, null);
+        int first = (bits - MIN_SIZE_BITS) * ARRAYS_PER_SIZE;
+        for (int place = first; place < first + ARRAYS_PER_SIZE; place++) {
+            SoftReference<byte[]> spare = freeArrays.getAndSet(place, null);
             byte[] array = spare == null ? null : spare.get();
             if (array != null) {
                 return array;
@@ -37,15 +37,15 @@ final class ByteArrayPool {
     }
 
     /** Returns an array to the pool. The caller must no longer use it. */
-    void give(byte[] array) {
+    void release(byte[] array) {
         int bits = Integer.numberOfTrailingZeros(array.length);
-        if (Integer.bitCount(array.length) != 1 || bits < LEAST_BITS || bits > MOST_BITS) {
+        if (Integer.bitCount(array.length) != 1 || bits < MIN_SIZE_BITS || bits > MAX_SIZE_BITS) {
             return;
         }
-        int first = (bits - LEAST_BITS) * OF_EACH_SIZE;
+        int first = (bits - MIN_SIZE_BITS) * ARRAYS_PER_SIZE;
         SoftReference<byte[]> spare = new SoftReference<>(array);
-        for (int place = first; place < first + OF_EACH_SIZE; place++) {
-            if (spares.compareAndSet(place, null, spare)) {
+        for (int place = first; place < first + ARRAYS_PER_SIZE; place++) {
+            if (freeArrays.compareAndSet(place, null, spare)) {
                 return;
             }
         }

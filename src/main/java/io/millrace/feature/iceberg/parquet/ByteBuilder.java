@@ -78,10 +78,10 @@ final class ByteBuilder {
     void reserve(int count) {
         if (count > bytes.length - size) {
             long doubled = Math.max(64, 2L * bytes.length);
-            byte[] larger = ByteArrayPool.SHARED.take(
+            byte[] larger = ByteArrayPool.SHARED.acquire(
                     Math.toIntExact(Math.max(size + (long) count, Math.min(doubled, 1 << 30))));
             System.arraycopy(bytes, 0, larger, 0, size);
-            ByteArrayPool.SHARED.give(bytes);
+            ByteArrayPool.SHARED.release(bytes);
             bytes = larger;
         }
     }
@@ -100,7 +100,7 @@ final class ByteBuilder {
 
     /** Empties the buffer permanently. Its array may be reused elsewhere from now on. */
     void release() {
-        ByteArrayPool.SHARED.give(bytes);
+        ByteArrayPool.SHARED.release(bytes);
         bytes = NONE;
         size = 0;
     }

@@ -12,19 +12,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class BytesBounds implements Bounds {
     /** The maximum length of a bound, in characters for strings and in bytes otherwise. */
-    private static final int MOST = 16;
+    private static final int MAX_BOUND_LENGTH = 16;
 
     /** Only values up to this length are stored in Parquet statistics. */
-    private static final int MOST_WHOLE_BYTES = 64;
+    private static final int MAX_STATISTICS_BYTES = 64;
 
     private final boolean isText;
     private final boolean isNumber;
     private final boolean isExact;
-    private byte @Nullable [] lowest;
-    private byte @Nullable [] highest;
+    private byte @Nullable [] min;
+    private byte @Nullable [] max;
     private boolean hasNoUpper;
-    private byte @Nullable [] lower;
-    private byte @Nullable [] upper;
+    private byte @Nullable [] lowerBound;
+    private byte @Nullable [] upperBound;
 
     /** @param isExact whether the bounds are never truncated */
     BytesBounds(boolean isText, boolean isNumber, boolean isExact) {
@@ -34,7 +34,7 @@ final class BytesBounds implements Bounds {
     }
 
     @Override
-    public void look(ByteBuilder values, int count) {
+    public void update(ByteBuilder values, int count) {
         if (count == 0) {
             return;
         }
@@ -58,15 +58,15 @@ final class BytesBounds implements Bounds {
             }
             position = end;
         }
-        lowest = lowestEnd - lowestAt > MOST_WHOLE_BYTES ? null : Arrays.copyOfRange(bytes, lowestAt, lowestEnd);
-        highest = highestEnd - highestAt > MOST_WHOLE_BYTES ? null : Arrays.copyOfRange(bytes, highestAt, highestEnd);
-        lower = Arrays.copyOfRange(bytes, lowestAt, cut(bytes, lowestAt, lowestEnd));
-        int cut = cut(bytes, highestAt, highestEnd);
-        upper = Arrays.copyOfRange(bytes, highestAt, cut);
+        min = lowestEnd - lowestAt > MAX_STATISTICS_BYTES ? null : Arrays.copyOfRange(bytes, lowestAt, lowestEnd);
+        max = highestEnd - highestAt > MAX_STATISTICS_BYTES ? null : Arrays.copyOfRange(bytes, highestAt, highestEnd);
+        lowerBound = Arrays.copyOfRange(bytes, lowestAt, truncatedEnd(bytes, lowestAt, lowestEnd));
+        int cut = truncatedEnd(bytes, highestAt, highestEnd);
+        upperBound = Arrays.copyOfRange(bytes, highestAt, cut);
         if (cut < highestEnd) {
-            upper = isText ? nextText(upper) : nextBytes(upper);
+            upperBound = isText ? nextText(upperBound) : nextBytes(upperBound);
         }
-        hasNoUpper = upper == null;
+        hasNoUpper = upperBound == null;
     }
 
     private int compare(byte[] one, int oneStart, int oneEnd, byte[] other, int otherStart, int otherEnd) {
@@ -76,18 +76,18 @@ final class BytesBounds implements Bounds {
     }
 
     /** Returns the end of the truncated bound that begins at {@code start}. */
-    private int cut(byte[] bytes, int start, int end) {
-        if (isExact || end - start <= MOST) {
+    private int truncatedEnd(byte[] bytes, int start, int end) {
+        if (isExact || end - start <= MAX_BOUND_LENGTH) {
             return end;
         }
         if (!isText) {
-            return start + MOST;
+            return start + MAX_BOUND_LENGTH;
         }
         int chars = 0;
         int index = start;
         for (; index < end; index++) {
             boolean isBegin = (bytes[index] & 0xC0) != 0x80;
-            if (isBegin && ++chars > MOST) {
+            if (isBegin && ++chars > MAX_BOUND_LENGTH) {
                 break;
             }
         }
@@ -121,13 +121,13 @@ final class BytesBounds implements Bounds {
     @Override
     public void merge(Bounds other) {
         BytesBounds that = (BytesBounds) other;
-        if (that.lower == null) {
+        if (that.lowerBound == null) {
             return;
         }
         hasNoUpper |= that.hasNoUpper;
-        lower = lower == null || compare(that.lower, lower) < 0 ? that.lower : lower;
-        if (that.upper != null) {
-            upper = upper == null || compare(that.upper, upper) > 0 ? that.upper : upper;
+        lowerBound = lowerBound == null || compare(that.lowerBound, lowerBound) < 0 ? that.lowerBound : lowerBound;
+        if (that.upperBound != null) {
+            upperBound = upperBound == null || compare(that.upperBound, upperBound) > 0 ? that.upperBound : upperBound;
         }
     }
 
@@ -136,13 +136,13 @@ final class BytesBounds implements Bounds {
     }
 
     @Override
-    public byte @Nullable [] lowest() {
-        return lowest;
+    public byte @Nullable [] min() {
+        return min;
     }
 
     @Override
-    public byte @Nullable [] highest() {
-        return highest;
+    public byte @Nullable [] max() {
+        return max;
     }
 
     private @Nullable ByteBuffer single(byte @Nullable [] value) {
@@ -150,12 +150,12 @@ final class BytesBounds implements Bounds {
     }
 
     @Override
-    public @Nullable ByteBuffer lower() {
-        return single(lower);
+    public @Nullable ByteBuffer lowerBound() {
+        return single(lowerBound);
     }
 
     @Override
-    public @Nullable ByteBuffer upper() {
-        return hasNoUpper ? null : single(upper);
+    public @Nullable ByteBuffer upperBound() {
+        return hasNoUpper ? null : single(upperBound);
     }
 }

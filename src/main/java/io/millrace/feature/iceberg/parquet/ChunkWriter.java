@@ -53,14 +53,14 @@ final class ChunkWriter implements AutoCloseable {
         long uncompressedStart = uncompressedBytes;
         int total = leaf.definitions().total();
         int valueCount = leaf.definitions().countOf(leaf.maxDefinition());
-        boolean isFlag = leaf.storage().kind() == PhysicalType.Kind.BOOLEAN;
+        boolean isFlag = leaf.physicalType().kind() == PhysicalType.Kind.BOOLEAN;
         Dictionary dictionary =
-                isFlag ? null : Dictionary.of(leaf.values(), leaf.storage().width(), valueCount);
+                isFlag ? null : Dictionary.of(leaf.values(), leaf.physicalType().width(), valueCount);
         Bounds bounds = Bounds.of(leaf);
         if (dictionary == null) {
-            bounds.look(leaf.values(), valueCount);
+            bounds.update(leaf.values(), valueCount);
         } else {
-            bounds.look(dictionary.entries(), dictionary.entryCount());
+            bounds.update(dictionary.entries(), dictionary.entryCount());
             writeDictionary(dictionary);
         }
         long dataStart = position;
@@ -68,9 +68,9 @@ final class ChunkWriter implements AutoCloseable {
         int encoding = dictionary == null ? PLAIN : PLAIN_DICTIONARY;
 
         footer.begin().i64(2, start).begin(3);
-        footer.i32(1, leaf.storage().kind().code);
-        footer.numbers(2, 2).element(encoding).element(RLE);
-        footer.texts(3, leaf.path().size());
+        footer.i32(1, leaf.physicalType().kind().code);
+        footer.beginIntList(2, 2).element(encoding).element(RLE);
+        footer.beginStringList(3, leaf.path().size());
         leaf.path().forEach(footer::element);
         footer.i32(4, ZSTD).i64(5, total);
         footer.i64(6, uncompressedBytes - uncompressedStart).i64(7, position - start);
@@ -78,8 +78,8 @@ final class ChunkWriter implements AutoCloseable {
         if (dictionary != null) {
             footer.i64(11, start);
         }
-        statistics(footer, bounds, total - valueCount);
-        footer.structs(13, dictionary == null ? 1 : 2);
+        writeStatistics(footer, bounds, total - valueCount);
+        footer.beginStructList(13, dictionary == null ? 1 : 2);
         if (dictionary != null) {
             footer.begin().i32(1, DICTIONARY_PAGE).i32(2, PLAIN_DICTIONARY).i32(3, 1);
             footer.end();
@@ -89,9 +89,9 @@ final class ChunkWriter implements AutoCloseable {
         totals.add(position - start, total, total - valueCount, bounds);
     }
 
-    private static void statistics(ThriftBuilder footer, Bounds bounds, int nullCount) {
-        byte[] lowest = bounds.lowest();
-        byte[] highest = bounds.highest();
+    private static void writeStatistics(ThriftBuilder footer, Bounds bounds, int nullCount) {
+        byte[] lowest = bounds.min();
+        byte[] highest = bounds.max();
         footer.begin(12).i64(3, nullCount);
         if (lowest != null && highest != null) {
             footer.bytes(5, highest).bytes(6, lowest);
@@ -117,7 +117,7 @@ final class ChunkWriter implements AutoCloseable {
         if (dictionary != null) {
             dictionary.writeIndexes(page);
         } else if (isFlag) {
-            writeFlags(leaf.values(), valueCount);
+            writeBooleans(leaf.values(), valueCount);
         } else {
             page.write(leaf.values());
         }
@@ -127,7 +127,7 @@ final class ChunkWriter implements AutoCloseable {
         endPage(thrift);
     }
 
-    private void writeFlags(ByteBuilder flags, int count) {
+    private void writeBooleans(ByteBuilder flags, int count) {
         for (int index = 0; index < count; index += Byte.SIZE) {
             int bits = 0;
             for (int bit = 0; bit < Math.min(Byte.SIZE, count - index); bit++) {

@@ -8,23 +8,23 @@ import org.jspecify.annotations.Nullable;
  * repeat.
  */
 final class Dictionary {
-    private static final int FIRST_LOOK = 1_000;
-    private static final int MOST_ENTRIES = 1 << 15;
-    private static final int MOST_BYTES = 1 << 19;
+    private static final int SAMPLE_SIZE = 1_000;
+    private static final int MAX_ENTRIES = 1 << 15;
+    private static final int MAX_BYTES = 1 << 19;
 
     private final ByteBuilder entries = new ByteBuilder();
     private final int[] indexes;
     private int entryCount;
 
     /** A hash table of entry positions, in which -1 marks a free slot. Doubled when half full. */
-    private int[] places = new int[256];
+    private int[] slots = new int[256];
 
     private int[] positions = new int[128];
     private int[] hashes = new int[128];
 
     private Dictionary(int valueCount) {
         this.indexes = new int[valueCount];
-        Arrays.fill(places, -1);
+        Arrays.fill(slots, -1);
     }
 
     /**
@@ -39,8 +39,8 @@ final class Dictionary {
             int length = width > 0 ? width : Integer.BYTES + values.intAt(position);
             dictionary.indexes[index] = dictionary.indexOf(values.array(), position, length);
             position += length;
-            boolean isBig = dictionary.entryCount > MOST_ENTRIES || dictionary.entries.size() > MOST_BYTES;
-            if (isBig || (index >= FIRST_LOOK && 2 * dictionary.entryCount > index)) {
+            boolean isBig = dictionary.entryCount > MAX_ENTRIES || dictionary.entries.size() > MAX_BYTES;
+            if (isBig || (index >= SAMPLE_SIZE && 2 * dictionary.entryCount > index)) {
                 return null;
             }
         }
@@ -49,10 +49,10 @@ final class Dictionary {
 
     private int indexOf(byte[] bytes, int position, int length) {
         int hash = hash(bytes, position, length);
-        int mask = places.length - 1;
+        int mask = slots.length - 1;
         int place = hash & mask;
-        for (; places[place] >= 0; place = (place + 1) & mask) {
-            int entry = places[place];
+        for (; slots[place] >= 0; place = (place + 1) & mask) {
+            int entry = slots[place];
             if (hashes[entry] == hash && isEntry(entry, bytes, position, length)) {
                 return entry;
             }
@@ -88,23 +88,23 @@ final class Dictionary {
         }
         positions[entryCount] = entries.size();
         hashes[entryCount] = hash;
-        places[place] = entryCount++;
+        slots[place] = entryCount++;
         entries.write(bytes, position, length);
-        if (2 * entryCount > places.length) {
+        if (2 * entryCount > slots.length) {
             grow();
         }
     }
 
     private void grow() {
-        places = new int[2 * places.length];
-        Arrays.fill(places, -1);
-        int mask = places.length - 1;
+        slots = new int[2 * slots.length];
+        Arrays.fill(slots, -1);
+        int mask = slots.length - 1;
         for (int entry = 0; entry < entryCount; entry++) {
             int place = hashes[entry] & mask;
-            while (places[place] >= 0) {
+            while (slots[place] >= 0) {
                 place = (place + 1) & mask;
             }
-            places[place] = entry;
+            slots[place] = entry;
         }
     }
 

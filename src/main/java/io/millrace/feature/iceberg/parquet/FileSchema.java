@@ -33,7 +33,7 @@ final class FileSchema {
     FileSchema(List<Column> columns, RowGroup group) {
         this.group = group;
         elementCount++;
-        thrift.begin().text(4, "table").i32(5, columns.size()).end();
+        thrift.begin().string(4, "table").i32(5, columns.size()).end();
         columns.forEach(column -> add(column, 0, 0));
     }
 
@@ -61,12 +61,12 @@ final class FileSchema {
         } else if (type instanceof ListOf list) {
             element(column, 1);
             thrift.i32(6, LIST_CONVERTED).i32(9, column.id());
-            thrift.begin(10).empty(LIST_LOGICAL).end().end();
+            thrift.begin(10).emptyStruct(LIST_LOGICAL).end().end();
             repeated("list", List.of(list.element()), ownDefinition, repetition);
         } else if (type instanceof MapOf map) {
             element(column, 1);
             thrift.i32(6, MAP_CONVERTED).i32(9, column.id());
-            thrift.begin(10).empty(MAP_LOGICAL).end().end();
+            thrift.begin(10).emptyStruct(MAP_LOGICAL).end().end();
             repeated("key_value", List.of(map.key(), map.value()), ownDefinition, repetition);
         } else {
             leaf(column, ownDefinition, repetition);
@@ -76,13 +76,13 @@ final class FileSchema {
 
     private void element(Column column, int parts) {
         elementCount++;
-        thrift.begin().i32(3, column.required() ? REQUIRED : OPTIONAL).text(4, column.name());
+        thrift.begin().i32(3, column.required() ? REQUIRED : OPTIONAL).string(4, column.name());
         thrift.i32(5, parts);
     }
 
     private void repeated(String name, List<Column> parts, int definition, int repetition) {
         elementCount++;
-        thrift.begin().i32(3, REPEATED).text(4, name).i32(5, parts.size()).end();
+        thrift.begin().i32(3, REPEATED).string(4, name).i32(5, parts.size()).end();
         path.addLast(name);
         parts.forEach(part -> add(part, definition + 1, repetition + 1));
         path.removeLast();
@@ -92,28 +92,29 @@ final class FileSchema {
         elementCount++;
         Leaf leaf = new Leaf(column, List.copyOf(path), definition, repetition, group);
         leaves.add(leaf);
-        PhysicalType physicalType = leaf.storage();
+        PhysicalType physicalType = leaf.physicalType();
         thrift.begin().i32(1, physicalType.kind().code);
         if (physicalType.kind() == PhysicalType.Kind.FIXED) {
             thrift.i32(2, physicalType.width());
         }
-        thrift.i32(3, column.required() ? REQUIRED : OPTIONAL).text(4, column.name());
+        thrift.i32(3, column.required() ? REQUIRED : OPTIONAL).string(4, column.name());
         if (column.type() instanceof Decimal decimal) {
             thrift.i32(6, 5).i32(7, decimal.scale()).i32(8, decimal.precision()).i32(9, column.id());
             thrift.begin(10).begin(5).i32(1, decimal.scale()).i32(2, decimal.precision());
             thrift.end().end();
         } else {
-            meaning(column, (Plain) column.type());
+            writeLogicalType(column, (Plain) column.type());
         }
         thrift.end();
     }
 
     /** Writes the type annotation, both as a legacy converted type and as a logical type. */
-    private void meaning(Column column, Plain type) {
+    private void writeLogicalType(Column column, Plain type) {
         switch (type) {
             case STRING ->
-                thrift.i32(6, 0).i32(9, column.id()).begin(10).empty(1).end();
-            case DATE -> thrift.i32(6, 6).i32(9, column.id()).begin(10).empty(6).end();
+                thrift.i32(6, 0).i32(9, column.id()).begin(10).emptyStruct(1).end();
+            case DATE ->
+                thrift.i32(6, 6).i32(9, column.id()).begin(10).emptyStruct(6).end();
             case TIMESTAMPTZ -> microseconds(thrift.i32(6, 10).i32(9, column.id()), true);
             case TIMESTAMP -> microseconds(thrift.i32(9, column.id()), false);
             default -> thrift.i32(9, column.id());
@@ -121,6 +122,13 @@ final class FileSchema {
     }
 
     private static void microseconds(ThriftBuilder thrift, boolean inUtc) {
-        thrift.begin(10).begin(8).flag(1, inUtc).begin(2).empty(2).end().end().end();
+        thrift.begin(10)
+                .begin(8)
+                .bool(1, inUtc)
+                .begin(2)
+                .emptyStruct(2)
+                .end()
+                .end()
+                .end();
     }
 }

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class FloatingPointBounds implements Bounds {
     private final int width;
-    private double lowest = Double.POSITIVE_INFINITY;
-    private double highest = Double.NEGATIVE_INFINITY;
+    private double min = Double.POSITIVE_INFINITY;
+    private double max = Double.NEGATIVE_INFINITY;
     private boolean isKnown;
     private long nanCount;
 
@@ -20,7 +20,7 @@ final class FloatingPointBounds implements Bounds {
     }
 
     @Override
-    public void look(ByteBuilder values, int count) {
+    public void update(ByteBuilder values, int count) {
         byte[] bytes = values.array();
         for (int index = 0; index < count; index++) {
             double value = width == Float.BYTES
@@ -29,8 +29,8 @@ final class FloatingPointBounds implements Bounds {
             if (Double.isNaN(value)) {
                 nanCount++;
             } else {
-                lowest = Math.min(lowest, value);
-                highest = Math.max(highest, value);
+                min = Math.min(min, value);
+                max = Math.max(max, value);
                 isKnown = true;
             }
         }
@@ -39,8 +39,8 @@ final class FloatingPointBounds implements Bounds {
     @Override
     public void merge(Bounds other) {
         FloatingPointBounds that = (FloatingPointBounds) other;
-        lowest = Math.min(lowest, that.lowest);
-        highest = Math.max(highest, that.highest);
+        min = Math.min(min, that.min);
+        max = Math.max(max, that.max);
         isKnown |= that.isKnown;
         nanCount += that.nanCount;
     }
@@ -54,24 +54,24 @@ final class FloatingPointBounds implements Bounds {
     }
 
     @Override
-    public byte @Nullable [] lowest() {
-        return plain(lowest == 0 ? -0.0 : lowest);
+    public byte @Nullable [] min() {
+        return plain(min == 0 ? -0.0 : min);
     }
 
     @Override
-    public byte @Nullable [] highest() {
-        return plain(highest == 0 ? 0.0 : highest);
+    public byte @Nullable [] max() {
+        return plain(max == 0 ? 0.0 : max);
     }
 
     @Override
-    public @Nullable ByteBuffer lower() {
-        byte[] bytes = lowest();
+    public @Nullable ByteBuffer lowerBound() {
+        byte[] bytes = min();
         return bytes == null ? null : ByteBuffer.wrap(bytes);
     }
 
     @Override
-    public @Nullable ByteBuffer upper() {
-        byte[] bytes = highest();
+    public @Nullable ByteBuffer upperBound() {
+        byte[] bytes = max();
         return bytes == null ? null : ByteBuffer.wrap(bytes);
     }
 

@@ -6,14 +6,14 @@ package io.millrace.feature.iceberg.parquet;
  */
 final class HybridEncoder {
     private static final int GROUP = 8;
-    private static final int MOST_PACKED = 63 * GROUP;
+    private static final int MAX_PACKED = 63 * GROUP;
 
     private final ByteBuilder out;
     private final int width;
-    private final int[] packed = new int[MOST_PACKED];
+    private final int[] packed = new int[MAX_PACKED];
     private int packedCount;
     private int value;
-    private int times;
+    private int runLength;
 
     HybridEncoder(ByteBuilder out, int width) {
         this.out = out;
@@ -27,11 +27,11 @@ final class HybridEncoder {
 
     void add(int next, int count) {
         if (next == value) {
-            times += count;
+            runLength += count;
         } else {
             endRun();
             value = next;
-            times = count;
+            runLength = count;
         }
     }
 
@@ -44,28 +44,28 @@ final class HybridEncoder {
     }
 
     private void endRun() {
-        while (times > 0 && packedCount % GROUP != 0) {
+        while (runLength > 0 && packedCount % GROUP != 0) {
             pack();
         }
-        if (times >= GROUP) {
+        if (runLength >= GROUP) {
             writePacked();
-            out.writeVarint((long) times << 1);
+            out.writeVarint((long) runLength << 1);
             for (int shift = 0; shift < width; shift += Byte.SIZE) {
                 out.write(value >>> shift);
             }
-            times = 0;
+            runLength = 0;
         }
-        while (times > 0) {
+        while (runLength > 0) {
             pack();
         }
     }
 
     private void pack() {
-        if (packedCount == MOST_PACKED) {
+        if (packedCount == MAX_PACKED) {
             writePacked();
         }
         packed[packedCount++] = value;
-        times--;
+        runLength--;
     }
 
     private void writePacked() {

@@ -38,7 +38,7 @@ public final class Leaf {
      *
      * @param definition the number of enclosing optional and repeated fields that are defined
      */
-    public void nothing(int repetition, int definition) {
+    public void putNull(int repetition, int definition) {
         begin(repetition);
         level(repetition, definition);
     }
@@ -102,14 +102,14 @@ public final class Leaf {
         if (repetition > 0) {
             return;
         }
-        catchUp(group.row());
+        padWithNulls(group.row());
         markedSize = values.size();
         definitions.mark();
         repetitions.mark();
         rows = group.row() + 1;
     }
 
-    private void catchUp(int wantedRows) {
+    private void padWithNulls(int wantedRows) {
         int missing = wantedRows - rows;
         if (missing > 0) {
             level(0, 0, missing);
@@ -129,7 +129,7 @@ public final class Leaf {
     }
 
     /** Rolls back the values of the current row. */
-    void abandonRow() {
+    void rollbackRow() {
         if (rows > group.row()) {
             values.truncateTo(markedSize);
             definitions.reset();
@@ -140,7 +140,7 @@ public final class Leaf {
 
     /** Pads the column with nulls up to the row group's row count. */
     void endGroup() {
-        catchUp(group.row());
+        padWithNulls(group.row());
     }
 
     void clear() {
@@ -163,7 +163,7 @@ public final class Leaf {
         return path;
     }
 
-    PhysicalType storage() {
+    PhysicalType physicalType() {
         return physicalType;
     }
 

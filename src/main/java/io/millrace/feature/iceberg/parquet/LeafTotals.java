@@ -27,6 +27,6 @@ final class LeafTotals {
         return isRepeated
                 ? new ColumnMetrics(sizeBytes, -1, -1, -1, null, null)
                 : new ColumnMetrics(
-                        sizeBytes, valueCount, nullCount, bounds.nanCount(), bounds.lower(), bounds.upper());
+                        sizeBytes, valueCount, nullCount, bounds.nanCount(), bounds.lowerBound(), bounds.upperBound());
     }
 }

@@ -11,7 +11,7 @@ final class LevelRuns {
     static final int LIMIT = 64;
 
     private static final int ONE = LIMIT;
-    private static final int MOST_IN_RUN = Integer.MAX_VALUE / LIMIT - 1;
+    private static final int MAX_RUN_LENGTH = Integer.MAX_VALUE / LIMIT - 1;
     private static final int[] NONE = {};
 
     /** Each entry packs the run length in the high bits and the level in the low bits. */
@@ -24,7 +24,7 @@ final class LevelRuns {
     /** Appends a run and returns the additional memory used, in bytes. */
     int add(int level, int times) {
         int last = count == 0 ? 0 : runs[count - 1];
-        if (count > 0 && last % LIMIT == level && last / LIMIT + (long) times <= MOST_IN_RUN) {
+        if (count > 0 && last % LIMIT == level && last / LIMIT + (long) times <= MAX_RUN_LENGTH) {
             runs[count - 1] = last + times * ONE;
             return 0;
         }

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 final class NumberBounds implements Bounds {
     private final int width;
     private final boolean isDecimal;
-    private long lowest = Long.MAX_VALUE;
-    private long highest = Long.MIN_VALUE;
+    private long min = Long.MAX_VALUE;
+    private long max = Long.MIN_VALUE;
 
     NumberBounds(int width, boolean isDecimal) {
         this.width = width;
@@ -17,35 +17,35 @@ final class NumberBounds implements Bounds {
     }
 
     @Override
-    public void look(ByteBuilder values, int count) {
+    public void update(ByteBuilder values, int count) {
         byte[] bytes = values.array();
         for (int index = 0; index < count; index++) {
             long value = width == Long.BYTES
                     ? ByteBuilder.longAt(bytes, index * Long.BYTES)
                     : width == Integer.BYTES ? ByteBuilder.intAt(bytes, index * Integer.BYTES) : bytes[index];
-            lowest = Math.min(lowest, value);
-            highest = Math.max(highest, value);
+            min = Math.min(min, value);
+            max = Math.max(max, value);
         }
     }
 
     @Override
     public void merge(Bounds other) {
-        lowest = Math.min(lowest, ((NumberBounds) other).lowest);
-        highest = Math.max(highest, ((NumberBounds) other).highest);
+        min = Math.min(min, ((NumberBounds) other).min);
+        max = Math.max(max, ((NumberBounds) other).max);
     }
 
     @Override
-    public byte @Nullable [] lowest() {
-        return lowest > highest ? null : plain(lowest);
+    public byte @Nullable [] min() {
+        return min > max ? null : plain(min);
     }
 
     @Override
-    public byte @Nullable [] highest() {
-        return lowest > highest ? null : plain(highest);
+    public byte @Nullable [] max() {
+        return min > max ? null : plain(max);
     }
 
     private @Nullable ByteBuffer single(long value) {
-        if (lowest > highest) {
+        if (min > max) {
             return null;
         }
         return ByteBuffer.wrap(isDecimal ? BigInteger.valueOf(value).toByteArray() : plain(value));
@@ -60,12 +60,12 @@ final class NumberBounds implements Bounds {
     }
 
     @Override
-    public @Nullable ByteBuffer lower() {
-        return single(lowest);
+    public @Nullable ByteBuffer lowerBound() {
+        return single(min);
     }
 
     @Override
-    public @Nullable ByteBuffer upper() {
-        return single(highest);
+    public @Nullable ByteBuffer upperBound() {
+        return single(max);
     }
 }

@@ -29,7 +29,7 @@ public final class ParquetFile implements AutoCloseable {
     private static final int COLUMN_BYTES = 4 << 10;
 
     /** The footer stays in memory until the end. */
-    private static final int MOST_FOOTER_BYTES = 8 << 20;
+    private static final int MAX_FOOTER_BYTES = 8 << 20;
 
     private static final byte[] MAGIC = "PAR1".getBytes(StandardCharsets.US_ASCII);
 
@@ -73,14 +73,14 @@ public final class ParquetFile implements AutoCloseable {
     }
 
     /** Discards the values written since the last complete row. */
-    public void abandonRow() {
-        schema.leaves().forEach(Leaf::abandonRow);
+    public void rollbackRow() {
+        schema.leaves().forEach(Leaf::rollbackRow);
     }
 
     private void writeGroup() throws IOException {
         long start = chunks.position();
         long uncompressedStart = chunks.uncompressedBytes();
-        ThriftBuilder footer = new ThriftBuilder(groups).begin().structs(1, totals.size());
+        ThriftBuilder footer = new ThriftBuilder(groups).begin().beginStructList(1, totals.size());
         for (int index = 0; index < totals.size(); index++) {
             Leaf leaf = schema.leaves().get(index);
             leaf.endGroup();
@@ -104,7 +104,7 @@ public final class ParquetFile implements AutoCloseable {
      * this limit.
      */
     public boolean isFull() {
-        return groups.size() >= MOST_FOOTER_BYTES;
+        return groups.size() >= MAX_FOOTER_BYTES;
     }
 
     public long rowCount() {
@@ -125,12 +125,12 @@ public final class ParquetFile implements AutoCloseable {
         unseen.get(bytes);
         chunks.write(bytes, bytes.length);
         ByteBuilder footer = new ByteBuilder();
-        ThriftBuilder thrift = new ThriftBuilder(footer).begin().i32(1, 1).structs(2, schema.elementCount());
+        ThriftBuilder thrift = new ThriftBuilder(footer).begin().i32(1, 1).beginStructList(2, schema.elementCount());
         footer.write(schema.elements());
-        thrift.i64(3, rowCount).structs(4, groupOffsets.size());
+        thrift.i64(3, rowCount).beginStructList(4, groupOffsets.size());
         footer.write(groups);
-        thrift.text(6, "Millrace").structs(7, totals.size());
-        totals.forEach(column -> thrift.begin().empty(1).end());
+        thrift.string(6, "Millrace").beginStructList(7, totals.size());
+        totals.forEach(column -> thrift.begin().emptyStruct(1).end());
         thrift.end();
         footer.writeInt(footer.size());
         footer.write(MAGIC, 0, MAGIC.length);

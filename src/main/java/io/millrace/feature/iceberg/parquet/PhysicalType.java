@@ -29,8 +29,8 @@ record PhysicalType(Kind kind, int width) {
         }
     }
 
-    private static final int MOST_INT_DIGITS = 9;
-    private static final int MOST_LONG_DIGITS = 18;
+    private static final int MAX_INT_DIGITS = 9;
+    private static final int MAX_LONG_DIGITS = 18;
 
     static PhysicalType of(ColumnType type) {
         if (type instanceof Decimal decimal) {
@@ -47,10 +47,10 @@ record PhysicalType(Kind kind, int width) {
     }
 
     private static PhysicalType ofDecimal(int precision) {
-        if (precision <= MOST_INT_DIGITS) {
+        if (precision <= MAX_INT_DIGITS) {
             return new PhysicalType(Kind.INT32, Integer.BYTES);
         }
-        return precision <= MOST_LONG_DIGITS
+        return precision <= MAX_LONG_DIGITS
                 ? new PhysicalType(Kind.INT64, Long.BYTES)
                 : new PhysicalType(Kind.FIXED, BigInteger.TEN.pow(precision).bitLength() / Byte.SIZE + 1);
     }

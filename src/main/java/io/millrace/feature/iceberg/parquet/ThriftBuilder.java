@@ -31,7 +31,7 @@ final class ThriftBuilder {
         lastIds[depth] = id;
     }
 
-    ThriftBuilder flag(int id, boolean value) {
+    ThriftBuilder bool(int id, boolean value) {
         field(id, value ? TRUE : FALSE);
         return this;
     }
@@ -52,7 +52,7 @@ final class ThriftBuilder {
         return (value << 1) ^ (value >> 63);
     }
 
-    ThriftBuilder text(int id, String value) {
+    ThriftBuilder string(int id, String value) {
         return bytes(id, value.getBytes(StandardCharsets.UTF_8));
     }
 
@@ -86,17 +86,17 @@ final class ThriftBuilder {
     }
 
     /** Writes an empty struct, as used in unions. */
-    ThriftBuilder empty(int id) {
+    ThriftBuilder emptyStruct(int id) {
         return begin(id).end();
     }
 
     /** Begins a list of structs, which follow. */
-    ThriftBuilder structs(int id, int count) {
+    ThriftBuilder beginStructList(int id, int count) {
         return list(id, STRUCT, count);
     }
 
     /** Begins a list of numbers, which follow as {@link #element}. */
-    ThriftBuilder numbers(int id, int count) {
+    ThriftBuilder beginIntList(int id, int count) {
         return list(id, I32, count);
     }
 
@@ -106,7 +106,7 @@ final class ThriftBuilder {
     }
 
     /** Begins a list of strings, which follow as {@link #element}. */
-    ThriftBuilder texts(int id, int count) {
+    ThriftBuilder beginStringList(int id, int count) {
         return list(id, BINARY, count);
     }
 

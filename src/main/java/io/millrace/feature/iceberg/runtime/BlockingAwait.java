@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Awaits futures on threads that may block. Stateless. */
 final class BlockingAwait {
-    private static final long PATIENCE_S = 15;
+    private static final long TIMEOUT_SECONDS = 15;
 
     private BlockingAwait() {}
 
@@ -21,8 +21,8 @@ final class BlockingAwait {
         CountDownLatch answered = new CountDownLatch(1);
         future.onComplete(result -> answered.countDown());
         try {
-            if (!answered.await(PATIENCE_S, TimeUnit.SECONDS)) {
-                throw new IOException("Timed out after " + PATIENCE_S + " s waiting for " + who);
+            if (!answered.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                throw new IOException("Timed out after " + TIMEOUT_SECONDS + " s waiting for " + who);
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();

@@ -1,11 +1,11 @@
 package io.millrace.feature.iceberg.runtime;
 
-import static io.millrace.feature.iceberg.runtime.TableUpdater.granted;
+import static io.millrace.feature.iceberg.runtime.TableUpdater.valueOrThrow;
 
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.feature.iceberg.runtime.ReferencedDataFiles.References;
 import io.millrace.partition.waiting.BlockingPool;
-import io.millrace.feature.iceberg.runtime.ReferencedDataFiles.Known;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -24,47 +24,47 @@ import org.slf4j.LoggerFactory;
 final class DataFileFetcher {
     private static final Logger log = LoggerFactory.getLogger(DataFileFetcher.class);
 
-    private static final long ROUND_MS = 5_000;
-    private static final int MOST_FAILURES = 3;
+    private static final long INTERVAL_MS = 5_000;
+    private static final int MAX_FAILURES = 3;
 
     private final Vertx vertx;
-    private final ReferencedDataFiles known;
+    private final ReferencedDataFiles referencedFiles;
     private final LocalDataFiles files;
-    private final DataFiles everywhere;
+    private final DataFiles clusterFiles;
     private final BlockingPool pool;
-    private final BlockingPool handovers;
+    private final BlockingPool replicationPool;
 
     /** The files that are being fetched. */
-    private final Set<ReplicateDataFileRequest> underWay = ConcurrentHashMap.newKeySet();
+    private final Set<ReplicateDataFileRequest> inFlight = ConcurrentHashMap.newKeySet();
 
     private final AtomicBoolean isBusy = new AtomicBoolean();
     private volatile boolean isStopped;
 
     /**
      * @param pool a single thread for background fetches
-     * @param handovers the threads for fetches that a writer is waiting for
+     * @param replicationPool the threads for fetches that a writer is waiting for
      */
     DataFileFetcher(
             Vertx vertx,
-            ReferencedDataFiles known,
+            ReferencedDataFiles referencedFiles,
             LocalDataFiles files,
-            DataFiles everywhere,
+            DataFiles clusterFiles,
             BlockingPool pool,
-            BlockingPool handovers) {
+            BlockingPool replicationPool) {
         this.vertx = vertx;
-        this.known = known;
+        this.referencedFiles = referencedFiles;
         this.files = files;
-        this.everywhere = everywhere;
+        this.clusterFiles = clusterFiles;
         this.pool = pool;
-        this.handovers = handovers;
+        this.replicationPool = replicationPool;
     }
 
     /** Starts the periodic rounds. Returns a handle that stops them. */
     Runnable start() {
-        long timer = vertx.setPeriodic(ROUND_MS, round -> {
+        long timer = vertx.setPeriodic(INTERVAL_MS, round -> {
             if (isBusy.compareAndSet(false, true)) {
                 Future.succeededFuture()
-                        .compose(begun -> known.ask())
+                        .compose(begun -> referencedFiles.query())
                         .compose(heard -> pool.run(() -> fetch(heard)))
                         .onComplete(done -> {
                             isBusy.set(false);
@@ -83,8 +83,8 @@ final class DataFileFetcher {
     }
 
     /** Fetches a new file at the request of the broker that wrote it, and responds once it is stored. */
-    Future<Outcome<Boolean>> keep(ReplicateDataFileRequest call) {
-        return handovers
+    Future<Outcome<Boolean>> replicate(ReplicateDataFileRequest call) {
+        return replicationPool
                 .run(() -> {
                     if (!files.has(call.table(), call.name())) {
                         fetch(call.table(), call.name());
@@ -97,7 +97,7 @@ final class DataFileFetcher {
     }
 
     /** A file whose replicas are all down is skipped. Several such failures end the round. */
-    private int fetch(Known heard) throws IOException {
+    private int fetch(References heard) throws IOException {
         int fetched = 0;
         int failed = 0;
         for (Map.Entry<String, Set<String>> table : heard.names().entrySet()) {
@@ -110,7 +110,7 @@ final class DataFileFetcher {
                     fetched++;
                 } catch (IOException | TableException away) {
                     failed++;
-                    if (failed == MOST_FAILURES) {
+                    if (failed == MAX_FAILURES) {
                         throw away;
                     }
                 }
@@ -121,23 +121,23 @@ final class DataFileFetcher {
 
     private void fetch(String table, String name) throws IOException {
         ReplicateDataFileRequest file = new ReplicateDataFileRequest(table, name);
-        if (!underWay.add(file)) {
+        if (!inFlight.add(file)) {
             throw new IOException("a transfer is already in progress");
         }
         try {
-            copy(table, name);
+            download(table, name);
         } finally {
-            underWay.remove(file);
+            inFlight.remove(file);
         }
     }
 
-    private void copy(String table, String name) throws IOException {
-        try (OutputStream copy = files.copy(table, name)) {
+    private void download(String table, String name) throws IOException {
+        try (OutputStream copy = files.openReplica(table, name)) {
             long position = 0;
             long sizeBytes = Long.MAX_VALUE;
             while (position < sizeBytes) {
-                FilePart part = granted(BlockingAwait.await(
-                        everywhere.read(table, name, position, DataFiles.MAX_PART_BYTES),
+                FilePart part = valueOrThrow(BlockingAwait.await(
+                        clusterFiles.read(table, name, position, DataFiles.MAX_PART_BYTES),
                         "the broker that stores " + name));
                 byte[] bytes = new byte[part.bytes().remaining()];
                 part.bytes().duplicate().get(bytes);
@@ -150,6 +150,6 @@ final class DataFileFetcher {
                 sizeBytes = part.sizeBytes();
             }
         }
-        files.kept(table, name);
+        files.commitReplica(table, name);
     }
 }

@@ -1,9 +1,9 @@
 package io.millrace.feature.iceberg.runtime;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.common.Clock;
-import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.common.Clock;
+import io.millrace.metadata.ClusterView;
+import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 
@@ -12,11 +12,11 @@ import io.vertx.core.Vertx;
  * files. Immutable.
  */
 public final class DataFileReconciler {
-    private final ReferencedDataFiles known;
-    private final DataFileFetcher copies;
-    private final OrphanFileCleaner sweep;
+    private final ReferencedDataFiles referencedFiles;
+    private final DataFileFetcher fetcher;
+    private final OrphanFileCleaner orphanCleaner;
     private final BlockingPool pool;
-    private final BlockingPool handovers;
+    private final BlockingPool replicationPool;
     private final PeerCalls peers;
 
     public DataFileReconciler(
@@ -29,23 +29,23 @@ public final class DataFileReconciler {
             PeerCalls peers,
             int nodeId) {
         this.pool = new BlockingPool(vertx, "millrace-table-files", 1);
-        this.handovers = new BlockingPool(vertx, "millrace-table-handovers", 2);
+        this.replicationPool = new BlockingPool(vertx, "millrace-table-handovers", 2);
         this.peers = peers;
-        this.known = new ReferencedDataFiles(cluster, shards, peers, nodeId);
-        this.copies = new DataFileFetcher(vertx, known, files, everywhere, pool, handovers);
-        this.sweep = new OrphanFileCleaner(vertx, clock, known, files, pool);
+        this.referencedFiles = new ReferencedDataFiles(cluster, shards, peers, nodeId);
+        this.fetcher = new DataFileFetcher(vertx, referencedFiles, files, everywhere, pool, replicationPool);
+        this.orphanCleaner = new OrphanFileCleaner(vertx, clock, referencedFiles, files, pool);
     }
 
     /** Starts the periodic tasks. Returns a handle that stops them and waits for work in progress. */
     public Runnable start() {
-        known.serve().await();
-        peers.serve(ReplicateDataFileRequest.KIND, copies::keep).await();
-        Runnable endCopies = copies.start();
-        Runnable endSweep = sweep.start();
+        referencedFiles.serve().await();
+        peers.serve(ReplicateDataFileRequest.KIND, fetcher::replicate).await();
+        Runnable endCopies = fetcher.start();
+        Runnable endSweep = orphanCleaner.start();
         return () -> {
             endCopies.run();
             endSweep.run();
-            Future.all(pool.drain(), handovers.drain()).await();
+            Future.all(pool.drain(), replicationPool.drain()).await();
         };
     }
 }

@@ -1,7 +1,7 @@
 package io.millrace.feature.iceberg.runtime;
 
-import io.millrace.common.Outcome;
 import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.common.Outcome;
 import io.millrace.feature.iceberg.table.DataFileFactory.NewFile;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -31,17 +31,18 @@ public final class DataFileReplicator {
      * Wraps the file so that closing it waits until another broker has a replica. The writing thread must be allowed to
      * block.
      */
-    NewFile of(String table, NewFile file) {
-        return new NewFile(file.name(), new HandedOver(file.bytes(), new ReplicateDataFileRequest(table, file.name())));
+    NewFile wrap(String table, NewFile file) {
+        return new NewFile(
+                file.name(), new ReplicatingStream(file.bytes(), new ReplicateDataFileRequest(table, file.name())));
     }
 
-    private final class HandedOver extends FilterOutputStream {
-        private final ReplicateDataFileRequest call;
+    private final class ReplicatingStream extends FilterOutputStream {
+        private final ReplicateDataFileRequest request;
         private boolean closed;
 
-        HandedOver(OutputStream file, ReplicateDataFileRequest call) {
+        ReplicatingStream(OutputStream file, ReplicateDataFileRequest request) {
             super(file);
-            this.call = call;
+            this.request = request;
         }
 
         @Override
@@ -54,29 +55,30 @@ public final class DataFileReplicator {
             if (!closed) {
                 closed = true;
                 out.close();
-                handOver(call);
+                replicate(request);
             }
         }
     }
 
-    private void handOver(ReplicateDataFileRequest call) throws IOException {
-        List<Integer> others = LocalDataFiles.holders(call.name()).stream()
+    private void replicate(ReplicateDataFileRequest call) throws IOException {
+        List<Integer> others = LocalDataFiles.replicas(call.name()).stream()
                 .filter(holder -> holder != nodeId)
                 .toList();
         if (!others.isEmpty()) {
-            BlockingAwait.await(firstOf(others, call), "the other brokers that replicate the table's new data files");
+            BlockingAwait.await(
+                    replicateToAny(others, call), "the other brokers that replicate the table's new data files");
         }
     }
 
     /** Succeeds when the first broker has stored the file. Fails with the last error if all of them fail. */
-    private Future<Void> firstOf(List<Integer> others, ReplicateDataFileRequest call) {
+    private Future<Void> replicateToAny(List<Integer> others, ReplicateDataFileRequest call) {
         Promise<Void> kept = Promise.promise();
         AtomicInteger left = new AtomicInteger(others.size());
         for (int other : others) {
             peers.call(other, ReplicateDataFileRequest.KIND, call, TIMEOUT_MS).onSuccess(answer -> {
                 if (answer instanceof Outcome.Refused<Boolean> refused) {
                     if (left.decrementAndGet() == 0) {
-                        kept.tryFail(refused.refusal().message());
+                        kept.tryFail(refused.error().message());
                     }
                 } else {
                     kept.tryComplete();

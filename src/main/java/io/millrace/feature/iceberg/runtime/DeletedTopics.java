@@ -1,11 +1,11 @@
 package io.millrace.feature.iceberg.runtime;
 
+import io.millrace.common.TopicId;
+import io.millrace.common.config.TableSettings;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.runtime.ImageListener;
-import io.millrace.common.TopicId;
-import io.millrace.common.config.TableSettings;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
 import io.vertx.core.Future;
@@ -28,13 +28,14 @@ public final class DeletedTopics implements ImageListener {
     /**
      * A deleted topic.
      *
-     * @param led its partitions that this broker led
+     * @param leaderPartitions its partitions that this broker led
      */
-    private record Deleted(String name, List<HostedPartition> led) {
+    private record Deleted(String name, List<HostedPartition> leaderPartitions) {
         /** Returns the end offsets, or empty until all partitions are closed. */
-        Optional<Map<Integer, Long>> ends() {
-            return led.stream().allMatch(hosted -> hosted.snapshot().closed().isPresent())
-                    ? Optional.of(led.stream()
+        Optional<Map<Integer, Long>> endOffsets() {
+            return leaderPartitions.stream()
+                            .allMatch(hosted -> hosted.snapshot().clientError().isPresent())
+                    ? Optional.of(leaderPartitions.stream()
                             .collect(Collectors.toMap(
                                     hosted -> hosted.topicPartition().partition(),
                                     hosted -> hosted.snapshot().lastStable().offset())))
@@ -66,14 +67,14 @@ public final class DeletedTopics implements ImageListener {
     }
 
     /** Returns the notifications for the topics whose end offsets are known. */
-    List<TopicDeletedRequest> calls() {
+    List<TopicDeletedRequest> pendingRequests() {
         return waiting.entrySet().stream()
-                .flatMap(topic -> topic.getValue().ends().stream()
+                .flatMap(topic -> topic.getValue().endOffsets().stream()
                         .map(ends -> new TopicDeletedRequest(topic.getValue().name(), topic.getKey(), ends)))
                 .toList();
     }
 
-    void forget(TopicId topic) {
+    void remove(TopicId topic) {
         waiting.remove(topic);
     }
 }

@@ -1,12 +1,12 @@
 package io.millrace.feature.iceberg.runtime;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.feature.iceberg.coordinator.TableCommand;
 import io.millrace.feature.iceberg.coordinator.TopicTable;
-import io.millrace.partition.waiting.BlockingPool;
-import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.feature.iceberg.table.TableColumns;
 import io.millrace.feature.iceberg.table.rows.InitialColumns;
+import io.millrace.feature.schemas.service.SchemaLookup;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.Set;
@@ -21,29 +21,31 @@ record ExpectedColumns(BlockingPool pool, RegistrySchemas schemas, TableShards s
     private static final Logger log = LoggerFactory.getLogger(ExpectedColumns.class);
 
     /** The longest that an empty table delays other tables while the schema registry is unavailable. */
-    private static final long PATIENCE_MS = 1_000;
+    private static final long TIMEOUT_MS = 1_000;
 
-    Future<?> give(TopicRegistration topic, TopicTable table) {
+    Future<?> applyTo(TopicRegistration topic, TopicTable table) {
         TableColumns now = table.rows().columns();
         int basis = table.rows().schemas().lastKey();
         return Future.all(schemas.expected(topic, true), schemas.expected(topic, false))
-                .timeout(PATIENCE_MS, TimeUnit.MILLISECONDS)
-                .compose(found -> pool.run(() -> expect(table, found.resultAt(0), found.resultAt(1))))
+                .timeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                .compose(found -> pool.run(() -> buildCommand(table, found.resultAt(0), found.resultAt(1))))
                 .recover(away -> {
                     log.debug("Leaving the columns of table {} unchanged", topic.name(), away);
-                    return Future.succeededFuture(new TableCommand.Expect(table.topic(), basis, now, Set.of()));
+                    return Future.succeededFuture(
+                            new TableCommand.SetExpectedColumns(table.topic(), basis, now, Set.of()));
                 })
                 .compose(expect ->
                         expect.columns().equals(now) ? Future.succeededFuture() : shards.submit(topic.name(), expect));
     }
 
-    private static TableCommand.Expect expect(
+    private static TableCommand.SetExpectedColumns buildCommand(
             TopicTable table, Optional<SchemaLookup.Latest> key, Optional<SchemaLookup.Latest> value) {
         TableColumns columns = InitialColumns.expected(
                 table.rows().columns(), key.map(SchemaLookup.Latest::schema), value.map(SchemaLookup.Latest::schema));
         Set<String> ids = Stream.concat(key.stream(), value.stream())
                 .map(latest -> Integer.toString(latest.id()))
                 .collect(Collectors.toSet());
-        return new TableCommand.Expect(table.topic(), table.rows().schemas().lastKey(), columns, ids);
+        return new TableCommand.SetExpectedColumns(
+                table.topic(), table.rows().schemas().lastKey(), columns, ids);
     }
 }

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Blocking reads of data files from whichever broker stores them. Thread-safe because it has no state of its own. */
 public final class FileReads {
-    private static final long PATIENCE_S = 15;
+    private static final long TIMEOUT_SECONDS = 15;
 
     private final DataFiles files;
 
@@ -24,9 +24,9 @@ public final class FileReads {
         CountDownLatch answered = new CountDownLatch(1);
         asked.onComplete(result -> answered.countDown());
         try {
-            if (!answered.await(PATIENCE_S, TimeUnit.SECONDS)) {
-                throw new IOException(
-                        "timed out after " + PATIENCE_S + " s waiting for the broker that stores data file " + name);
+            if (!answered.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                throw new IOException("timed out after " + TIMEOUT_SECONDS
+                        + " s waiting for the broker that stores data file " + name);
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
@@ -37,7 +37,7 @@ public final class FileReads {
                     "failed to read data file " + name + ": " + asked.cause().getMessage(), asked.cause());
         }
         if (asked.result() instanceof Outcome.Refused<FilePart> refused) {
-            throw new IOException(refused.refusal().message());
+            throw new IOException(refused.error().message());
         }
         ByteBuffer bytes = ((Outcome.Done<FilePart>) asked.result()).value().bytes();
         if (bytes.remaining() != length) {

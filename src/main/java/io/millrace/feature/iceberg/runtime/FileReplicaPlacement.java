@@ -1,9 +1,9 @@
 package io.millrace.feature.iceberg.runtime;
 
+import io.millrace.common.TopicId;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
-import io.millrace.common.TopicId;
 import java.util.Comparator;
 import java.util.List;
 
@@ -11,7 +11,7 @@ import java.util.List;
  * Chooses the replicas of a table's files: the next active brokers by node ID, up to the topic's replication factor.
  * Thread-safe because it has no state.
  */
-public final class FileReplicaPlacement implements TableUpdater.Copies {
+public final class FileReplicaPlacement implements TableUpdater.ReplicaPlacement {
     private final ClusterView cluster;
     private final int nodeId;
 
@@ -21,7 +21,7 @@ public final class FileReplicaPlacement implements TableUpdater.Copies {
     }
 
     @Override
-    public List<Integer> of(TopicId topic) {
+    public List<Integer> replicasFor(TopicId topic) {
         ClusterImage image = cluster.image();
         int wanted = image.topic(topic)
                 .map(found -> found.partitions().get(0).replicas().size())

@@ -15,8 +15,8 @@ import java.util.Set;
  * ID. Stateless.
  */
 final class ListDataFilesRequest {
-    static final PeerRequest<Integer, Named> KIND =
-            new PeerRequest<>("table-names", 1, new QuestionCodec(), new AnswerCodec());
+    static final PeerRequest<Integer, Response> KIND =
+            new PeerRequest<>("table-names", 1, new RequestCodec(), new ResponseCodec());
 
     private ListDataFilesRequest() {}
 
@@ -26,9 +26,9 @@ final class ListDataFilesRequest {
      * @param shards the shards that responded
      * @param names the file names by table UUID
      */
-    record Named(Set<Integer> shards, Map<String, Set<String>> names) {}
+    record Response(Set<Integer> shards, Map<String, Set<String>> names) {}
 
-    private static final class QuestionCodec implements PeerCodec<Integer> {
+    private static final class RequestCodec implements PeerCodec<Integer> {
         @Override
         public void write(DataOutput out, Integer holder) throws IOException {
             out.writeInt(holder);
@@ -40,9 +40,9 @@ final class ListDataFilesRequest {
         }
     }
 
-    private static final class AnswerCodec implements PeerCodec<Named> {
+    private static final class ResponseCodec implements PeerCodec<Response> {
         @Override
-        public void write(DataOutput out, Named named) throws IOException {
+        public void write(DataOutput out, Response named) throws IOException {
             out.writeInt(named.shards().size());
             for (int shard : named.shards()) {
                 out.writeInt(shard);
@@ -58,7 +58,7 @@ final class ListDataFilesRequest {
         }
 
         @Override
-        public Named read(DataInput in) throws IOException {
+        public Response read(DataInput in) throws IOException {
             Set<Integer> shards = new HashSet<>();
             for (int left = in.readInt(); left > 0; left--) {
                 shards.add(in.readInt());
@@ -71,7 +71,7 @@ final class ListDataFilesRequest {
                     files.add(in.readUTF());
                 }
             }
-            return new Named(shards, names);
+            return new Response(shards, names);
         }
     }
 }

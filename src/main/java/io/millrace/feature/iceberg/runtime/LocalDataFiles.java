@@ -29,27 +29,27 @@ import java.util.stream.Stream;
  * replicas' node IDs and a random UUID. Thread-safe because it has no state of its own.
  */
 public final class LocalDataFiles {
-    private static final String FOLDER = "millrace.tables";
+    private static final String DIRECTORY = "millrace.tables";
     private static final int BUFFER_BYTES = 64 << 10;
     private static final Pattern NAME = Pattern.compile("(\\d{1,10}(?:\\.\\d{1,10}){0,9})-[0-9a-f-]{36}\\.parquet");
 
     private final Path root;
     private final int nodeId;
     private final Supplier<UUID> random;
-    private final DataFileReplicator handover;
+    private final DataFileReplicator replicator;
 
     /** @param logDir the log directory that contains the tables directory */
-    public LocalDataFiles(Path logDir, int nodeId, Supplier<UUID> random, DataFileReplicator handover) {
-        this.root = logDir.resolve(FOLDER);
+    public LocalDataFiles(Path logDir, int nodeId, Supplier<UUID> random, DataFileReplicator replicator) {
+        this.root = logDir.resolve(DIRECTORY);
         this.nodeId = nodeId;
         this.random = random;
-        this.handover = handover;
+        this.replicator = replicator;
     }
 
     /**
      * Returns a file's replicas, starting with the broker that wrote it. Empty if the name is not that of a data file.
      */
-    public static List<Integer> holders(String name) {
+    public static List<Integer> replicas(String name) {
         Matcher matcher = NAME.matcher(name);
         return matcher.matches()
                 ? Arrays.stream(matcher.group(1).split("\\."))
@@ -64,23 +64,23 @@ public final class LocalDataFiles {
      *
      * @param copies the other brokers that replicate the files
      */
-    DataFileFactory ofTable(String table, List<Integer> copies) {
+    DataFileFactory fileFactory(String table, List<Integer> copies) {
         String holders = Stream.concat(Stream.of(nodeId), copies.stream())
                 .map(String::valueOf)
                 .collect(Collectors.joining("."));
         Path folder = root.resolve(table);
         return () -> {
-            make(folder);
+            createDirectory(folder);
             String name = holders + "-" + random.get() + ".parquet";
-            return handover.of(table, new NewFile(name, new DurableFile(folder.resolve(name))));
+            return replicator.wrap(table, new NewFile(name, new DurableFile(folder.resolve(name))));
         };
     }
 
-    private void make(Path folder) throws IOException {
+    private void createDirectory(Path folder) throws IOException {
         if (!Files.exists(folder)) {
             Files.createDirectories(folder);
-            FileReplacement.force(root);
-            FileReplacement.force(FileReplacement.directoryOf(root));
+            FileReplacement.fsync(root);
+            FileReplacement.fsync(FileReplacement.directoryOf(root));
         }
     }
 
@@ -88,17 +88,17 @@ public final class LocalDataFiles {
         return Files.exists(path(table, name));
     }
 
-    /** Opens a temporary file for a replica fetched from another broker. {@link #kept} makes it visible. */
-    OutputStream copy(String table, String name) throws IOException {
-        make(root.resolve(table));
-        return new DurableFile(unfinished(table, name));
+    /** Opens a temporary file for a replica fetched from another broker. {@link #commitReplica} makes it visible. */
+    OutputStream openReplica(String table, String name) throws IOException {
+        createDirectory(root.resolve(table));
+        return new DurableFile(tempPath(table, name));
     }
 
-    void kept(String table, String name) throws IOException {
-        FileReplacement.move(unfinished(table, name), path(table, name));
+    void commitReplica(String table, String name) throws IOException {
+        FileReplacement.move(tempPath(table, name), path(table, name));
     }
 
-    private Path unfinished(String table, String name) throws NoSuchFileException {
+    private Path tempPath(String table, String name) throws NoSuchFileException {
         return Path.of(path(table, name) + ".part");
     }
 
@@ -130,7 +130,7 @@ public final class LocalDataFiles {
             } finally {
                 file.close();
             }
-            FileReplacement.force(FileReplacement.directoryOf(path));
+            FileReplacement.fsync(FileReplacement.directoryOf(path));
         }
     }
 
@@ -176,7 +176,7 @@ public final class LocalDataFiles {
     }
 
     private Path path(String table, String name) throws NoSuchFileException {
-        if (holders(name).isEmpty()) {
+        if (replicas(name).isEmpty()) {
             throw new NoSuchFileException(name); // Also rejects characters that are invalid in a path.
         }
         Path path = root.resolve(table).resolve(name).normalize();
@@ -195,7 +195,7 @@ public final class LocalDataFiles {
      * Deletes a table's unreferenced files that are older than {@code before}. The age limit protects files that are
      * being written.
      */
-    int sweep(String table, Set<String> named, Instant before) throws IOException {
+    int deleteOrphans(String table, Set<String> named, Instant before) throws IOException {
         Path folder = root.resolve(table);
         int removed = 0;
         for (String name : names(folder)) {

@@ -1,14 +1,14 @@
 package io.millrace.feature.iceberg.runtime;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.Outcome;
-import io.millrace.partition.waiting.BlockingPool;
+import io.millrace.feature.iceberg.table.metadata.OffsetRange;
+import io.millrace.feature.iceberg.table.rows.RangeTranslation;
 import io.millrace.log.record.AbortedProducers;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordReader;
-import io.millrace.feature.iceberg.table.metadata.OffsetRange;
-import io.millrace.feature.iceberg.table.rows.RangeTranslation;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 final class LogRangeReader {
     private static final Logger log = LoggerFactory.getLogger(LogRangeReader.class);
 
-    private static final int PIECE_BYTES = 1 << 20;
+    private static final int CHUNK_BYTES = 1 << 20;
 
     private final Context context;
     private final BlockingPool pool;
@@ -37,7 +37,7 @@ final class LogRangeReader {
     private final TopicRegistration topic;
     private final Deque<PlannedRange> plan;
     private final Sink sink;
-    private final BooleanSupplier isEnough;
+    private final BooleanSupplier shouldStop;
     private final List<OffsetRange> copied = new ArrayList<>();
     private final Promise<List<OffsetRange>> done = Promise.promise();
     private long nextOffset;
@@ -54,7 +54,7 @@ final class LogRangeReader {
         default void addUnreadable(int partition, long offset, RecordBatch batch) throws IOException {}
     }
 
-    static Sink into(RangeTranslation translation) {
+    static Sink sinkFor(RangeTranslation translation) {
         return new Sink() {
             @Override
             public void add(int partition, RecordReader record) throws IOException, CorruptRecordException {
@@ -79,7 +79,7 @@ final class LogRangeReader {
         };
     }
 
-    /** @param isEnough checked after each chunk */
+    /** @param shouldStop checked after each chunk */
     LogRangeReader(
             Context context,
             BlockingPool pool,
@@ -87,14 +87,14 @@ final class LogRangeReader {
             TopicRegistration topic,
             Collection<PlannedRange> plan,
             Sink sink,
-            BooleanSupplier isEnough) {
+            BooleanSupplier shouldStop) {
         this.context = context;
         this.pool = pool;
         this.records = records;
         this.topic = topic;
         this.plan = new ArrayDeque<>(plan);
         this.sink = sink;
-        this.isEnough = isEnough;
+        this.shouldStop = shouldStop;
     }
 
     /** Returns the ranges that were read: either the whole plan or a prefix of it, whose last range may be partial. */
@@ -121,11 +121,11 @@ final class LogRangeReader {
 
     private void read(PlannedRange range) {
         Future.succeededFuture()
-                .compose(begun -> records.read(topic, range.partition(), nextOffset, PIECE_BYTES))
-                .compose(found -> found instanceof Outcome.Done<TableLog.Found> piece
+                .compose(begun -> records.read(topic, range.partition(), nextOffset, CHUNK_BYTES))
+                .compose(found -> found instanceof Outcome.Done<TableLog.ReadResult> piece
                         ? pool.run(() -> translate(range, piece.value()))
-                        : Future.failedFuture(new IOException(((Outcome.Refused<TableLog.Found>) found)
-                                .refusal()
+                        : Future.failedFuture(new IOException(((Outcome.Refused<TableLog.ReadResult>) found)
+                                .error()
                                 .message())))
                 .onComplete(end -> context.runOnContext(ignored -> {
                     if (end.failed()) {
@@ -136,32 +136,32 @@ final class LogRangeReader {
                 }));
     }
 
-    private record PieceEnd(long nextOffset, int leaderEpoch) {}
+    private record ChunkEnd(long nextOffset, int leaderEpoch) {}
 
-    private void copied(PlannedRange range, PieceEnd end) {
+    private void copied(PlannedRange range, ChunkEnd end) {
         // A read without progress means that compaction has removed the rest of the range.
         nextOffset = end.nextOffset() == nextOffset ? range.toExclusive() : end.nextOffset();
         leaderEpoch = Math.max(leaderEpoch, end.leaderEpoch());
         boolean isWhole = nextOffset >= range.toExclusive();
-        if (!isWhole && !isEnough.getAsBoolean()) {
+        if (!isWhole && !shouldStop.getAsBoolean()) {
             read(range);
             return;
         }
         copied.add(new OffsetRange(
                 range.partition(), range.fromInclusive(), Math.min(nextOffset, range.toExclusive()), leaderEpoch));
         plan.remove();
-        if (isWhole && !isEnough.getAsBoolean()) {
+        if (isWhole && !shouldStop.getAsBoolean()) {
             next();
         } else {
             done.complete(copied);
         }
     }
 
-    private PieceEnd translate(PlannedRange range, TableLog.Found found) throws IOException {
+    private ChunkEnd translate(PlannedRange range, TableLog.ReadResult found) throws IOException {
         AbortedProducers aborted = new AbortedProducers(found.aborted());
         RecordBatch batch = new RecordBatch();
         int position = found.batches().position();
-        PieceEnd end = new PieceEnd(nextOffset, RecordBatch.NO_LEADER_EPOCH);
+        ChunkEnd end = new ChunkEnd(nextOffset, RecordBatch.NO_LEADER_EPOCH);
         while (found.batches().limit() - position >= RecordBatch.HEADER_BYTES) {
             batch.wrap(found.batches(), position);
             if (position == found.batches().position()
@@ -172,10 +172,10 @@ final class LogRangeReader {
             if (batch.sizeBytes() > found.batches().limit() - position || batch.baseOffset() >= range.toExclusive()) {
                 return end;
             }
-            if (!aborted.hides(batch) && batch.nextOffset() > nextOffset) {
+            if (!aborted.shouldSkip(batch) && batch.nextOffset() > nextOffset) {
                 add(range, batch);
             }
-            end = new PieceEnd(Math.max(nextOffset, batch.nextOffset()), batch.leaderEpoch());
+            end = new ChunkEnd(Math.max(nextOffset, batch.nextOffset()), batch.leaderEpoch());
             position += batch.sizeBytes();
         }
         return end;

@@ -11,25 +11,25 @@ import java.util.Optional;
  * age of its current first one counts. Confined to {@link TopicJob}.
  */
 final class OpenTransactions {
-    private record Held(long offset, long sinceNanos) {}
+    private record Blocked(long offset, long sinceNanos) {}
 
-    private final Map<Integer, Held> held = new HashMap<>();
+    private final Map<Integer, Blocked> blocked = new HashMap<>();
     private long records;
 
-    void see(List<OpenRange> ranges, long nowNanos) {
-        Map<Integer, Held> now = new HashMap<>();
+    void update(List<OpenRange> ranges, long nowNanos) {
+        Map<Integer, Blocked> now = new HashMap<>();
         for (OpenRange range : ranges) {
             if (range.records() > 0) {
-                Held before = held.get(range.partition());
+                Blocked before = blocked.get(range.partition());
                 now.put(
                         range.partition(),
                         before != null && before.offset() == range.fromInclusive()
                                 ? before
-                                : new Held(range.fromInclusive(), nowNanos));
+                                : new Blocked(range.fromInclusive(), nowNanos));
             }
         }
-        held.clear();
-        held.putAll(now);
+        blocked.clear();
+        blocked.putAll(now);
         records = ranges.stream().mapToLong(OpenRange::records).sum();
     }
 
@@ -38,8 +38,8 @@ final class OpenTransactions {
         return records;
     }
 
-    private Optional<Entry<Integer, Held>> oldest(long nowNanos) {
-        return held.entrySet().stream()
+    private Optional<Entry<Integer, Blocked>> oldest(long nowNanos) {
+        return blocked.entrySet().stream()
                 .max((one, other) -> Long.compare(
                         nowNanos - one.getValue().sinceNanos(),
                         nowNanos - other.getValue().sinceNanos()));
@@ -52,7 +52,7 @@ final class OpenTransactions {
     }
 
     /** Describes the oldest open transaction and how to find its producer. */
-    String sentence(long nowNanos) {
+    String describe(long nowNanos) {
         return oldest(nowNanos)
                 .map(found -> "A transaction that started at offset "
                         + found.getValue().offset() + " of partition " + found.getKey()

@@ -16,7 +16,7 @@ final class OptimisticCommit {
     /** Prepares the command for one version of the table. May block. */
     @FunctionalInterface
     interface Change {
-        TableCommand<Outcome<TopicTable>> of(TopicTable table) throws IOException;
+        TableCommand<Outcome<TopicTable>> prepare(TopicTable table) throws IOException;
     }
 
     static Future<TopicTable> commit(BlockingPool pool, TableShards shards, TopicTable table, Change change) {
@@ -26,21 +26,21 @@ final class OptimisticCommit {
     private static Future<TopicTable> commit(
             BlockingPool pool, TableShards shards, TopicTable table, Change change, int attempts) {
         String name = table.head().name();
-        return pool.run(() -> change.of(table))
+        return pool.run(() -> change.prepare(table))
                 .compose(command -> shards.submit(name, command))
-                .map(TableUpdater::granted)
+                .map(TableUpdater::valueOrThrow)
                 .compose(answer -> answer instanceof Outcome.Done<TopicTable> done
                         ? Future.succeededFuture(done.value())
                         : shards.submit(name, new TableCommand.FindTable(table.topic()))
-                                .map(TableUpdater::granted)
+                                .map(TableUpdater::valueOrThrow)
                                 .compose(now -> now.isPresent() && isNewer(now.get(), table) && attempts > 1
                                         ? commit(pool, shards, now.get(), change, attempts - 1)
-                                        : Future.succeededFuture(TableUpdater.granted(answer))));
+                                        : Future.succeededFuture(TableUpdater.valueOrThrow(answer))));
     }
 
     /** A table that was dropped and created again is not a newer version: the files were written for the old one. */
     private static boolean isNewer(TopicTable now, TopicTable before) {
         return now.rows().uuid().equals(before.rows().uuid())
-                && now.rows().newest() > before.rows().newest();
+                && now.rows().lastSequence() > before.rows().lastSequence();
     }
 }

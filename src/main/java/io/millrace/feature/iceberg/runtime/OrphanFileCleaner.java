@@ -1,8 +1,8 @@
 package io.millrace.feature.iceberg.runtime;
 
 import io.millrace.common.Clock;
+import io.millrace.feature.iceberg.runtime.ReferencedDataFiles.References;
 import io.millrace.partition.waiting.BlockingPool;
-import io.millrace.feature.iceberg.runtime.ReferencedDataFiles.Known;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.time.Instant;
@@ -17,20 +17,21 @@ import org.slf4j.LoggerFactory;
 final class OrphanFileCleaner {
     private static final Logger log = LoggerFactory.getLogger(OrphanFileCleaner.class);
 
-    private static final long ROUND_MS = 1_800_000;
+    private static final long INTERVAL_MS = 1_800_000;
     /** The minimum age for deletion. Writing and committing a file takes less time than this. */
-    private static final long YOUNG_MS = 2 * 3_600_000L;
+    private static final long MIN_AGE_MS = 2 * 3_600_000L;
 
     private final Vertx vertx;
     private final Clock clock;
-    private final ReferencedDataFiles known;
+    private final ReferencedDataFiles referencedFiles;
     private final LocalDataFiles files;
     private final BlockingPool pool;
 
-    OrphanFileCleaner(Vertx vertx, Clock clock, ReferencedDataFiles known, LocalDataFiles files, BlockingPool pool) {
+    OrphanFileCleaner(
+            Vertx vertx, Clock clock, ReferencedDataFiles referencedFiles, LocalDataFiles files, BlockingPool pool) {
         this.vertx = vertx;
         this.clock = clock;
-        this.known = known;
+        this.referencedFiles = referencedFiles;
         this.files = files;
         this.pool = pool;
     }
@@ -38,21 +39,22 @@ final class OrphanFileCleaner {
     /** Starts the periodic rounds. Returns a handle that stops them. */
     Runnable start() {
         long timer = vertx.setPeriodic(
-                ROUND_MS,
-                round -> known.ask()
+                INTERVAL_MS,
+                round -> referencedFiles
+                        .query()
                         .compose(heard -> pool.run(() -> remove(heard)))
                         .onFailure(failure -> log.warn("Failed to delete unreferenced data files", failure)));
         return () -> vertx.cancelTimer(timer);
     }
 
-    private int remove(Known heard) throws IOException {
+    private int remove(References heard) throws IOException {
         if (!heard.isComplete()) {
             return 0;
         }
-        Instant before = Instant.ofEpochMilli(clock.nowMs() - YOUNG_MS);
+        Instant before = Instant.ofEpochMilli(clock.nowMs() - MIN_AGE_MS);
         int removed = 0;
         for (String table : files.tables()) {
-            removed += files.sweep(table, heard.names().getOrDefault(table, Set.of()), before);
+            removed += files.deleteOrphans(table, heard.names().getOrDefault(table, Set.of()), before);
         }
         if (removed > 0) {
             log.info("Deleted {} data files that are no longer referenced by any table", removed);

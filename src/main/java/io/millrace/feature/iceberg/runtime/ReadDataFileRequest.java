@@ -10,9 +10,9 @@ import java.nio.ByteBuffer;
 /** A request for a byte range of a data file on another broker. Immutable. */
 record ReadDataFileRequest(String table, String name, long position, int maxBytes) {
     static final PeerRequest<ReadDataFileRequest, FilePart> KIND =
-            new PeerRequest<>("table-file", 1, new QuestionCodec(), new AnswerCodec());
+            new PeerRequest<>("table-file", 1, new RequestCodec(), new ResponseCodec());
 
-    private static final class QuestionCodec implements PeerCodec<ReadDataFileRequest> {
+    private static final class RequestCodec implements PeerCodec<ReadDataFileRequest> {
         @Override
         public void write(DataOutput out, ReadDataFileRequest call) throws IOException {
             out.writeUTF(call.table());
@@ -27,7 +27,7 @@ record ReadDataFileRequest(String table, String name, long position, int maxByte
         }
     }
 
-    private static final class AnswerCodec implements PeerCodec<FilePart> {
+    private static final class ResponseCodec implements PeerCodec<FilePart> {
         @Override
         public void write(DataOutput out, FilePart part) throws IOException {
             byte[] bytes = new byte[part.bytes().remaining()];

@@ -1,12 +1,12 @@
 package io.millrace.feature.iceberg.runtime;
 
+import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.common.Outcome;
+import io.millrace.feature.iceberg.coordinator.TopicTable;
+import io.millrace.feature.iceberg.runtime.ListDataFilesRequest.Response;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.Outcome;
-import io.millrace.feature.iceberg.coordinator.TopicTable;
-import io.millrace.cluster.rpc.PeerCalls;
-import io.millrace.feature.iceberg.runtime.ListDataFilesRequest.Named;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,18 +41,18 @@ final class ReferencedDataFiles {
      * @param isComplete whether every coordinator responded; if not, referenced files may be missing from {@code names}
      * @param names the file names by table UUID
      */
-    record Known(boolean isComplete, Map<String, Set<String>> names) {}
+    record References(boolean isComplete, Map<String, Set<String>> names) {}
 
     /** Starts serving requests from other brokers. */
     Future<Void> serve() {
-        return peers.serve(ListDataFilesRequest.KIND, this::namedHere);
+        return peers.serve(ListDataFilesRequest.KIND, this::listLocally);
     }
 
-    private Future<Outcome<Named>> namedHere(int holder) {
+    private Future<Outcome<Response>> listLocally(int holder) {
         return shards.tables().map(found -> {
             Map<String, Set<String>> names = new HashMap<>();
             found.values().forEach(tables -> tables.forEach(table -> add(names, table, holder)));
-            return Outcome.done(new Named(found.keySet(), names));
+            return Outcome.done(new Response(found.keySet(), names));
         });
     }
 
@@ -61,29 +61,29 @@ final class ReferencedDataFiles {
             Set<String> files = names.computeIfAbsent(version.uuid(), first -> new HashSet<>());
             version.files().stream()
                     .map(file -> file.file().name())
-                    .filter(name -> LocalDataFiles.holders(name).contains(holder))
+                    .filter(name -> LocalDataFiles.replicas(name).contains(holder))
                     .forEach(files::add);
         });
     }
 
-    Future<Known> ask() {
+    Future<References> query() {
         Optional<TopicRegistration> topic = cluster.image().topic(InternalTopics.TABLES);
         if (topic.isEmpty()) {
-            return Future.succeededFuture(new Known(false, Map.of()));
+            return Future.succeededFuture(new References(false, Map.of()));
         }
-        List<Future<Outcome<Named>>> asked = cluster.image().brokers().keySet().stream()
+        List<Future<Outcome<Response>>> asked = cluster.image().brokers().keySet().stream()
                 .map(node -> peers.call(node, ListDataFilesRequest.KIND, nodeId, TIMEOUT_MS))
                 .toList();
         return Future.all(asked).map(all -> {
             Map<String, Set<String>> names = new HashMap<>();
             Set<Integer> heard = new HashSet<>();
-            for (Outcome<Named> answer : all.<Outcome<Named>>list()) {
-                if (answer instanceof Outcome.Done<Named> done) {
+            for (Outcome<Response> answer : all.<Outcome<Response>>list()) {
+                if (answer instanceof Outcome.Done<Response> done) {
                     heard.addAll(done.value().shards());
                     names.putAll(done.value().names());
                 }
             }
-            return new Known(heard.size() == topic.get().partitions().size(), names);
+            return new References(heard.size() == topic.get().partitions().size(), names);
         });
     }
 }

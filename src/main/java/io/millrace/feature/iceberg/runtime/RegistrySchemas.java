@@ -1,12 +1,12 @@
 package io.millrace.feature.iceberg.runtime;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.feature.iceberg.table.rows.RowSchemas;
+import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.feature.schemas.type.ParsedSchema;
 import io.millrace.feature.schemas.type.SchemaTag;
-import io.millrace.feature.schemas.service.SchemaLookup;
-import io.millrace.feature.iceberg.table.rows.RowSchemas;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.util.Map;
@@ -26,7 +26,7 @@ public final class RegistrySchemas implements RowSchemas {
      * Returns the resolver for a topic, whose config may name subjects for payloads without a schema ID. Blocks on the
      * registry.
      */
-    RowSchemas ofTopic(Map<String, String> settings) throws IOException {
+    RowSchemas forTopic(Map<String, String> settings) throws IOException {
         return new TopicSchemas(this, newest(settings, "key.schema.subject"), newest(settings, "value.schema.subject"));
     }
 

@@ -9,9 +9,9 @@ import java.io.IOException;
 /** Asks a broker to fetch a new data file and to respond once it is on disk. Immutable. */
 record ReplicateDataFileRequest(String table, String name) {
     static final PeerRequest<ReplicateDataFileRequest, Boolean> KIND =
-            new PeerRequest<>("table-keep", 1, new QuestionCodec(), new AnswerCodec());
+            new PeerRequest<>("table-keep", 1, new RequestCodec(), new ResponseCodec());
 
-    private static final class QuestionCodec implements PeerCodec<ReplicateDataFileRequest> {
+    private static final class RequestCodec implements PeerCodec<ReplicateDataFileRequest> {
         @Override
         public void write(DataOutput out, ReplicateDataFileRequest call) throws IOException {
             out.writeUTF(call.table());
@@ -24,7 +24,7 @@ record ReplicateDataFileRequest(String table, String name) {
         }
     }
 
-    private static final class AnswerCodec implements PeerCodec<Boolean> {
+    private static final class ResponseCodec implements PeerCodec<Boolean> {
         @Override
         public void write(DataOutput out, Boolean kept) throws IOException {
             out.writeBoolean(kept);

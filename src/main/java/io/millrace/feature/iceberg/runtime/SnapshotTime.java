@@ -9,23 +9,23 @@ final class SnapshotTime {
     /** Record timestamps are set by producers, so they are trusted only this far back. No load waits longer. */
     private static final long MAX_BACKDATING_MS = 60_000;
 
-    private long lookMs;
+    private long pollStartMs;
 
     /** Every record that was readable at this time is in the table. */
     private long caughtUpMs = Long.MIN_VALUE;
 
     /** Call before reading the end offsets of the topic. */
-    void lookBegins(long nowMs) {
-        lookMs = nowMs;
+    void onPollStart(long nowMs) {
+        pollStartMs = nowMs;
     }
 
     /** The table now has everything up to those end offsets. */
-    void caughtUp() {
-        caughtUpMs = lookMs;
+    void markCaughtUp() {
+        caughtUpMs = pollStartMs;
     }
 
-    long of(long oldestRecordMs) {
-        long earliestMs = Math.min(lookMs, Math.max(caughtUpMs, lookMs - MAX_BACKDATING_MS));
-        return oldestRecordMs > lookMs ? earliestMs : Math.max(earliestMs, oldestRecordMs);
+    long timestampFor(long oldestRecordMs) {
+        long earliestMs = Math.min(pollStartMs, Math.max(caughtUpMs, pollStartMs - MAX_BACKDATING_MS));
+        return oldestRecordMs > pollStartMs ? earliestMs : Math.max(earliestMs, oldestRecordMs);
     }
 }

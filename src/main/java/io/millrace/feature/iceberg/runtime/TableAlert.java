@@ -5,4 +5,4 @@ package io.millrace.feature.iceberg.runtime;
  *
  * @param kind the alert name, which together with the table identifies the alert while it is active
  */
-public record TableAlert(String kind, String table, String sentence) {}
+public record TableAlert(String kind, String table, String message) {}

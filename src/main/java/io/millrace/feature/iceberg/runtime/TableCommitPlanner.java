@@ -1,11 +1,11 @@
 package io.millrace.feature.iceberg.runtime;
 
-import io.millrace.metadata.PartitionRegistration;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.Outcome;
 import io.millrace.feature.iceberg.coordinator.TableCommand;
-import io.millrace.feature.iceberg.coordinator.TableHead.End;
+import io.millrace.feature.iceberg.coordinator.TableHead.EndOffset;
 import io.millrace.feature.iceberg.coordinator.TopicTable;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -16,59 +16,60 @@ record TableCommitPlanner(TableLog records, TableShards shards) {
     /**
      * The offsets of a partition and of its table.
      *
-     * @param known the table's end offset; -1 if it has none yet
-     * @param start the first offset that can still be added to the table
+     * @param tableEndOffset the table's end offset; -1 if it has none yet
+     * @param logStartOffset the first offset that can still be added to the table
      */
-    record Seen(int partition, long known, long start, long end) {}
+    record PartitionOffsets(int partition, long tableEndOffset, long logStartOffset, long lastStableOffset) {}
 
-    Future<List<Seen>> beside(TopicRegistration topic, TopicTable table) {
+    Future<List<PartitionOffsets>> fetchOffsets(TopicRegistration topic, TopicTable table) {
         return Future.all(topic.partitions().stream()
                         .map(PartitionRegistration::partition)
                         .map(number -> {
-                            End known = table.head().ends().get(number);
-                            return records.end(topic, number)
-                                    .map(TableUpdater::granted)
-                                    .compose(end -> look(topic, number, known == null ? -1 : known.offset(), end));
+                            EndOffset known = table.head().endOffsets().get(number);
+                            return records.lastStableOffset(topic, number)
+                                    .map(TableUpdater::valueOrThrow)
+                                    .compose(end ->
+                                            partitionOffsets(topic, number, known == null ? -1 : known.offset(), end));
                         })
                         .toList())
-                .map(all -> all.<Seen>list());
+                .map(all -> all.<PartitionOffsets>list());
     }
 
-    static List<PlannedRange> plan(List<Seen> partitions) {
+    static List<PlannedRange> plan(List<PartitionOffsets> partitions) {
         return partitions.stream()
-                .filter(seen -> seen.start() < seen.end())
-                .map(seen -> new PlannedRange(seen.partition(), seen.start(), seen.end()))
+                .filter(seen -> seen.logStartOffset() < seen.lastStableOffset())
+                .map(seen -> new PlannedRange(seen.partition(), seen.logStartOffset(), seen.lastStableOffset()))
                 .toList();
     }
 
     /**
      * Advances the table to the topic's log start offsets where it is behind them. The skipped records count as lost.
      */
-    Future<TopicTable> skip(TopicRegistration topic, TopicTable table, List<Seen> partitions) {
+    Future<TopicTable> skipLostRecords(TopicRegistration topic, TopicTable table, List<PartitionOffsets> partitions) {
         Map<Integer, Long> starts = partitions.stream()
-                .filter(seen -> seen.known() < seen.start())
-                .collect(Collectors.toMap(Seen::partition, Seen::start));
+                .filter(seen -> seen.tableEndOffset() < seen.logStartOffset())
+                .collect(Collectors.toMap(PartitionOffsets::partition, PartitionOffsets::logStartOffset));
         return starts.isEmpty()
                 ? Future.succeededFuture(table)
-                : shards.submit(topic.name(), new TableCommand.Skip(table.topic(), starts))
-                        .map(TableUpdater::granted)
-                        .map(TableUpdater::granted);
+                : shards.submit(topic.name(), new TableCommand.SkipOffsets(table.topic(), starts))
+                        .map(TableUpdater::valueOrThrow)
+                        .map(TableUpdater::valueOrThrow);
     }
 
     /** Returns the offset ranges that open transactions block. */
-    Future<List<OpenRange>> open(TopicRegistration topic) {
+    Future<List<OpenRange>> openRanges(TopicRegistration topic) {
         List<Future<OpenRange>> ranges = topic.partitions().stream()
                 .map(PartitionRegistration::partition)
-                .map(number -> Future.all(records.end(topic, number), records.openEnd(topic, number))
+                .map(number -> Future.all(records.lastStableOffset(topic, number), records.highWatermark(topic, number))
                         .map(ends -> new OpenRange(
                                 number,
-                                TableUpdater.granted(ends.<Outcome<Long>>resultAt(0)),
-                                TableUpdater.granted(ends.<Outcome<Long>>resultAt(1)))))
+                                TableUpdater.valueOrThrow(ends.<Outcome<Long>>resultAt(0)),
+                                TableUpdater.valueOrThrow(ends.<Outcome<Long>>resultAt(1)))))
                 .toList();
         return Future.all(ranges).map(all -> all.<OpenRange>list());
     }
 
-    private Future<Seen> look(TopicRegistration topic, int partition, long known, long end) {
+    private Future<PartitionOffsets> partitionOffsets(TopicRegistration topic, int partition, long known, long end) {
         if (end < known) {
             throw new TableException("Partition " + partition + " of " + topic.name() + " ends at offset " + end
                     + ", but the table has its records up to offset " + known
@@ -76,10 +77,10 @@ record TableCommitPlanner(TableLog records, TableShards shards) {
                     + " table, run: millrace table drop " + topic.name());
         }
         if (end == known) {
-            return Future.succeededFuture(new Seen(partition, known, known, end));
+            return Future.succeededFuture(new PartitionOffsets(partition, known, known, end));
         }
-        return records.start(topic, partition)
-                .map(TableUpdater::granted)
-                .map(start -> new Seen(partition, known, Math.max(start, known), end));
+        return records.logStartOffset(topic, partition)
+                .map(TableUpdater::valueOrThrow)
+                .map(start -> new PartitionOffsets(partition, known, Math.max(start, known), end));
     }
 }

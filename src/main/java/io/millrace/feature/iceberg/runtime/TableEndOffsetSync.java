@@ -1,19 +1,19 @@
 package io.millrace.feature.iceberg.runtime;
 
-import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
-import io.millrace.metadata.PartitionRegistration;
+import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.feature.iceberg.coordinator.TableCommand;
 import io.millrace.feature.iceberg.coordinator.TopicTable;
+import io.millrace.feature.iceberg.runtime.TableEndOffsetsRequest.Response;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.PartitionRegistration;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.TableWatermark;
-import io.millrace.cluster.rpc.PeerCalls;
-import io.millrace.feature.iceberg.runtime.TableEndOffsetsRequest.Ends;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -35,9 +35,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class TableEndOffsetSync {
     private static final Logger log = LoggerFactory.getLogger(TableEndOffsetSync.class);
-    private static final long ROUND_MS = 1_000;
+    private static final long INTERVAL_MS = 1_000;
     /** Retention runs rarely, so end offsets are polled less often than topic deletions are reported. */
-    private static final int ROUNDS_BETWEEN_QUESTIONS = 5;
+    private static final int ROUNDS_BETWEEN_REQUESTS = 5;
 
     private static final long TIMEOUT_MS = 5_000;
 
@@ -46,7 +46,7 @@ public final class TableEndOffsetSync {
     private final ClusterView cluster;
     private final HostedPartitions partitions;
     private final DeletedTopics deleted;
-    private final Predicate<HostedPartition> isCramped;
+    private final Predicate<HostedPartition> isLowOnDisk;
     private final TableShards shards;
     private final PeerCalls peers;
     private final int nodeId;
@@ -54,13 +54,13 @@ public final class TableEndOffsetSync {
     private int round;
     private boolean isBusy;
 
-    /** @param isCramped whether a partition's disk is so low on space that retention does not wait for tables */
+    /** @param isLowOnDisk whether a partition's disk is so low on space that retention does not wait for tables */
     public TableEndOffsetSync(
             Vertx vertx,
             ClusterView cluster,
             HostedPartitions partitions,
             DeletedTopics deleted,
-            Predicate<HostedPartition> isCramped,
+            Predicate<HostedPartition> isLowOnDisk,
             TableShards shards,
             PeerCalls peers,
             int nodeId) {
@@ -69,7 +69,7 @@ public final class TableEndOffsetSync {
         this.cluster = cluster;
         this.partitions = partitions;
         this.deleted = deleted;
-        this.isCramped = isCramped;
+        this.isLowOnDisk = isLowOnDisk;
         this.shards = shards;
         this.peers = peers;
         this.nodeId = nodeId;
@@ -78,46 +78,46 @@ public final class TableEndOffsetSync {
     /** Starts the periodic rounds. Returns a handle that stops them. */
     public Runnable start() {
         Future.all(
-                        peers.serve(TableEndOffsetsRequest.KIND, asker -> endsHere()),
-                        peers.serve(TopicDeletedRequest.KIND, this::gone))
+                        peers.serve(TableEndOffsetsRequest.KIND, asker -> localEndOffsets()),
+                        peers.serve(TopicDeletedRequest.KIND, this::onTopicDeleted))
                 .await();
-        long timer = vertx.setPeriodic(ROUND_MS, round -> context.runOnContext(ignored -> look()));
+        long timer = vertx.setPeriodic(INTERVAL_MS, round -> context.runOnContext(ignored -> poll()));
         return () -> vertx.cancelTimer(timer);
     }
 
-    private Future<Outcome<Ends>> endsHere() {
+    private Future<Outcome<Response>> localEndOffsets() {
         return shards.tables().map(found -> {
             Map<TopicId, Map<Integer, Long>> offsets = new HashMap<>();
-            found.values().forEach(tables -> tables.forEach(table -> offsets.put(table.topic(), ends(table))));
-            return Outcome.done(new Ends(found.keySet(), offsets));
+            found.values().forEach(tables -> tables.forEach(table -> offsets.put(table.topic(), endOffsets(table))));
+            return Outcome.done(new Response(found.keySet(), offsets));
         });
     }
 
-    private static Map<Integer, Long> ends(TopicTable table) {
-        return table.head().ends().entrySet().stream()
+    private static Map<Integer, Long> endOffsets(TopicTable table) {
+        return table.head().endOffsets().entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, end -> end.getValue().offset()));
     }
 
     /** A table that does not exist has lost nothing. */
-    private Future<Outcome<Boolean>> gone(TopicDeletedRequest call) {
-        return shards.submit(call.name(), new TableCommand.Skip(call.topic(), call.ends()))
+    private Future<Outcome<Boolean>> onTopicDeleted(TopicDeletedRequest call) {
+        return shards.submit(call.name(), new TableCommand.SkipOffsets(call.topic(), call.endOffsets()))
                 .map(answer -> answer.map(noted -> noted instanceof Outcome.Done<TopicTable>
-                        || ((Outcome.Refused<TopicTable>) noted).refusal().reason() == Reason.UNKNOWN_TOPIC_ID));
+                        || ((Outcome.Refused<TopicTable>) noted).error().reason() == Reason.UNKNOWN_TOPIC_ID));
     }
 
-    private void look() {
+    private void poll() {
         if (isBusy) {
             return;
         }
-        List<HostedPartition> waiting = round++ % ROUNDS_BETWEEN_QUESTIONS == 0 ? withTables() : List.of();
-        List<TopicDeletedRequest> gone = deleted.calls();
+        List<HostedPartition> waiting = round++ % ROUNDS_BETWEEN_REQUESTS == 0 ? withTables() : List.of();
+        List<TopicDeletedRequest> gone = deleted.pendingRequests();
         if (!waiting.isEmpty() || !gone.isEmpty()) {
             isBusy = true;
             Future.succeededFuture()
                     .compose(begun -> Future.join(
-                            waiting.isEmpty() ? Future.succeededFuture() : ask(waiting),
-                            Future.join(gone.stream().map(this::tell).toList())))
+                            waiting.isEmpty() ? Future.succeededFuture() : requestEndOffsets(waiting),
+                            Future.join(gone.stream().map(this::notifyDeleted).toList())))
                     .onFailure(failure -> log.warn("Failed to exchange the end offsets of tables. Retrying", failure))
                     .onComplete(done -> context.runOnContext(ignored -> isBusy = false));
         }
@@ -131,7 +131,7 @@ public final class TableEndOffsetSync {
 
     // ---- end offsets for retention
 
-    private Future<?> ask(List<HostedPartition> waiting) {
+    private Future<?> requestEndOffsets(List<HostedPartition> waiting) {
         ClusterImage image = cluster.image();
         Set<Integer> coordinators = image.topic(InternalTopics.TABLES).stream()
                 .flatMap(tables -> tables.partitions().stream())
@@ -147,34 +147,35 @@ public final class TableEndOffsetSync {
                 .onSuccess(all -> context.runOnContext(ignored -> {
                     Set<Integer> heard = new HashSet<>();
                     Map<TopicId, Map<Integer, Long>> offsets = new HashMap<>();
-                    for (Outcome<Ends> answer : all.<Outcome<Ends>>list()) {
-                        if (answer instanceof Outcome.Done<Ends> done) {
+                    for (Outcome<Response> answer : all.<Outcome<Response>>list()) {
+                        if (answer instanceof Outcome.Done<Response> done) {
                             heard.addAll(done.value().shards());
                             offsets.putAll(done.value().offsets());
                         }
                     }
-                    waiting.forEach(hosted -> show(hosted, offsets.get(hosted.topicId()), heard.size() == shardCount));
+                    waiting.forEach(hosted ->
+                            applyEndOffset(hosted, offsets.get(hosted.topicId()), heard.size() == shardCount));
                 }));
     }
 
     /** The last known end offset stays valid until a new one arrives or the table is known to be gone. */
-    private void show(HostedPartition hosted, @Nullable Map<Integer, Long> ends, boolean isAllHeard) {
-        long end = ends != null
-                ? ends.getOrDefault(hosted.topicPartition().partition(), 0L)
-                : isAllHeard ? 0 : hosted.table().endOffset();
-        hosted.table(new TableWatermark(end, isCramped.test(hosted)));
+    private void applyEndOffset(HostedPartition hosted, @Nullable Map<Integer, Long> endOffsets, boolean isAllHeard) {
+        long end = endOffsets != null
+                ? endOffsets.getOrDefault(hosted.topicPartition().partition(), 0L)
+                : isAllHeard ? 0 : hosted.tableWatermark().endOffset();
+        hosted.tableWatermark(new TableWatermark(end, isLowOnDisk.test(hosted)));
     }
 
     // ---- deleted topics
 
-    private Future<?> tell(TopicDeletedRequest gone) {
-        Optional<Integer> coordinator = shards.leader(gone.name());
+    private Future<?> notifyDeleted(TopicDeletedRequest onTopicDeleted) {
+        Optional<Integer> coordinator = shards.leader(onTopicDeleted.name());
         return coordinator.isEmpty()
                 ? Future.succeededFuture()
-                : peers.call(coordinator.get(), TopicDeletedRequest.KIND, gone, TIMEOUT_MS)
+                : peers.call(coordinator.get(), TopicDeletedRequest.KIND, onTopicDeleted, TIMEOUT_MS)
                         .onSuccess(answer -> {
                             if (answer instanceof Outcome.Done<Boolean> done && done.value()) {
-                                deleted.forget(gone.topic());
+                                deleted.remove(onTopicDeleted.topic());
                             }
                         });
     }

@@ -1,8 +1,8 @@
 package io.millrace.feature.iceberg.runtime;
 
-import io.millrace.common.TopicId;
 import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.common.TopicId;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -16,8 +16,8 @@ import java.util.Set;
  * Stateless.
  */
 final class TableEndOffsetsRequest {
-    static final PeerRequest<Integer, Ends> KIND =
-            new PeerRequest<>("table-ends", 1, new QuestionCodec(), new AnswerCodec());
+    static final PeerRequest<Integer, Response> KIND =
+            new PeerRequest<>("table-ends", 1, new RequestCodec(), new ResponseCodec());
 
     private TableEndOffsetsRequest() {}
 
@@ -27,9 +27,9 @@ final class TableEndOffsetsRequest {
      * @param shards the shards that responded
      * @param offsets the first offset that is not in the table, by topic and partition
      */
-    record Ends(Set<Integer> shards, Map<TopicId, Map<Integer, Long>> offsets) {}
+    record Response(Set<Integer> shards, Map<TopicId, Map<Integer, Long>> offsets) {}
 
-    private static final class QuestionCodec implements PeerCodec<Integer> {
+    private static final class RequestCodec implements PeerCodec<Integer> {
         @Override
         public void write(DataOutput out, Integer node) throws IOException {
             out.writeInt(node);
@@ -41,9 +41,9 @@ final class TableEndOffsetsRequest {
         }
     }
 
-    private static final class AnswerCodec implements PeerCodec<Ends> {
+    private static final class ResponseCodec implements PeerCodec<Response> {
         @Override
-        public void write(DataOutput out, Ends ends) throws IOException {
+        public void write(DataOutput out, Response ends) throws IOException {
             out.writeInt(ends.shards().size());
             for (int shard : ends.shards()) {
                 out.writeInt(shard);
@@ -55,7 +55,7 @@ final class TableEndOffsetsRequest {
         }
 
         @Override
-        public Ends read(DataInput in) throws IOException {
+        public Response read(DataInput in) throws IOException {
             Set<Integer> shards = new HashSet<>();
             for (int left = in.readInt(); left > 0; left--) {
                 shards.add(in.readInt());
@@ -64,7 +64,7 @@ final class TableEndOffsetsRequest {
             for (int left = in.readInt(); left > 0; left--) {
                 offsets.put(new TopicId(in.readLong(), in.readLong()), TopicDeletedRequest.readOffsets(in));
             }
-            return new Ends(shards, offsets);
+            return new Response(shards, offsets);
         }
     }
 }

@@ -12,17 +12,17 @@ import java.util.Optional;
  * @param lagKnown false before the first comparison with the topic and while it fails; the lag is then a lower bound
  * @param lagMs how long the table has been lagging
  * @param maxLagMs the configured maximum lag
- * @param trouble why the table is stalled; empty if it is healthy
+ * @param error why the table is stalled; empty if it is healthy
  */
-public record TableLag(String table, long lagRecords, boolean lagKnown, long lagMs, long maxLagMs, String trouble) {
+public record TableLag(String table, long lagRecords, boolean lagKnown, long lagMs, long maxLagMs, String error) {
     public static final TableLag UNKNOWN = new TableLag("", 0, false, 0, 0, "");
 
     /** The minimum lag for an alert, which allows for normal read and write time. */
-    private static final long LEAST_MS = 60_000;
+    private static final long MIN_ALERT_LAG_MS = 60_000;
 
     /** Returns an alert with the cause if the table lags too far. */
-    public Optional<TableAlert> complaint() {
-        if (lagMs < Math.max(LEAST_MS, 2 * maxLagMs)) {
+    public Optional<TableAlert> alert() {
+        if (lagMs < Math.max(MIN_ALERT_LAG_MS, 2 * maxLagMs)) {
             return Optional.empty();
         }
         String behind = lagRecords == 0
@@ -30,6 +30,6 @@ public record TableLag(String table, long lagRecords, boolean lagKnown, long lag
                 : "Table " + table + " lags its topic by " + Amounts.count(lagRecords, "record") + " ("
                         + Amounts.duration(lagMs) + ").";
         return Optional.of(new TableAlert(
-                "table_behind", table, trouble.isEmpty() ? behind : behind + " " + EmbeddedMessage.ended(trouble)));
+                "table_behind", table, error.isEmpty() ? behind : behind + " " + EmbeddedMessage.asSentence(error)));
     }
 }

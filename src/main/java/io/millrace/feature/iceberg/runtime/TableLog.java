@@ -1,8 +1,8 @@
 package io.millrace.feature.iceberg.runtime;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.AbortedTransaction;
 import io.millrace.common.Outcome;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -10,19 +10,19 @@ import java.util.List;
 /** Reads topic records from whichever broker leads the partition. Implementations must be thread-safe. */
 public interface TableLog {
     /** Returns the log start offset. */
-    Future<Outcome<Long>> start(TopicRegistration topic, int partition);
+    Future<Outcome<Long>> logStartOffset(TopicRegistration topic, int partition);
 
     /** Returns the last stable offset. */
-    Future<Outcome<Long>> end(TopicRegistration topic, int partition);
+    Future<Outcome<Long>> lastStableOffset(TopicRegistration topic, int partition);
 
     /** Returns the high watermark, which exceeds the last stable offset while a transaction is open. */
-    Future<Outcome<Long>> openEnd(TopicRegistration topic, int partition);
+    Future<Outcome<Long>> highWatermark(TopicRegistration topic, int partition);
 
     /**
      * Reads whole batches from the offset up to the last stable offset. The first batch may start earlier. An empty
      * result means that there are no more records.
      */
-    Future<Outcome<Found>> read(TopicRegistration topic, int partition, long offset, int maxBytes);
+    Future<Outcome<ReadResult>> read(TopicRegistration topic, int partition, long offset, int maxBytes);
 
     /**
      * The result of a read.
@@ -30,5 +30,5 @@ public interface TableLog {
      * @param aborted the transactions whose records must be skipped
      * @param batches an in-memory buffer that the caller owns
      */
-    record Found(List<AbortedTransaction> aborted, ByteBuffer batches) {}
+    record ReadResult(List<AbortedTransaction> aborted, ByteBuffer batches) {}
 }

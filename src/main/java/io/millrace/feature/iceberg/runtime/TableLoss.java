@@ -7,13 +7,13 @@ import java.util.Optional;
 /** Builds the alert for records that were deleted from a topic before they reached its table. Stateless. */
 final class TableLoss {
     /** How long the alert stays active. */
-    private static final long DAY_MS = 24 * 3_600_000L;
+    private static final long ALERT_DURATION_MS = 24 * 3_600_000L;
 
     private TableLoss() {}
 
-    static Optional<TableAlert> of(TableHead table, long nowMs) {
+    static Optional<TableAlert> alertFor(TableHead table, long nowMs) {
         long agoMs = Math.max(0, nowMs - table.lostMs());
-        return table.lostMs() == 0 || agoMs > DAY_MS
+        return table.lostMs() == 0 || agoMs > ALERT_DURATION_MS
                 ? Optional.empty()
                 : Optional.of(new TableAlert(
                         "table_lost_records",

@@ -1,7 +1,5 @@
 package io.millrace.feature.iceberg.runtime;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.Clock;
 import io.millrace.common.TopicId;
 import io.millrace.common.config.TopicConfig;
@@ -9,9 +7,11 @@ import io.millrace.feature.iceberg.coordinator.SnapshotRetention;
 import io.millrace.feature.iceberg.coordinator.TableCommand;
 import io.millrace.feature.iceberg.coordinator.TableHead;
 import io.millrace.feature.iceberg.coordinator.TopicTable;
-import io.millrace.partition.waiting.BlockingPool;
-import io.millrace.feature.iceberg.table.metadata.TableFile;
 import io.millrace.feature.iceberg.table.merge.MergePlan;
+import io.millrace.feature.iceberg.table.metadata.TableFile;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -32,9 +32,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class TableMaintenance {
     private static final Logger log = LoggerFactory.getLogger(TableMaintenance.class);
-    private static final long ROUND_MS = 10_000;
+    private static final long INTERVAL_MS = 10_000;
     /** The backoff after a failed merge, whose retry is just as expensive. */
-    private static final long PAUSE_NANOS = 60_000_000_000L;
+    private static final long BACKOFF_NANOS = 60_000_000_000L;
 
     /** Merges of one table in a round, so that a busy table does not hold up the others. */
     private static final int MERGES_PER_ROUND = 8;
@@ -46,13 +46,13 @@ public final class TableMaintenance {
     private final TableShards shards;
     private final Context context;
     private final BlockingPool pool;
-    private final TableUpdater.Ports ports;
+    private final TableUpdater.Dependencies ports;
     private final TableMerges merges;
 
     /** At most one retry per table; further requests share its result. */
     private final Map<TopicId, Future<TopicTable>> retries = new HashMap<>();
 
-    private final Map<TopicId, Long> pausedUntilNanos = new HashMap<>();
+    private final Map<TopicId, Long> backoffUntilNanos = new HashMap<>();
     /** The tables that this broker coordinated in the last round. */
     private volatile List<TableHead> heads = List.of();
 
@@ -69,7 +69,7 @@ public final class TableMaintenance {
             Function<TopicRegistration, TopicConfig> configs,
             TableShards shards,
             BlockingPool pool,
-            TableUpdater.Ports ports) {
+            TableUpdater.Dependencies ports) {
         this.vertx = vertx;
         this.clock = clock;
         this.cluster = cluster;
@@ -82,7 +82,7 @@ public final class TableMaintenance {
     }
 
     public void start() {
-        context.runOnContext(ignored -> timer = vertx.setPeriodic(ROUND_MS, round -> begin()));
+        context.runOnContext(ignored -> timer = vertx.setPeriodic(INTERVAL_MS, round -> startRound()));
     }
 
     /** Stops maintenance. Completes when the work in progress has finished. */
@@ -100,18 +100,18 @@ public final class TableMaintenance {
     /**
      * Returns alerts for this broker's tables that recently lost records permanently. May be called from any thread.
      */
-    public List<TableAlert> losses(long nowMs) {
+    public List<TableAlert> dataLossAlerts(long nowMs) {
         return heads.stream()
-                .flatMap(table -> TableLoss.of(table, nowMs).stream())
+                .flatMap(table -> TableLoss.alertFor(table, nowMs).stream())
                 .toList();
     }
 
-    private void begin() {
+    private void startRound() {
         if (isBusy) {
             return;
         }
         isBusy = true;
-        pausedUntilNanos.values().removeIf(untilNanos -> clock.nowNanos() - untilNanos >= 0);
+        backoffUntilNanos.values().removeIf(untilNanos -> clock.nowNanos() - untilNanos >= 0);
         // Steps run inside compose, so that an exception fails one step instead of leaving isBusy set.
         Future.succeededFuture()
                 .compose(begun -> shards.tables())
@@ -135,7 +135,7 @@ public final class TableMaintenance {
             return;
         }
         Future.succeededFuture(table)
-                .compose(this::keep)
+                .compose(this::maintain)
                 .onComplete(kept -> context.runOnContext(ignored -> {
                     if (kept.failed()) {
                         if (TableException.isExpected(kept.cause())) {
@@ -154,29 +154,29 @@ public final class TableMaintenance {
                 }));
     }
 
-    private Future<?> keep(TopicTable table) {
+    private Future<?> maintain(TopicTable table) {
         Optional<TopicRegistration> topic = cluster.image().topic(table.topic());
         long retentionMs =
                 topic.map(configs).map(config -> config.table().retentionMs()).orElse(-1L);
         return shards.submit(
                         table.head().name(),
-                        new TableCommand.Tidy(
+                        new TableCommand.CleanUp(
                                 table.topic(),
-                                SnapshotRetention.shared(
-                                        heads.size(), table.head().ends().size()),
+                                SnapshotRetention.scaledFor(
+                                        heads.size(), table.head().endOffsets().size()),
                                 retentionMs))
-                .map(TableUpdater::granted)
-                .map(TableUpdater::granted)
-                .compose(tidy -> pausedUntilNanos.containsKey(table.topic())
+                .map(TableUpdater::valueOrThrow)
+                .map(TableUpdater::valueOrThrow)
+                .compose(tidy -> backoffUntilNanos.containsKey(table.topic())
                         ? Future.succeededFuture()
                         : merges.splitDeletes(tidy)
                                 .compose(split -> merge(split, retentionMs, MERGES_PER_ROUND))
                                 .onFailure(failure -> context.runOnContext(ignored ->
-                                        pausedUntilNanos.put(table.topic(), clock.nowNanos() + PAUSE_NANOS))));
+                                        backoffUntilNanos.put(table.topic(), clock.nowNanos() + BACKOFF_NANOS))));
     }
 
     private Future<TopicTable> merge(TopicTable table, long retentionMs, int mergesLeft) {
-        List<TableFile> rows = MergePlan.of(table.rows(), table.head().isLatest(), retentionMs);
+        List<TableFile> rows = MergePlan.of(table.rows(), table.head().isUpsert(), retentionMs);
         boolean isRejected = rows.isEmpty() && !retries.containsKey(table.topic());
         List<TableFile> files = isRejected ? MergePlan.of(table.rejected(), false, retentionMs) : rows;
         if (files.isEmpty() || mergesLeft == 0 || isStopped) {
@@ -189,7 +189,7 @@ public final class TableMaintenance {
 
     /** Translates the rejected records again. */
     Future<TopicTable> retry(TopicRegistration topic, TopicTable table) {
-        if (table.head().isLatest()) {
+        if (table.head().isUpsert()) {
             return Future.failedFuture(
                     new TableException("Table " + table.head().name()
                             + " has one row per key (table.mode=latest), and newer records may exist for the keys of its"

@@ -2,18 +2,18 @@ package io.millrace.feature.iceberg.runtime;
 
 import io.millrace.feature.iceberg.coordinator.TableCommand;
 import io.millrace.feature.iceberg.coordinator.TopicTable;
-import io.millrace.partition.waiting.BlockingPool;
+import io.millrace.feature.iceberg.table.latest.DeleteFiles;
+import io.millrace.feature.iceberg.table.merge.FileMerge;
 import io.millrace.feature.iceberg.table.metadata.Deletes;
 import io.millrace.feature.iceberg.table.metadata.TableFile;
 import io.millrace.feature.iceberg.table.metadata.TableVersion;
-import io.millrace.feature.iceberg.table.latest.DeleteFiles;
-import io.millrace.feature.iceberg.table.merge.FileMerge;
+import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.util.List;
 
 /** Rewrites a table's files without changing its rows. Immutable. */
-record TableMerges(BlockingPool pool, TableShards shards, TableUpdater.Ports ports) {
+record TableMerges(BlockingPool pool, TableShards shards, TableUpdater.Dependencies ports) {
     /** Merges data files of the table, or of its table of rejected records. */
     Future<TopicTable> merge(TopicTable table, List<TableFile> files, boolean isRejected) {
         return pool.run(() -> write(table, files, isRejected))
@@ -27,14 +27,14 @@ record TableMerges(BlockingPool pool, TableShards shards, TableUpdater.Ports por
                 version.columns(),
                 files,
                 ports.deletes(table)::deletedRows,
-                table.head().isLatest() && !isRejected,
-                ports.parts(version),
+                table.head().isUpsert() && !isRejected,
+                ports.rangeReader(version),
                 ports.newFiles(table, version));
     }
 
     private TableCommand.Replace command(TopicTable now, FileMerge merged, boolean isRejected) throws IOException {
-        Deletes deletes = now.head().isLatest() && !isRejected ? merged.deletesSince(ports.deletes(now)) : null;
-        return TableCommand.Replace.merging(now, merged.inputs(), merged.output(), isRejected, deletes);
+        Deletes deletes = now.head().isUpsert() && !isRejected ? merged.deletesSince(ports.deletes(now)) : null;
+        return TableCommand.Replace.forMerge(now, merged.inputs(), merged.output(), isRejected, deletes);
     }
 
     /** Converts delete files that an earlier version wrote; does nothing if there are none. */
@@ -44,7 +44,7 @@ record TableMerges(BlockingPool pool, TableShards shards, TableUpdater.Ports por
                         pool,
                         shards,
                         table,
-                        now -> TableCommand.Replace.merging(
+                        now -> TableCommand.Replace.forMerge(
                                 now,
                                 List.of(),
                                 List.of(),

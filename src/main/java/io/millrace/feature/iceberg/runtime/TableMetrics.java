@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 
 /** Lag metrics of the tables that this broker coordinates. Thread-safe because it only reads. */
 public final class TableMetrics implements MetricsSource {
-    private final Supplier<List<TableLag>> standings;
+    private final Supplier<List<TableLag>> lags;
     private final int maxSeries;
 
     /**
@@ -16,14 +16,14 @@ public final class TableMetrics implements MetricsSource {
      *
      * @param maxSeries the maximum number of tables to export; those with the highest lag are chosen
      */
-    public TableMetrics(Supplier<List<TableLag>> standings, int maxSeries) {
-        this.standings = standings;
+    public TableMetrics(Supplier<List<TableLag>> lags, int maxSeries) {
+        this.lags = lags;
         this.maxSeries = maxSeries;
     }
 
     @Override
     public void addTo(Exposition out) {
-        List<TableLag> shown = standings.get().stream()
+        List<TableLag> shown = lags.get().stream()
                 .sorted(Comparator.comparingLong(TableLag::lagMs).reversed())
                 .limit(maxSeries)
                 .toList();

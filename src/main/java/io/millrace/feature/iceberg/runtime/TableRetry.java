@@ -1,18 +1,18 @@
 package io.millrace.feature.iceberg.runtime;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.feature.iceberg.coordinator.TableCommand;
 import io.millrace.feature.iceberg.coordinator.TopicTable;
-import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.feature.iceberg.table.DataFile;
 import io.millrace.feature.iceberg.table.RejectionReasons;
 import io.millrace.feature.iceberg.table.TableColumns;
-import io.millrace.feature.iceberg.table.metadata.OffsetRange;
-import io.millrace.feature.iceberg.table.metadata.TableFile;
 import io.millrace.feature.iceberg.table.merge.FileMerge;
 import io.millrace.feature.iceberg.table.merge.RejectedRecords;
+import io.millrace.feature.iceberg.table.metadata.OffsetRange;
+import io.millrace.feature.iceberg.table.metadata.TableFile;
 import io.millrace.feature.iceberg.table.rows.RangeTranslation;
 import io.millrace.feature.iceberg.table.rows.RangeTranslation.Translated;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -31,7 +31,7 @@ final class TableRetry {
     private final Context context;
     private final BlockingPool pool;
     private final TableShards shards;
-    private final TableUpdater.Ports ports;
+    private final TableUpdater.Dependencies ports;
     private final TopicRegistration topic;
     private final TopicTable table;
     private final List<TableFile> files;
@@ -41,7 +41,7 @@ final class TableRetry {
             Context context,
             BlockingPool pool,
             TableShards shards,
-            TableUpdater.Ports ports,
+            TableUpdater.Dependencies ports,
             TopicRegistration topic,
             TopicTable table) {
         this.context = context;
@@ -51,7 +51,7 @@ final class TableRetry {
         this.topic = topic;
         this.table = table;
         this.files = table.rejected().currentFilesInOrder();
-        this.rejected = new RejectedRecords(files, ports.parts(table.rejected()));
+        this.rejected = new RejectedRecords(files, ports.rangeReader(table.rejected()));
     }
 
     /** Returns the table afterwards. If it fails, the table has not changed. */
@@ -59,21 +59,22 @@ final class TableRetry {
         if (files.isEmpty()) {
             return Future.succeededFuture(table);
         }
-        return pool.run(() -> TableUpdater.begin(ports, topic, table)).compose(translation -> {
-            Promise<Void> translated = Promise.promise();
-            translateNext(translation, translated);
-            return translated
-                    .future()
-                    .compose(
-                            done -> pool.run(() -> command(TableUpdater.withFirstColumns(table, translation.finish()))))
-                    .compose(command -> shards.submit(topic.name(), command))
-                    .map(TableUpdater::granted)
-                    .map(TableUpdater::granted)
-                    .onComplete(ended -> pool.run(() -> {
-                        translation.close();
-                        return null;
-                    }));
-        });
+        return pool.run(() -> TableUpdater.beginTranslation(ports, topic, table))
+                .compose(translation -> {
+                    Promise<Void> translated = Promise.promise();
+                    translateNext(translation, translated);
+                    return translated
+                            .future()
+                            .compose(done ->
+                                    pool.run(() -> command(TableUpdater.withFirstColumns(table, translation.finish()))))
+                            .compose(command -> shards.submit(topic.name(), command))
+                            .map(TableUpdater::valueOrThrow)
+                            .map(TableUpdater::valueOrThrow)
+                            .onComplete(ended -> pool.run(() -> {
+                                translation.close();
+                                return null;
+                            }));
+                });
     }
 
     private void translateNext(RangeTranslation translation, Promise<Void> translated) {
@@ -92,7 +93,7 @@ final class TableRetry {
     private Future<?> translateGroup(RangeTranslation translation) {
         LogRangeReader.Sink onlyRejected = (partition, record) -> {
             if (rejected.claim(partition, record.offset())) {
-                LogRangeReader.into(translation).add(partition, record);
+                LogRangeReader.sinkFor(translation).add(partition, record);
             }
         };
         return logStarts().compose(starts -> {
@@ -106,8 +107,8 @@ final class TableRetry {
     private Future<List<Long>> logStarts() {
         return Future.all(topic.partitions().stream()
                         .map(partition -> ports.records()
-                                .start(topic, partition.partition())
-                                .map(TableUpdater::granted))
+                                .logStartOffset(topic, partition.partition())
+                                .map(TableUpdater::valueOrThrow))
                         .toList())
                 .map(all -> all.<Long>list());
     }
@@ -118,7 +119,7 @@ final class TableRetry {
                 files,
                 rejected::found,
                 false,
-                ports.parts(table.rejected()),
+                ports.rangeReader(table.rejected()),
                 ports.newFiles(table, table.rejected()));
         List<DataFile> stillRejected = Stream.concat(missing.output().stream(), translated.rejected().stream())
                 .toList();

@@ -1,9 +1,5 @@
 package io.millrace.feature.iceberg.runtime;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
-import io.millrace.metadata.PartitionRegistration;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.GroupConfig.InternalTopic;
@@ -13,6 +9,10 @@ import io.millrace.coordinator.runtime.ShardHash;
 import io.millrace.feature.iceberg.coordinator.TableCommand;
 import io.millrace.feature.iceberg.coordinator.TableEvent;
 import io.millrace.feature.iceberg.coordinator.TopicTable;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.service.InternalTopicService;
 import io.vertx.core.Future;
 import java.util.List;
@@ -29,25 +29,25 @@ public final class TableShards {
     private final ClusterView cluster;
     private final CoordinatorDirectory<TableEvent> shards;
     private final InternalTopicService topics;
-    private final InternalTopic wanted;
+    private final InternalTopic topicSpec;
     private final int nodeId;
 
     public TableShards(
             ClusterView cluster,
             CoordinatorDirectory<TableEvent> shards,
             InternalTopicService topics,
-            InternalTopic wanted,
+            InternalTopic topicSpec,
             int nodeId) {
         this.cluster = cluster;
         this.shards = shards;
         this.topics = topics;
-        this.wanted = wanted;
+        this.topicSpec = topicSpec;
         this.nodeId = nodeId;
     }
 
     /** Creates the table state topic if it does not exist. */
-    Future<Outcome<TopicRegistration>> ensure() {
-        return topics.ensure(InternalTopics.TABLES, wanted);
+    Future<Outcome<TopicRegistration>> ensureTopic() {
+        return topics.ensure(InternalTopics.TABLES, topicSpec);
     }
 
     private Optional<PartitionRegistration> shardOf(String topic) {
@@ -62,12 +62,12 @@ public final class TableShards {
         return shardOf(topic).filter(PartitionRegistration::hasLeader).map(PartitionRegistration::leader);
     }
 
-    boolean isLedHere(String topic) {
+    boolean isLocalLeader(String topic) {
         return leader(topic).filter(leader -> leader == nodeId).isPresent();
     }
 
     /** Whether these include every shard that this broker leads. */
-    boolean ledHereAreAmong(Set<Integer> loaded) {
+    boolean coversLocalShards(Set<Integer> loaded) {
         return cluster.image().topic(InternalTopics.TABLES).stream()
                 .flatMap(tables -> tables.partitions().stream())
                 .allMatch(shard -> shard.leader() != nodeId || loaded.contains(shard.partition()));

@@ -1,12 +1,12 @@
 package io.millrace.feature.iceberg.runtime;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.common.config.TableSettings;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -29,19 +29,19 @@ import org.slf4j.LoggerFactory;
 public final class TableUpdateScheduler {
     private static final Logger log = LoggerFactory.getLogger(TableUpdateScheduler.class);
 
-    private static final long ROUND_MS = 250;
-    private static final long MOST_BETWEEN_LOOKS_MS = 10_000;
+    private static final long INTERVAL_MS = 250;
+    private static final long MAX_POLL_INTERVAL_MS = 10_000;
 
     private final Vertx vertx;
     private final Clock clock;
     private final ClusterView cluster;
     private final Function<TopicRegistration, TableSettings> settings;
     private final TableShards shards;
-    private final TableUpdater turns;
+    private final TableUpdater updater;
     private final Context context;
     private final Map<TopicId, TopicJob> jobs = new HashMap<>();
     private final Deque<TopicJob> queue = new ArrayDeque<>();
-    private final Map<TopicId, TableLag> standings = new ConcurrentHashMap<>();
+    private final Map<TopicId, TableLag> lags = new ConcurrentHashMap<>();
     private boolean isBusy;
     private boolean isStopped;
     private long timer;
@@ -53,18 +53,18 @@ public final class TableUpdateScheduler {
             ClusterView cluster,
             Function<TopicRegistration, TableSettings> settings,
             TableShards shards,
-            TableUpdater.Ports ports) {
+            TableUpdater.Dependencies ports) {
         this.vertx = vertx;
         this.clock = clock;
         this.cluster = cluster;
         this.settings = settings;
         this.shards = shards;
         this.context = vertx.getOrCreateContext();
-        this.turns = new TableUpdater(context, clock, shards, ports);
+        this.updater = new TableUpdater(context, clock, shards, ports);
     }
 
     public void start() {
-        context.runOnContext(ignored -> timer = vertx.setPeriodic(ROUND_MS, round -> look()));
+        context.runOnContext(ignored -> timer = vertx.setPeriodic(INTERVAL_MS, round -> poll()));
     }
 
     /** Stops starting new cycles. Completes when the current cycle has finished. */
@@ -73,7 +73,7 @@ public final class TableUpdateScheduler {
         context.runOnContext(ignored -> {
             isStopped = true;
             vertx.cancelTimer(timer);
-            turns.hurry();
+            updater.finishEarly();
             if (!isBusy) {
                 idle.tryComplete();
             }
@@ -87,17 +87,17 @@ public final class TableUpdateScheduler {
         Promise<Void> fresh = Promise.promise();
         context.runOnContext(ignored -> {
             TopicJob job = jobs.computeIfAbsent(topic, this::newJob);
-            if (job == null || isStopped || job.isYoung(clock.nowNanos())) {
+            if (job == null || isStopped || job.isFresh(clock.nowNanos())) {
                 fresh.complete();
                 return;
             }
-            job.await(fresh);
+            job.addWaiter(fresh);
             long timeout = vertx.setTimer(Math.max(1, job.settings().loadTimeoutMs()), late -> fresh.tryComplete());
             fresh.future().onComplete(done -> vertx.cancelTimer(timeout));
-            if (job.queue()) {
+            if (job.markQueued()) {
                 queue.addFirst(job);
             }
-            turns.hurry();
+            updater.finishEarly();
             next();
         });
         return fresh.future();
@@ -107,19 +107,19 @@ public final class TableUpdateScheduler {
      * Returns the lag of a table that this broker coordinates. If its topic was deleted, returns the status of the new
      * topic with the same name.
      */
-    TableLag standing(TopicId topic, String name) {
-        TableLag known = standings.get(topic);
+    TableLag lag(TopicId topic, String name) {
+        TableLag known = lags.get(topic);
         return known != null
                 ? known
-                : standings.values().stream()
+                : lags.values().stream()
                         .filter(standing -> standing.table().equals(name))
                         .findFirst()
                         .orElse(TableLag.UNKNOWN);
     }
 
     /** Returns the lag of all tables that this broker coordinates. May be called from any thread. */
-    public List<TableLag> standings() {
-        return List.copyOf(standings.values());
+    public List<TableLag> lags() {
+        return List.copyOf(lags.values());
     }
 
     private @Nullable TopicJob newJob(TopicId id) {
@@ -130,7 +130,7 @@ public final class TableUpdateScheduler {
                 .orElse(null);
     }
 
-    private void look() {
+    private void poll() {
         Map<TopicId, TopicRegistration> wanted = new HashMap<>();
         for (TopicRegistration topic : cluster.image().topicsById().values()) {
             if (topic.overrides().containsKey("table.enable")
@@ -139,30 +139,32 @@ public final class TableUpdateScheduler {
             }
         }
         if (!wanted.isEmpty() && cluster.image().topic(InternalTopics.TABLES).isEmpty()) {
-            makeTopic();
+            createStateTopic();
             return;
         }
         jobs.keySet()
                 .removeIf(topic -> !wanted.containsKey(topic)
-                        || !shards.isLedHere(wanted.get(topic).name()));
-        standings.keySet().retainAll(jobs.keySet());
-        wanted.values().stream().filter(topic -> shards.isLedHere(topic.name())).forEach(topic -> {
-            TopicJob job = jobs.computeIfAbsent(topic.id(), this::newJob);
-            if (job != null) {
-                job.update(topic, settings.apply(topic));
-                if (job.isDue(clock.nowNanos()) && job.queue()) {
-                    queue.add(job);
-                }
-            }
-        });
+                        || !shards.isLocalLeader(wanted.get(topic).name()));
+        lags.keySet().retainAll(jobs.keySet());
+        wanted.values().stream()
+                .filter(topic -> shards.isLocalLeader(topic.name()))
+                .forEach(topic -> {
+                    TopicJob job = jobs.computeIfAbsent(topic.id(), this::newJob);
+                    if (job != null) {
+                        job.update(topic, settings.apply(topic));
+                        if (job.isDue(clock.nowNanos()) && job.markQueued()) {
+                            queue.add(job);
+                        }
+                    }
+                });
         next();
     }
 
-    private void makeTopic() {
+    private void createStateTopic() {
         if (!isBusy) {
             isBusy = true;
             Future.succeededFuture()
-                    .compose(begun -> shards.ensure())
+                    .compose(begun -> shards.ensureTopic())
                     .onComplete(made -> context.runOnContext(ignored -> {
                         if (made.failed() || made.result() instanceof Outcome.Refused) {
                             log.debug("Cannot create {} yet: {}", InternalTopics.TABLES, made);
@@ -186,38 +188,38 @@ public final class TableUpdateScheduler {
         isBusy = true;
         // Inside compose, so that an exception fails this job instead of leaving isBusy set.
         Future.succeededFuture()
-                .compose(begun -> turns.turn(job, this::isSomebodyElseWaiting))
+                .compose(begun -> updater.runCycle(job, this::hasOtherWaiters))
                 .onComplete(turn -> context.runOnContext(ignored -> {
                     long nowNanos = clock.nowNanos();
                     if (turn.failed()) {
                         failed(job, turn.cause(), nowNanos);
-                        waiting.forEach(job::await);
+                        waiting.forEach(job::addWaiter);
                     } else if (turn.result()) {
                         // The backlog did not fit in one commit.
-                        job.succeed(0, nowNanos);
-                        waiting.forEach(job::await);
-                        if (job.queue()) {
+                        job.onSuccess(0, nowNanos);
+                        waiting.forEach(job::addWaiter);
+                        if (job.markQueued()) {
                             queue.add(job);
                         }
                     } else {
                         long betweenMs =
-                                Math.min(MOST_BETWEEN_LOOKS_MS, job.settings().maxLagMs() / 4);
-                        job.succeed(betweenMs * 1_000_000, nowNanos);
+                                Math.min(MAX_POLL_INTERVAL_MS, job.settings().maxLagMs() / 4);
+                        job.onSuccess(betweenMs * 1_000_000, nowNanos);
                         waiting.forEach(Promise::tryComplete);
                     }
-                    standings.put(job.topic().id(), job.standing(nowNanos));
+                    lags.put(job.topic().id(), job.tableLag(nowNanos));
                     end();
                 }));
     }
 
-    private boolean isSomebodyElseWaiting() {
-        return queue.stream().anyMatch(TopicJob::isAwaited);
+    private boolean hasOtherWaiters() {
+        return queue.stream().anyMatch(TopicJob::hasWaiters);
     }
 
     private void failed(TopicJob job, Throwable cause, long nowNanos) {
         boolean isExpected = TableException.isExpected(cause);
         String why = TableException.describe(cause);
-        if (job.fail(why, nowNanos)) {
+        if (job.onFailure(why, nowNanos)) {
             log.warn("Failed to update table {}. Retrying: {}", job.topic().name(), why, isExpected ? null : cause);
         }
     }

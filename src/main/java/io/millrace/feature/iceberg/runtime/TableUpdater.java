@@ -1,29 +1,29 @@
 package io.millrace.feature.iceberg.runtime;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.feature.iceberg.coordinator.TableCommand;
 import io.millrace.feature.iceberg.coordinator.TableCommand.Content;
 import io.millrace.feature.iceberg.coordinator.TopicTable;
-import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.feature.iceberg.table.DataFile;
 import io.millrace.feature.iceberg.table.DataFileFactory;
 import io.millrace.feature.iceberg.table.FileRangeReader;
 import io.millrace.feature.iceberg.table.TableColumns;
+import io.millrace.feature.iceberg.table.latest.DeleteFiles;
+import io.millrace.feature.iceberg.table.latest.RowDeletes;
 import io.millrace.feature.iceberg.table.metadata.Deletes;
 import io.millrace.feature.iceberg.table.metadata.OffsetRange;
 import io.millrace.feature.iceberg.table.metadata.TableFile;
 import io.millrace.feature.iceberg.table.metadata.TableIds;
 import io.millrace.feature.iceberg.table.metadata.TableVersion;
-import io.millrace.feature.iceberg.table.latest.DeleteFiles;
-import io.millrace.feature.iceberg.table.latest.RowDeletes;
 import io.millrace.feature.iceberg.table.rows.InitialColumns;
 import io.millrace.feature.iceberg.table.rows.LatestRows;
 import io.millrace.feature.iceberg.table.rows.RangeTranslation;
 import io.millrace.feature.iceberg.table.rows.RangeTranslation.Translated;
 import io.millrace.feature.iceberg.table.rows.RowSchemas;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -39,16 +39,16 @@ import java.util.function.Supplier;
  */
 public final class TableUpdater {
     /** The size at which a commit is ended. */
-    private static final long ENOUGH_BYTES = 64L << 20;
+    private static final long TARGET_COMMIT_BYTES = 64L << 20;
 
     private final Context context;
     private final Clock clock;
     private final TableShards shards;
-    private final Ports ports;
-    private final TableCommitPlanner look;
+    private final Dependencies ports;
+    private final TableCommitPlanner planner;
     private final ExpectedColumns expected;
     /** Whether the commit in progress should end early. */
-    private boolean isHurried;
+    private boolean shouldFinishEarly;
 
     /** Creates a {@link RangeTranslation}. */
     @FunctionalInterface
@@ -64,8 +64,8 @@ public final class TableUpdater {
 
     /** Chooses the other brokers that replicate a table's files. */
     @FunctionalInterface
-    public interface Copies {
-        List<Integer> of(TopicId topic);
+    public interface ReplicaPlacement {
+        List<Integer> replicasFor(TopicId topic);
     }
 
     /**
@@ -73,21 +73,21 @@ public final class TableUpdater {
      *
      * @param pool a single thread on which records are translated
      */
-    public record Ports(
+    public record Dependencies(
             BlockingPool pool,
             TableLog records,
             LocalDataFiles files,
             FileReads reads,
             RegistrySchemas schemas,
             Translator translator,
-            Copies copies,
+            ReplicaPlacement replicaPlacement,
             Supplier<UUID> random) {
         /** Returns the file factory for a topic's main table or its table of rejected records. */
         DataFileFactory newFiles(TopicTable table, TableVersion version) {
-            return files.ofTable(version.uuid(), copies.of(table.topic()));
+            return files.fileFactory(version.uuid(), replicaPlacement.replicasFor(table.topic()));
         }
 
-        FileRangeReader parts(TableVersion version) {
+        FileRangeReader rangeReader(TableVersion version) {
             return (name, position, length) -> reads.read(version.uuid(), name, position, length);
         }
 
@@ -95,79 +95,79 @@ public final class TableUpdater {
             return new DeleteFiles(
                     table.rows(),
                     Tables.location(table, table.rows()),
-                    parts(table.rows()),
+                    rangeReader(table.rows()),
                     newFiles(table, table.rows()));
         }
     }
 
-    TableUpdater(Context context, Clock clock, TableShards shards, Ports ports) {
+    TableUpdater(Context context, Clock clock, TableShards shards, Dependencies ports) {
         this.context = context;
         this.clock = clock;
         this.shards = shards;
         this.ports = ports;
-        this.look = new TableCommitPlanner(ports.records(), shards);
+        this.planner = new TableCommitPlanner(ports.records(), shards);
         this.expected = new ExpectedColumns(ports.pool(), ports.schemas(), shards);
     }
 
     /** Asks the commit in progress to finish with the records read so far. */
-    void hurry() {
-        isHurried = true;
+    void finishEarly() {
+        shouldFinishEarly = true;
     }
 
     /** Runs one cycle. The result is true if more records are ready to commit. */
-    Future<Boolean> turn(TopicJob job, BooleanSupplier isSomebodyElseWaiting) {
-        isHurried = false;
-        job.snapshotTime().lookBegins(clock.nowMs());
+    Future<Boolean> runCycle(TopicJob job, BooleanSupplier isSomebodyElseWaiting) {
+        shouldFinishEarly = false;
+        job.snapshotTime().onPollStart(clock.nowMs());
         String name = job.topic().name();
-        TableCommand.Begin begin = new TableCommand.Begin(
+        TableCommand.CreateTable begin = new TableCommand.CreateTable(
                 job.topic().id(),
                 name,
                 TableIds.create(clock.nowMs(), ports.random().get()),
                 TableIds.create(clock.nowMs(), ports.random().get()),
                 job.settings().isLatest());
         return shards.submit(name, begin)
-                .map(TableUpdater::granted)
-                .map(TableUpdater::granted)
+                .map(TableUpdater::valueOrThrow)
+                .map(TableUpdater::valueOrThrow)
                 .compose(new TableMerges(ports.pool(), shards, ports)::splitDeletes)
-                .compose(table -> Future.all(look.beside(job.topic(), table), look.open(job.topic()))
+                .compose(table -> Future.all(planner.fetchOffsets(job.topic(), table), planner.openRanges(job.topic()))
                         .compose(seen -> {
-                            List<TableCommitPlanner.Seen> partitions = seen.resultAt(0);
-                            job.seesOpen(seen.resultAt(1), clock.nowNanos());
-                            return look.skip(job.topic(), table, partitions)
-                                    .compose(now ->
-                                            goOn(job, now, TableCommitPlanner.plan(partitions), isSomebodyElseWaiting));
+                            List<TableCommitPlanner.PartitionOffsets> partitions = seen.resultAt(0);
+                            job.updateOpenRanges(seen.resultAt(1), clock.nowNanos());
+                            return planner.skipLostRecords(job.topic(), table, partitions)
+                                    .compose(now -> commitIfDue(
+                                            job, now, TableCommitPlanner.plan(partitions), isSomebodyElseWaiting));
                         }));
     }
 
-    private Future<Boolean> goOn(
+    private Future<Boolean> commitIfDue(
             TopicJob job, TopicTable table, List<PlannedRange> plan, BooleanSupplier isSomebodyElseWaiting) {
         if (plan.isEmpty()) {
-            job.snapshotTime().caughtUp();
+            job.snapshotTime().markCaughtUp();
         }
         if (plan.isEmpty() && table.rows().snapshots().isEmpty()) {
-            job.sees(0, 1, clock.nowNanos());
-            return expected.give(job.topic(), table).map(false);
+            job.updateLag(0, 1, clock.nowNanos());
+            return expected.applyTo(job.topic(), table).map(false);
         }
         long lag = plan.stream()
                 .mapToLong(range -> range.toExclusive() - range.fromInclusive())
                 .sum();
-        long enough = ENOUGH_BYTES / bytesPerRow(table);
-        return job.sees(lag, enough, clock.nowNanos())
-                ? copy(job, table, plan, isSomebodyElseWaiting)
+        long enough = TARGET_COMMIT_BYTES / bytesPerRow(table);
+        return job.updateLag(lag, enough, clock.nowNanos())
+                ? translateAndCommit(job, table, plan, isSomebodyElseWaiting)
                 : Future.succeededFuture(false);
     }
 
-    static <T> T granted(Outcome<T> outcome) {
+    static <T> T valueOrThrow(Outcome<T> outcome) {
         if (outcome instanceof Outcome.Done<T> done) {
             return done.value();
         }
-        throw new TableException(((Outcome.Refused<T>) outcome).refusal().message());
+        throw new TableException(((Outcome.Refused<T>) outcome).error().message());
     }
 
     /** Returns the row size of the newest file, for estimating the backlog without reading it. */
     private static long bytesPerRow(TopicTable table) {
         List<TableFile> files = table.rows().currentFiles().stream()
-                .filter(file -> !file.isDeletes())
+                .filter(file -> !file.isDeleteFile())
                 .toList();
         if (files.isEmpty()) {
             return 1_000;
@@ -178,57 +178,62 @@ public final class TableUpdater {
 
     // ---- one commit
 
-    private Future<Boolean> copy(
+    private Future<Boolean> translateAndCommit(
             TopicJob job, TopicTable table, List<PlannedRange> plan, BooleanSupplier isSomebodyElseWaiting) {
-        return ports.pool().run(() -> begin(ports, job.topic(), table)).compose(translation -> {
-            BooleanSupplier isEnough = () -> translation.isFull()
-                    || translation.sizeBytes() >= ENOUGH_BYTES
-                    || (isHurried && isSomebodyElseWaiting.getAsBoolean());
-            LogRangeReader copy = new LogRangeReader(
-                    context,
-                    ports.pool(),
-                    ports.records(),
-                    job.topic(),
-                    plan,
-                    LogRangeReader.into(translation),
-                    isEnough);
-            return copy.run()
-                    .compose(ranges -> ports.pool()
-                            .run(translation::finish)
-                            .map(content -> withFirstColumns(table, content))
-                            .compose(content -> append(
-                                    table,
-                                    ranges,
-                                    content,
-                                    translation.latest(),
-                                    job.snapshotTime().of(copy.oldestTimestampMs())))
-                            .map(committed -> isPartOf(ranges, plan)))
-                    .onComplete(ended -> ports.pool().run(() -> {
-                        translation.close();
-                        return null;
-                    }))
-                    .onSuccess(isMore -> {
-                        if (!isMore) {
-                            job.caughtUp(clock.nowNanos());
-                            job.snapshotTime().caughtUp();
-                        }
-                    });
-        });
+        return ports.pool()
+                .run(() -> beginTranslation(ports, job.topic(), table))
+                .compose(translation -> {
+                    BooleanSupplier isEnough = () -> translation.isFull()
+                            || translation.sizeBytes() >= TARGET_COMMIT_BYTES
+                            || (shouldFinishEarly && isSomebodyElseWaiting.getAsBoolean());
+                    LogRangeReader copy = new LogRangeReader(
+                            context,
+                            ports.pool(),
+                            ports.records(),
+                            job.topic(),
+                            plan,
+                            LogRangeReader.sinkFor(translation),
+                            isEnough);
+                    return copy.run()
+                            .compose(ranges -> ports.pool()
+                                    .run(translation::finish)
+                                    .map(content -> withFirstColumns(table, content))
+                                    .compose(content -> append(
+                                            table,
+                                            ranges,
+                                            content,
+                                            translation.latestRows(),
+                                            job.snapshotTime().timestampFor(copy.oldestTimestampMs())))
+                                    .map(committed -> isPartOf(ranges, plan)))
+                            .onComplete(ended -> ports.pool().run(() -> {
+                                translation.close();
+                                return null;
+                            }))
+                            .onSuccess(isMore -> {
+                                if (!isMore) {
+                                    job.markCaughtUp(clock.nowNanos());
+                                    job.snapshotTime().markCaughtUp();
+                                }
+                            });
+                });
     }
 
     /** A table's first commit adds a key column even if its rows have no keys. */
     static Translated withFirstColumns(TopicTable table, Translated content) {
-        return table.rows().snapshots().isEmpty() ? content.with(InitialColumns.withKey(content.columns())) : content;
+        return table.rows().snapshots().isEmpty()
+                ? content.withColumns(InitialColumns.withKey(content.columns()))
+                : content;
     }
 
-    static RangeTranslation begin(Ports ports, TopicRegistration topic, TopicTable table) throws IOException {
+    static RangeTranslation beginTranslation(Dependencies ports, TopicRegistration topic, TopicTable table)
+            throws IOException {
         RangeTranslation translation = ports.translator()
                 .begin(
                         table.rows().columns(),
                         ports.newFiles(table, table.rows()),
                         ports.newFiles(table, table.rejected()),
-                        ports.schemas().ofTopic(topic.overrides()),
-                        table.head().isLatest());
+                        ports.schemas().forTopic(topic.overrides()),
+                        table.head().isUpsert());
         if (table.rows().snapshots().isEmpty()) {
             translation.beginEmptyTable();
         }

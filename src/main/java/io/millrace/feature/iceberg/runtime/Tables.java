@@ -1,6 +1,5 @@
 package io.millrace.feature.iceberg.runtime;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
@@ -9,6 +8,7 @@ import io.millrace.feature.iceberg.coordinator.TopicTable;
 import io.millrace.feature.iceberg.table.metadata.ManifestLengths;
 import io.millrace.feature.iceberg.table.metadata.MetadataFiles;
 import io.millrace.feature.iceberg.table.metadata.TableVersion;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.ByteBuffer;
@@ -21,22 +21,22 @@ import java.util.stream.Stream;
 /** The operations on the tables that this broker coordinates. Thread-safe because it has no state of its own. */
 public final class Tables {
     /** The prefix of all file locations: a virtual bucket that this broker serves, and the path within it. */
-    private static final String ADDRESS = "s3://iceberg/files/";
+    private static final String LOCATION_PREFIX = "s3://iceberg/files/";
 
     private static final int LOADING_ROUNDS = 30;
     private static final int LOADING_ROUND_MS = 100;
 
     private final Vertx vertx;
     private final TableShards shards;
-    private final TableUpdateScheduler work;
-    private final TableMaintenance upkeep;
+    private final TableUpdateScheduler scheduler;
+    private final TableMaintenance maintenance;
     private final ManifestLengths lengths = new ManifestLengths();
 
-    public Tables(Vertx vertx, TableShards shards, TableUpdateScheduler work, TableMaintenance upkeep) {
+    public Tables(Vertx vertx, TableShards shards, TableUpdateScheduler scheduler, TableMaintenance maintenance) {
         this.vertx = vertx;
         this.shards = shards;
-        this.work = work;
-        this.upkeep = upkeep;
+        this.scheduler = scheduler;
+        this.maintenance = maintenance;
     }
 
     /** Returns the broker that coordinates the topic's table, if there is one. */
@@ -54,7 +54,7 @@ public final class Tables {
 
     private Future<List<TopicTable>> all(int rounds) {
         return shards.tables().compose(found -> {
-            if (shards.ledHereAreAmong(found.keySet())) {
+            if (shards.coversLocalShards(found.keySet())) {
                 return Future.succeededFuture(
                         found.values().stream().flatMap(List::stream).toList());
             }
@@ -65,8 +65,8 @@ public final class Tables {
     }
 
     /** Creates the table state topic if it does not exist. */
-    public Future<Void> prepare() {
-        return shards.ensure().mapEmpty();
+    public Future<Void> ensureStateTopic() {
+        return shards.ensureTopic().mapEmpty();
     }
 
     /** Returns the topic's table, if it has one. Waits briefly for a coordinator that is still loading. */
@@ -77,8 +77,8 @@ public final class Tables {
     private Future<Outcome<Optional<TopicTable>>> find(String topic, int rounds) {
         return shards.submit(topic, new TableCommand.ListTables()).compose(answer -> {
             boolean isLoading = answer instanceof Outcome.Refused<List<TopicTable>> refused
-                    && (refused.refusal().reason() == Reason.COORDINATOR_LOAD_IN_PROGRESS
-                            || refused.refusal().reason() == Reason.NOT_COORDINATOR);
+                    && (refused.error().reason() == Reason.COORDINATOR_LOAD_IN_PROGRESS
+                            || refused.error().reason() == Reason.NOT_COORDINATOR);
             return isLoading && rounds > 0
                     ? vertx.timer(LOADING_ROUND_MS, TimeUnit.MILLISECONDS).compose(later -> find(topic, rounds - 1))
                     : Future.succeededFuture(answer.map(tables -> tables.stream()
@@ -89,7 +89,7 @@ public final class Tables {
 
     /** Returns the topic's table after committing all previously acknowledged records, unless that times out. */
     public Future<Outcome<Optional<TopicTable>>> findFresh(TopicId id, String topic) {
-        return work.refresh(id).compose(refreshed -> find(topic));
+        return scheduler.refresh(id).compose(refreshed -> find(topic));
     }
 
     /** Returns the load response for the main table or the table of rejected records. */
@@ -99,12 +99,12 @@ public final class Tables {
         return new LoadedTable(
                 version.uuid(),
                 location(table, version),
-                files.currentAddress(version),
+                files.currentLocation(version),
                 files.current(version).toString());
     }
 
     /** A table's UUID, location, metadata location and metadata JSON. */
-    public record LoadedTable(String uuid, String location, String metadataAddress, String metadata) {}
+    public record LoadedTable(String uuid, String location, String metadataLocation, String metadata) {}
 
     /**
      * Returns a metadata file of a topic's main table or its table of rejected records, if the file exists.
@@ -132,7 +132,7 @@ public final class Tables {
 
     /** Returns the location of a topic's main table or its table of rejected records. */
     static String location(TopicTable table, TableVersion version) {
-        return ADDRESS + table.head().name() + "/" + version.uuid();
+        return LOCATION_PREFIX + table.head().name() + "/" + version.uuid();
     }
 
     /** Drops a table. If tables are still enabled for the topic, a new one is created. */
@@ -140,15 +140,15 @@ public final class Tables {
         return shards.submit(table.head().name(), new TableCommand.Drop(table.topic()))
                 .map(answer -> answer instanceof Outcome.Done<Outcome<TopicTable>> done
                         ? done.value()
-                        : new Outcome.Refused<>(((Outcome.Refused<Outcome<TopicTable>>) answer).refusal()));
+                        : new Outcome.Refused<>(((Outcome.Refused<Outcome<TopicTable>>) answer).error()));
     }
 
     /** Translates the rejected records again. Fails with a user-facing message if that is not possible. */
     public Future<TopicTable> retry(TopicRegistration topic, TopicTable table) {
-        return upkeep.retry(topic, table);
+        return maintenance.retry(topic, table);
     }
 
-    public TableLag standing(TopicId topic, String name) {
-        return work.standing(topic, name);
+    public TableLag lag(TopicId topic, String name) {
+        return scheduler.lag(topic, name);
     }
 }

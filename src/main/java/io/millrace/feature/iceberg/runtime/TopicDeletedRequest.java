@@ -1,8 +1,8 @@
 package io.millrace.feature.iceberg.runtime;
 
-import io.millrace.common.TopicId;
 import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.common.TopicId;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -13,11 +13,11 @@ import java.util.Map;
  * Notifies a table's coordinator of the end offsets of its deleted topic. Records that are not in the table by then are
  * permanently lost. Immutable.
  *
- * @param ends the end offsets by partition
+ * @param endOffsets the end offsets by partition
  */
-record TopicDeletedRequest(String name, TopicId topic, Map<Integer, Long> ends) {
+record TopicDeletedRequest(String name, TopicId topic, Map<Integer, Long> endOffsets) {
     static final PeerRequest<TopicDeletedRequest, Boolean> KIND =
-            new PeerRequest<>("table-topic-gone", 1, new QuestionCodec(), new AnswerCodec());
+            new PeerRequest<>("table-topic-gone", 1, new RequestCodec(), new ResponseCodec());
 
     static void write(DataOutput out, TopicId topic, Map<Integer, Long> offsets) throws IOException {
         out.writeLong(topic.mostSignificantBits());
@@ -37,11 +37,11 @@ record TopicDeletedRequest(String name, TopicId topic, Map<Integer, Long> ends) 
         return offsets;
     }
 
-    private static final class QuestionCodec implements PeerCodec<TopicDeletedRequest> {
+    private static final class RequestCodec implements PeerCodec<TopicDeletedRequest> {
         @Override
         public void write(DataOutput out, TopicDeletedRequest call) throws IOException {
             out.writeUTF(call.name());
-            TopicDeletedRequest.write(out, call.topic(), call.ends());
+            TopicDeletedRequest.write(out, call.topic(), call.endOffsets());
         }
 
         @Override
@@ -50,7 +50,7 @@ record TopicDeletedRequest(String name, TopicId topic, Map<Integer, Long> ends) 
         }
     }
 
-    private static final class AnswerCodec implements PeerCodec<Boolean> {
+    private static final class ResponseCodec implements PeerCodec<Boolean> {
         @Override
         public void write(DataOutput out, Boolean noted) throws IOException {
             out.writeBoolean(noted);

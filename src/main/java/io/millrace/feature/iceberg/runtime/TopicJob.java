@@ -1,17 +1,17 @@
 package io.millrace.feature.iceberg.runtime;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.config.TableSettings;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The scheduling state and lag of one topic's table. Confined to {@link TableUpdateScheduler}. */
 final class TopicJob {
-    private static final long FIRST_PAUSE_NANOS = 250_000_000L;
-    private static final int MOST_DOUBLINGS = 7;
+    private static final long INITIAL_BACKOFF_NANOS = 250_000_000L;
+    private static final int MAX_BACKOFF_DOUBLINGS = 7;
     /** Transactions normally complete within this time. */
-    private static final long MOST_OPEN_MS = 60_000;
+    private static final long MAX_OPEN_TXN_MS = 60_000;
 
     private TopicRegistration topic;
     private TableSettings settings;
@@ -20,23 +20,23 @@ final class TopicJob {
 
     private boolean isQueued;
     /** Whether this cycle must commit regardless of the backlog's size and age. */
-    private boolean isWanted;
+    private boolean isCommitRequested;
 
     private boolean isBehind;
     private long behindSinceNanos;
     private boolean hasCommitted;
     private long committedNanos;
-    private long nextLookNanos;
+    private long nextPollNanos;
     private int failures;
     private long lagRecords;
-    private String trouble = "";
+    private String error = "";
     private final OpenTransactions open = new OpenTransactions();
     private final SnapshotTime snapshotTime = new SnapshotTime();
 
     TopicJob(TopicRegistration topic, TableSettings settings, long nowNanos) {
         this.topic = topic;
         this.settings = settings;
-        this.nextLookNanos = nowNanos;
+        this.nextPollNanos = nowNanos;
     }
 
     void update(TopicRegistration nowTopic, TableSettings nowSettings) {
@@ -56,18 +56,18 @@ final class TopicJob {
         return snapshotTime;
     }
 
-    void await(Promise<Void> loaded) {
+    void addWaiter(Promise<Void> loaded) {
         // While the table keeps failing, loads that have timed out would pile up.
         waiting.removeIf(earlier -> earlier.future().isComplete());
         waiting.add(loaded);
     }
 
-    boolean isAwaited() {
+    boolean hasWaiters() {
         return !waiting.isEmpty();
     }
 
     /** Marks the job as queued. Returns false if it already was. */
-    boolean queue() {
+    boolean markQueued() {
         boolean isNew = !isQueued;
         isQueued = true;
         return isNew;
@@ -76,23 +76,23 @@ final class TopicJob {
     /** Starts a cycle and returns its waiters. Later requests wait for the next cycle. */
     List<Promise<Void>> begin() {
         isQueued = false;
-        isWanted = !waiting.isEmpty();
+        isCommitRequested = !waiting.isEmpty();
         List<Promise<Void>> taken = waiting;
         waiting = new ArrayList<>();
         return taken;
     }
 
     boolean isDue(long nowNanos) {
-        return nowNanos - nextLookNanos >= 0;
+        return nowNanos - nextPollNanos >= 0;
     }
 
     /** Records the offset ranges that open transactions block. */
-    void seesOpen(List<OpenRange> ranges, long nowNanos) {
-        open.see(ranges, nowNanos);
+    void updateOpenRanges(List<OpenRange> ranges, long nowNanos) {
+        open.update(ranges, nowNanos);
     }
 
     /** Records the lag and returns whether a commit is due. */
-    boolean sees(long lag, long enoughRecords, long nowNanos) {
+    boolean updateLag(long lag, long enoughRecords, long nowNanos) {
         lagRecords = lag;
         if (lag == 0) {
             isBehind = false;
@@ -100,7 +100,7 @@ final class TopicJob {
             isBehind = true;
             behindSinceNanos = nowNanos;
         }
-        return lag > 0 && (isWanted || lag >= enoughRecords || lagMs(nowNanos) >= settings.maxLagMs());
+        return lag > 0 && (isCommitRequested || lag >= enoughRecords || lagMs(nowNanos) >= settings.maxLagMs());
     }
 
     private long lagMs(long nowNanos) {
@@ -108,14 +108,14 @@ final class TopicJob {
     }
 
     /** Records a successful cycle and schedules the next one. */
-    void succeed(long lookInNanos, long nowNanos) {
+    void onSuccess(long lookInNanos, long nowNanos) {
         failures = 0;
-        trouble = "";
-        nextLookNanos = nowNanos + lookInNanos;
+        error = "";
+        nextPollNanos = nowNanos + lookInNanos;
     }
 
     /** Records that the whole backlog was committed. */
-    void caughtUp(long nowNanos) {
+    void markCaughtUp(long nowNanos) {
         isBehind = false;
         lagRecords = 0;
         hasCommitted = true;
@@ -123,32 +123,32 @@ final class TopicJob {
     }
 
     /** Returns whether the last commit is recent enough to serve a load without a refresh. */
-    boolean isYoung(long nowNanos) {
+    boolean isFresh(long nowNanos) {
         return hasCommitted && nowNanos - committedNanos < settings.minIntervalMs() * 1_000_000;
     }
 
     /** Records a failed cycle and backs off exponentially. Returns whether the reason is new. */
-    boolean fail(String why, long nowNanos) {
-        boolean isNews = !why.equals(trouble);
+    boolean onFailure(String why, long nowNanos) {
+        boolean isNews = !why.equals(error);
         if (!isBehind) { // The lag is unknown, so assume that the table is behind.
             isBehind = true;
             behindSinceNanos = nowNanos;
         }
-        trouble = why;
-        nextLookNanos = nowNanos + (FIRST_PAUSE_NANOS << Math.min(failures, MOST_DOUBLINGS));
+        error = why;
+        nextPollNanos = nowNanos + (INITIAL_BACKOFF_NANOS << Math.min(failures, MAX_BACKOFF_DOUBLINGS));
         failures++;
         return isNews;
     }
 
-    TableLag standing(long nowNanos) {
+    TableLag tableLag(long nowNanos) {
         long openMs = open.ageMs(nowNanos);
-        boolean isHeld = trouble.isEmpty() && openMs >= Math.max(MOST_OPEN_MS, settings.maxLagMs());
+        boolean isHeld = error.isEmpty() && openMs >= Math.max(MAX_OPEN_TXN_MS, settings.maxLagMs());
         return new TableLag(
                 topic.name(),
                 lagRecords + open.records(),
-                trouble.isEmpty(),
+                error.isEmpty(),
                 Math.max(lagMs(nowNanos), openMs),
                 settings.maxLagMs(),
-                isHeld ? open.sentence(nowNanos) : trouble);
+                isHeld ? open.describe(nowNanos) : error);
     }
 }

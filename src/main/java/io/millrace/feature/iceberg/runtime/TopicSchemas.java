@@ -1,9 +1,9 @@
 package io.millrace.feature.iceberg.runtime;
 
 import io.millrace.common.Outcome;
+import io.millrace.feature.iceberg.table.rows.RowSchemas;
 import io.millrace.feature.schemas.type.ParsedSchema;
 import io.millrace.feature.schemas.type.SchemaTag;
-import io.millrace.feature.iceberg.table.rows.RowSchemas;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -21,7 +21,7 @@ record TopicSchemas(RowSchemas registry, Optional<Outcome<SchemaTag>> key, Optio
     }
 
     @Override
-    public Optional<Outcome<SchemaTag>> unnamed(boolean isKey) {
+    public Optional<Outcome<SchemaTag>> defaultSchema(boolean isKey) {
         return isKey ? key : value;
     }
 }

@@ -28,7 +28,7 @@ public record TableColumns(List<Column> columns, int lastColumnId) {
     public static final int DELETED_PATH_ID = Integer.MAX_VALUE - 101;
 
     /** The columns that every row has regardless of its record, and thus the initial schema of a table. */
-    public static final TableColumns FIRST = new TableColumns(
+    public static final TableColumns INITIAL = new TableColumns(
             List.of(
                     Column.required(PARTITION_ID, PARTITION, ColumnType.Plain.INT, "partition"),
                     Column.required(OFFSET_ID, OFFSET, ColumnType.Plain.LONG, "offset"),

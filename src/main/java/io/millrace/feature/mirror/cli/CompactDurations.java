@@ -22,7 +22,7 @@ final class CompactDurations {
     }
 
     /** Formats a time lag. Less than a second is negligible. */
-    static String behind(long ms) {
+    static String formatLag(long ms) {
         return ms < 1_000 ? "0 s" : of(ms / 1_000);
     }
 }

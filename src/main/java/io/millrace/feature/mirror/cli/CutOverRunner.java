@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Waits for mirror topics to catch up and promotes them. Confined to its command. */
 final class CutOverRunner {
     private static final int NOT_NOW = 409;
-    private static final long LOOK_MS = 500;
+    private static final long POLL_INTERVAL_MS = 500;
 
     private final Console console;
     private final Clock clock;
@@ -28,9 +28,9 @@ final class CutOverRunner {
     }
 
     /** @param groups null if the source no longer responds */
-    private void tellOf(@Nullable Integer groups) {
+    private void printGroupCount(@Nullable Integer groups) {
         if (groups != null) {
-            console.note(
+            console.printErr(
                     groups == 0
                             ? "Warning: no groups are visible at the source, so consumers will start according to"
                                     + " auto.offset.reset. " + SourcePlan.UNSEEN_GROUPS
@@ -49,23 +49,23 @@ final class CutOverRunner {
                 done.getJsonArray("promoted").stream().map(String::valueOf).toList();
         if (!promoted.isEmpty()) {
             Verification before = Verification.parse(done.getJsonObject("verification"), skipped);
-            before.lines().forEach(console::note);
-            console.note(before.summary());
+            before.lines().forEach(console::printErr);
+            console.printErr(before.summary());
             if (!skipped.contains(Check.OFFSETS)) {
-                tellOf(done.getInteger("groups"));
+                printGroupCount(done.getInteger("groups"));
             }
         }
         if (!done.getBoolean("verified")) {
-            console.note("The source received records during the cut-over, or did not respond. Checking it again.");
+            console.printErr("The source received records during the cut-over, or did not respond. Checking it again.");
         }
-        Verification after = Verification.leftBehind(linkClient, clock, link, topics);
+        Verification after = Verification.checkUnmirrored(linkClient, clock, link, topics);
         if (after.blocks()) {
             after.require(
                     console,
                     "The topics are writable, but the source may have records that were not mirrored. Run"
                             + " 'millrace mirror verify " + link + "' to check again.");
         }
-        after.lines().forEach(console::note);
+        after.lines().forEach(console::printErr);
         return promoted;
     }
 
@@ -73,13 +73,13 @@ final class CutOverRunner {
         long giveUpMs = clock.monotonicMs() + timeout.toMillis();
         String said = "";
         while (true) {
-            BrokerHttpClient.Answer answer = linkClient.promote(link, request);
+            BrokerHttpClient.Response answer = linkClient.promote(link, request);
             if (answer.status() != NOT_NOW) {
                 return linkClient.expect(answer);
             }
             String why = ((JsonObject) answer.json()).getString("detail");
             if (!why.equals(said)) {
-                why.lines().forEach(console::note);
+                why.lines().forEach(console::printErr);
                 said = why;
             }
             if (clock.monotonicMs() > giveUpMs) {
@@ -88,7 +88,7 @@ final class CutOverRunner {
                         + " --skip-checks. To make the topics writable without the missing records, use 'millrace"
                         + " mirror failover'.");
             }
-            Thread.sleep(LOOK_MS);
+            Thread.sleep(POLL_INTERVAL_MS);
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.millrace.feature.mirror.cli;
 
-import io.millrace.feature.mirror.cli.ForeignWriteCheck.Range;
 import io.millrace.cli.terminal.CommandFailure;
+import io.millrace.feature.mirror.cli.ForeignWriteCheck.Range;
 import io.millrace.feature.mirror.compare.FailbackProgressGroup;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -51,15 +51,15 @@ record DivergenceFinder(
         here.endOffsets(
                 partitions,
                 FailbackReplicator
-                        .PATIENCE); // Discovers the leaders; without their epochs the consumer would skip validation.
+                        .TIMEOUT); // Discovers the leaders; without their epochs the consumer would skip validation.
         partitions.forEach(partition -> here.seek(partition, 0));
         Map<TopicPartition, ListOffsetsResultInfo> settled = ends(partitions, IsolationLevel.READ_COMMITTED);
-        Map<TopicPartition, Long> starts = here.beginningOffsets(partitions, FailbackReplicator.PATIENCE);
+        Map<TopicPartition, Long> starts = here.beginningOffsets(partitions, FailbackReplicator.TIMEOUT);
         Set<TopicPartition> unclear = new HashSet<>();
         for (Map.Entry<TopicPartition, ListOffsetsResultInfo> found : ends.entrySet()) {
             TopicPartition partition = found.getKey();
             long end = found.getValue().offset();
-            long shared = shared(partition, found.getValue(), unclear);
+            long shared = divergenceOffset(partition, found.getValue(), unclear);
             long start = starts.getOrDefault(partition, 0L);
             if (start > 0 && shared <= start) {
                 unclear.add(
@@ -71,10 +71,10 @@ record DivergenceFinder(
                                     || FailbackOffsetTranslator.sharedEnd(known.metadata()) == shared)
                     ? known
                     : new OffsetAndMetadata(shared, Long.toString(shared));
-            FailbackOffsetTranslator.Mark last = FailbackOffsetTranslator.last(next.metadata());
+            FailbackOffsetTranslator.OffsetPair last = FailbackOffsetTranslator.last(next.metadata());
             if (end > last.there()) {
-                refuseOpenTransaction(partition, settled.getOrDefault(partition, found.getValue()), end);
-                refuseOwnRecords(partition, new Range(last.here(), next.offset()), new Range(last.there(), end));
+                rejectOpenTransaction(partition, settled.getOrDefault(partition, found.getValue()), end);
+                rejectForeignRecords(partition, new Range(last.here(), next.offset()), new Range(last.there(), end));
             }
             here.seek(partition, new OffsetAndMetadata(next.offset()));
             offsets.begin(partition, next.metadata(), next.offset(), end);
@@ -99,22 +99,22 @@ record DivergenceFinder(
      *
      * @param unclear collects the partitions for which this cluster has deleted that part of the log
      */
-    private long shared(TopicPartition partition, ListOffsetsResultInfo end, Set<TopicPartition> unclear) {
+    private long divergenceOffset(TopicPartition partition, ListOffsetsResultInfo end, Set<TopicPartition> unclear) {
         here.seek(partition, new OffsetAndMetadata(end.offset(), end.leaderEpoch(), ""));
         try {
-            return here.position(partition, FailbackReplicator.PATIENCE);
+            return here.position(partition, FailbackReplicator.TIMEOUT);
         } catch (LogTruncationException parting) {
             OffsetAndMetadata offset = parting.divergentOffsets().get(partition);
             if (offset == null) {
                 unclear.add(partition);
             }
             here.seek(partition, offset == null ? 0 : offset.offset());
-            return here.position(partition, FailbackReplicator.PATIENCE);
+            return here.position(partition, FailbackReplicator.TIMEOUT);
         }
     }
 
     /** Records after the start of an open transaction cannot be read until it ends, which may be never. */
-    private static void refuseOpenTransaction(TopicPartition partition, ListOffsetsResultInfo settled, long end) {
+    private static void rejectOpenTransaction(TopicPartition partition, ListOffsetsResultInfo settled, long end) {
         if (settled.offset() < end) {
             throw CommandFailure.failed(
                     "A transaction is open in " + partition + " at the source, from offset " + settled.offset()
@@ -127,7 +127,7 @@ record DivergenceFinder(
      * The other cluster may have markers of transactions that were open at the cut-over, which are harmless, but no
      * records from other producers.
      */
-    private void refuseOwnRecords(TopicPartition partition, Range sent, Range theirs)
+    private void rejectForeignRecords(TopicPartition partition, Range sent, Range theirs)
             throws ExecutionException, InterruptedException {
         try (KafkaConsumer<byte[], byte[]> ours = readersHere.get();
                 KafkaConsumer<byte[], byte[]> others = readersThere.get()) {

@@ -41,7 +41,7 @@ record FailbackMetadataVerifier(Admin here, Admin there) {
 
     /** @param translation from a committed offset here to the one at which the group resumes at the source */
     List<Difference> verify(
-            FailbackTopics.Found found,
+            FailbackTopics.Selection found,
             Map<String, Map<TopicPartition, OffsetAndMetadata>> committed,
             ToLongBiFunction<TopicPartition, Long> translation,
             Set<Check> skipped)
@@ -238,7 +238,7 @@ record FailbackMetadataVerifier(Admin here, Admin there) {
     }
 
     private static String reason(ExecutionException failed) {
-        return EmbeddedMessage.ended(
+        return EmbeddedMessage.asSentence(
                 Objects.requireNonNullElse(failed.getCause(), failed).getMessage());
     }
 }

@@ -25,7 +25,7 @@ record FailbackOffsetCommitter(Admin there, FailbackOffsetTranslator offsets) {
      * @param partitions the partitions that are written back
      * @return a difference for each group whose offsets could not be committed
      */
-    List<Difference> bring(Map<String, Map<TopicPartition, OffsetAndMetadata>> groups, Set<TopicPartition> partitions)
+    List<Difference> commit(Map<String, Map<TopicPartition, OffsetAndMetadata>> groups, Set<TopicPartition> partitions)
             throws ExecutionException, InterruptedException {
         List<Difference> own = new ArrayList<>();
         for (Map.Entry<String, Map<TopicPartition, OffsetAndMetadata>> group : groups.entrySet()) {
@@ -34,7 +34,8 @@ record FailbackOffsetCommitter(Admin there, FailbackOffsetTranslator offsets) {
                 if (position != null && partitions.contains(partition)) {
                     positions.put(
                             partition,
-                            new OffsetAndMetadata(offsets.of(partition, position.offset()), position.metadata()));
+                            new OffsetAndMetadata(
+                                    offsets.translate(partition, position.offset()), position.metadata()));
                 }
             });
             try {
@@ -53,7 +54,7 @@ record FailbackOffsetCommitter(Admin there, FailbackOffsetTranslator offsets) {
                         "The committed offsets of group " + group.getKey() + " were not replicated back: "
                                 + (cause instanceof UnknownMemberIdException
                                         ? "the group has members at the source."
-                                        : EmbeddedMessage.ended(cause.getMessage()))));
+                                        : EmbeddedMessage.asSentence(cause.getMessage()))));
             }
         }
         return own;

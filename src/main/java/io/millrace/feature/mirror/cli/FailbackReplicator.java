@@ -41,7 +41,7 @@ final class FailbackReplicator implements AutoCloseable {
 
     private static final Duration POLL = Duration.ofMillis(500);
     /** Large, because each transaction has a fixed cost on the brokers. */
-    private static final int RECORDS_AT_ONCE = 10_000;
+    private static final int RECORDS_PER_TRANSACTION = 10_000;
 
     private static final int BYTES_AT_ONCE = 16 << 20;
     private static final int BATCH_BYTES = 128 << 10;
@@ -53,9 +53,9 @@ final class FailbackReplicator implements AutoCloseable {
      * An offset pair is stored after this many records, so a group that resumes at the other cluster re-reads at most
      * this many.
      */
-    private static final int NOTED = 500;
+    private static final int OFFSET_SYNC_INTERVAL = 500;
 
-    static final Duration PATIENCE = Duration.ofSeconds(30);
+    static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Map<String, Object> here;
     private final Map<String, Object> there;
@@ -100,7 +100,7 @@ final class FailbackReplicator implements AutoCloseable {
         settings.put("isolation.level", isolation.toString());
         settings.put("auto.offset.reset", "none");
         settings.put("enable.auto.commit", false);
-        settings.put("max.poll.records", RECORDS_AT_ONCE);
+        settings.put("max.poll.records", RECORDS_PER_TRANSACTION);
         settings.put("fetch.max.bytes", BYTES_AT_ONCE);
         return new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
@@ -138,7 +138,7 @@ final class FailbackReplicator implements AutoCloseable {
                             record.headers())));
             first.putIfAbsent(partition, sent);
             last.put(partition, sent);
-            if (++count % NOTED == 0) {
+            if (++count % OFFSET_SYNC_INTERVAL == 0) {
                 noted.add(sent);
             }
         }
@@ -156,7 +156,7 @@ final class FailbackReplicator implements AutoCloseable {
                     new OffsetAndMetadata(
                             reader.position(partition),
                             FailbackProgressGroup.with(
-                                    offsets.marks(partition), written, deleted.getOrDefault(partition, 0L))));
+                                    offsets.checkpoint(partition), written, deleted.getOrDefault(partition, 0L))));
         }
         writer.sendOffsetsToTransaction(positions, reader.groupMetadata());
         writer.commitTransaction();
@@ -181,14 +181,14 @@ final class FailbackReplicator implements AutoCloseable {
             return reader.poll(POLL);
         } catch (OffsetOutOfRangeException gone) {
             Map<TopicPartition, Long> wanted = gone.offsetOutOfRangePartitions();
-            Map<TopicPartition, Long> starts = reader.beginningOffsets(wanted.keySet(), PATIENCE);
+            Map<TopicPartition, Long> starts = reader.beginningOffsets(wanted.keySet(), TIMEOUT);
             for (Map.Entry<TopicPartition, Long> partition : wanted.entrySet()) {
                 long start = starts.getOrDefault(partition.getKey(), 0L);
                 if (start <= partition.getValue()) {
                     throw gone; // The position is past the log end: this cluster has lost records.
                 }
                 reader.seek(partition.getKey(), start);
-                offsets.add(partition.getKey(), start, offsets.of(partition.getKey(), partition.getValue()));
+                offsets.add(partition.getKey(), start, offsets.translate(partition.getKey(), partition.getValue()));
                 deleted.merge(partition.getKey(), start - partition.getValue(), Long::sum);
             }
             return ConsumerRecords.empty();
@@ -201,10 +201,10 @@ final class FailbackReplicator implements AutoCloseable {
     }
 
     /** Returns the number of records not yet written back, including transaction markers. */
-    long missing() {
-        Map<TopicPartition, Long> ends = reader.endOffsets(reader.assignment(), PATIENCE);
+    long lag() {
+        Map<TopicPartition, Long> ends = reader.endOffsets(reader.assignment(), TIMEOUT);
         return ends.entrySet().stream()
-                .mapToLong(end -> end.getValue() - reader.position(end.getKey(), PATIENCE))
+                .mapToLong(end -> end.getValue() - reader.position(end.getKey(), TIMEOUT))
                 .sum();
     }
 
@@ -217,26 +217,26 @@ final class FailbackReplicator implements AutoCloseable {
     }
 
     /** The first offset that the two clusters do not have in common. */
-    long cutOver(TopicPartition partition) {
-        return FailbackOffsetTranslator.sharedEnd(offsets.marks(partition));
+    long cutOverOffset(TopicPartition partition) {
+        return FailbackOffsetTranslator.sharedEnd(offsets.checkpoint(partition));
     }
 
     /** The offset at the other cluster at which a group resumes that has committed this offset here. */
     long translate(TopicPartition partition, long offset) {
-        return offsets.of(partition, offset);
+        return offsets.translate(partition, offset);
     }
 
     /** The next offset to write back. */
     long position(TopicPartition partition) {
-        return reader.position(partition, PATIENCE);
+        return reader.position(partition, TIMEOUT);
     }
 
     /**
      * Commits the groups' translated offsets in the other cluster, and returns a difference for each group that failed.
      */
-    List<Difference> bringPositions(Map<String, Map<TopicPartition, OffsetAndMetadata>> groups)
+    List<Difference> commitGroupOffsets(Map<String, Map<TopicPartition, OffsetAndMetadata>> groups)
             throws ExecutionException, InterruptedException {
-        return new FailbackOffsetCommitter(adminThere, offsets).bring(groups, reader.assignment());
+        return new FailbackOffsetCommitter(adminThere, offsets).commit(groups, reader.assignment());
     }
 
     @Override

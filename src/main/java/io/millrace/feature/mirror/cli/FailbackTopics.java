@@ -39,7 +39,7 @@ record FailbackTopics(Admin here, Admin there, Predicate<String> selected) {
      * @param growing those of them that have fewer partitions at the other cluster
      * @param onlyHere the partition counts of the others
      */
-    record Found(Map<String, Integer> shared, Set<String> growing, Map<String, Integer> onlyHere) {
+    record Selection(Map<String, Integer> shared, Set<String> growing, Map<String, Integer> onlyHere) {
         Set<TopicPartition> partitions() {
             return partitionsOf(shared);
         }
@@ -53,11 +53,11 @@ record FailbackTopics(Admin here, Admin there, Predicate<String> selected) {
     }
 
     /** A topic that was recreated on either side has another ID, and other records. */
-    Found find() throws ExecutionException, InterruptedException {
+    Selection find() throws ExecutionException, InterruptedException {
         Map<String, TopicDescription> ours = describe(here, selected);
         Map<String, TopicDescription> theirs = describe(there, ours::containsKey);
         String clusterId = there.describeCluster().clusterId().get();
-        Found found = new Found(new TreeMap<>(), new TreeSet<>(), new TreeMap<>());
+        Selection found = new Selection(new TreeMap<>(), new TreeSet<>(), new TreeMap<>());
         ours.forEach((name, topic) -> {
             TopicDescription other = theirs.get(name);
             int count = topic.partitions().size();
@@ -72,7 +72,7 @@ record FailbackTopics(Admin here, Admin there, Predicate<String> selected) {
     }
 
     /** The partitions of selected topics that only the other cluster has: it has added them, or created or recreated their topic. */
-    Set<TopicPartition> onlyThere(Found found) throws ExecutionException, InterruptedException {
+    Set<TopicPartition> onlyThere(Selection found) throws ExecutionException, InterruptedException {
         Map<String, Integer> counts = new HashMap<>();
         describe(there, selected)
                 .forEach((name, topic) -> counts.put(name, topic.partitions().size()));
@@ -110,7 +110,7 @@ record FailbackTopics(Admin here, Admin there, Predicate<String> selected) {
     }
 
     /** Adds the partitions to the other cluster that were added here after the cut-over. */
-    void addPartitions(Found found) throws ExecutionException, InterruptedException {
+    void addPartitions(Selection found) throws ExecutionException, InterruptedException {
         for (String topic : found.growing()) {
             int count = found.shared().getOrDefault(topic, 0);
             try {
@@ -129,8 +129,9 @@ record FailbackTopics(Admin here, Admin there, Predicate<String> selected) {
                                     .formatted(
                                             topic,
                                             count,
-                                            EmbeddedMessage.ended(Objects.requireNonNullElse(failed.getCause(), failed)
-                                                    .getMessage())),
+                                            EmbeddedMessage.asSentence(
+                                                    Objects.requireNonNullElse(failed.getCause(), failed)
+                                                            .getMessage())),
                             failed);
                 }
             }

@@ -55,7 +55,7 @@ record FailbackVerifier(FailbackTopics topics, Map<String, Object> settingsHere,
     /** @param committed the offsets of the groups here, as they were last written back */
     List<Difference> verify(
             FailbackReplicator back,
-            FailbackTopics.Found found,
+            FailbackTopics.Selection found,
             Map<String, Map<TopicPartition, OffsetAndMetadata>> committed,
             Set<Check> skipped)
             throws ExecutionException, InterruptedException {
@@ -97,8 +97,8 @@ record FailbackVerifier(FailbackTopics topics, Map<String, Object> settingsHere,
                         "Another producer wrote to " + partition
                                 + " at the source while records were replicated back.")));
         differences.addAll(compare(
-                tails(topics.here(), settingsHere, endsHere, back::cutOver),
-                tails(topics.there(), settingsThere, endsThere, back::cutOver),
+                tails(topics.here(), settingsHere, endsHere, back::cutOverOffset),
+                tails(topics.there(), settingsThere, endsThere, back::cutOverOffset),
                 Comparisons::replicatedBack));
         return differences;
     }
@@ -130,7 +130,7 @@ record FailbackVerifier(FailbackTopics topics, Map<String, Object> settingsHere,
     }
 
     private static Map<TopicPartition, Long> cutOvers(FailbackReplicator back, Set<TopicPartition> partitions) {
-        return partitions.stream().collect(Collectors.toMap(partition -> partition, back::cutOver));
+        return partitions.stream().collect(Collectors.toMap(partition -> partition, back::cutOverOffset));
     }
 
     /** Finds a transaction that the cut-over aborted here and the other cluster committed, among the last offsets that both share. */
@@ -167,7 +167,7 @@ record FailbackVerifier(FailbackTopics topics, Map<String, Object> settingsHere,
     }
 
     /** A topic that only the other cluster has is a warning, because it may never have been selected for the migration. */
-    private List<Difference> onlyThere(FailbackTopics.Found found) throws ExecutionException, InterruptedException {
+    private List<Difference> onlyThere(FailbackTopics.Selection found) throws ExecutionException, InterruptedException {
         Set<TopicPartition> extra = topics.onlyThere(found);
         Map<String, Integer> added =
                 extra.stream().collect(Collectors.toMap(TopicPartition::topic, partition -> 1, Integer::sum));
@@ -186,7 +186,7 @@ record FailbackVerifier(FailbackTopics topics, Map<String, Object> settingsHere,
         return Stream.concat(counts, records).toList();
     }
 
-    private List<Difference> onlyHere(FailbackTopics.Found found) throws ExecutionException, InterruptedException {
+    private List<Difference> onlyHere(FailbackTopics.Selection found) throws ExecutionException, InterruptedException {
         return withRecords(topics.here(), FailbackTopics.partitionsOf(found.onlyHere()))
                 .map(TopicPartition::topic)
                 .distinct()

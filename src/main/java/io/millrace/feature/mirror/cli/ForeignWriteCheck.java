@@ -48,7 +48,7 @@ record ForeignWriteCheck(KafkaConsumer<byte[], byte[]> here, KafkaConsumer<byte[
             KafkaConsumer<byte[], byte[]> consumer, TopicPartition partition, Range range, IntPredicate matches) {
         consumer.assign(List.of(partition));
         consumer.seek(partition, range.from());
-        while (consumer.position(partition, FailbackReplicator.PATIENCE) < range.to()) {
+        while (consumer.position(partition, FailbackReplicator.TIMEOUT) < range.to()) {
             for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
                 if (record.offset() < range.to()
                         && matches.test(31 * Arrays.hashCode(record.key()) + Arrays.hashCode(record.value()))) {

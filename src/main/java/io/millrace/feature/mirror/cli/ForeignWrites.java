@@ -70,9 +70,9 @@ final class ForeignWrites {
         try (KafkaConsumer<byte[], byte[]> consumer = FailbackReplicator.reader(there, isolation)) {
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));
-            consumer.seek(partition, Math.max(from, consumer.position(partition, FailbackReplicator.PATIENCE)));
-            Timer timer = Time.SYSTEM.timer(FailbackReplicator.PATIENCE);
-            for (; consumer.position(partition, FailbackReplicator.PATIENCE) < to; timer.update()) {
+            consumer.seek(partition, Math.max(from, consumer.position(partition, FailbackReplicator.TIMEOUT)));
+            Timer timer = Time.SYSTEM.timer(FailbackReplicator.TIMEOUT);
+            for (; consumer.position(partition, FailbackReplicator.TIMEOUT) < to; timer.update()) {
                 if (timer.isExpired()) {
                     throw new TimeoutException("Timed out reading the records of " + partition + " from the source");
                 }

@@ -27,7 +27,7 @@ final class LastRecords {
 
     private LastRecords() {}
 
-    /** Fails with a timeout when nothing can be read for {@link FailbackReplicator#PATIENCE}. */
+    /** Fails with a timeout when nothing can be read for {@link FailbackReplicator#TIMEOUT}. */
     static Map<TopicPartition, List<RecordChecksum>> read(
             Map<String, Object> cluster, Map<TopicPartition, OffsetRange> ranges, IsolationLevel isolation) {
         Map<TopicPartition, List<RecordChecksum>> read = new HashMap<>();
@@ -37,7 +37,7 @@ final class LastRecords {
         try (KafkaConsumer<byte[], byte[]> consumer = FailbackReplicator.reader(cluster, isolation)) {
             consumer.assign(List.copyOf(open.keySet()));
             open.forEach((partition, range) -> consumer.seek(partition, range.start()));
-            Timer timer = Time.SYSTEM.timer(FailbackReplicator.PATIENCE);
+            Timer timer = Time.SYSTEM.timer(FailbackReplicator.TIMEOUT);
             for (; !open.isEmpty(); timer.update()) {
                 if (timer.isExpired()) {
                     throw new TimeoutException("Timed out reading the last records of "
@@ -54,7 +54,7 @@ final class LastRecords {
                         consumer.pause(List.of(partition));
                         open.remove(partition);
                     }
-                    timer.reset(FailbackReplicator.PATIENCE.toMillis());
+                    timer.reset(FailbackReplicator.TIMEOUT.toMillis());
                 });
             }
         }

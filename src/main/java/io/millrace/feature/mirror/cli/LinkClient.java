@@ -12,8 +12,8 @@ import java.util.Optional;
 final class LinkClient {
     private static final String PATH = "/admin/mirrors";
 
-    private static final int PATIENT_ATTEMPTS = 5;
-    private static final long PAUSE_MS = 1_000;
+    private static final int MAX_ATTEMPTS = 5;
+    private static final long RETRY_BACKOFF_MS = 1_000;
 
     private final BrokerHttpClient node;
 
@@ -27,7 +27,7 @@ final class LinkClient {
 
     /** All links, and the brokers that did not report on them. */
     JsonObject overview() throws InterruptedException {
-        return node.ask(PATH);
+        return node.get(PATH);
     }
 
     /** Returns the given link name, or the name of the only link. */
@@ -49,20 +49,20 @@ final class LinkClient {
                         + DisplayFormat.names(names) + ". The promote and failover commands take it as --link.");
     }
 
-    JsonObject one(String link) throws InterruptedException {
-        return node.ask(PATH + "/" + BrokerHttpClient.escaped(link));
+    JsonObject describe(String link) throws InterruptedException {
+        return node.get(PATH + "/" + BrokerHttpClient.urlEncode(link));
     }
 
-    /** Like {@link #one}, for polling: retries if the broker is temporarily busy. */
-    JsonObject again(String link) throws InterruptedException {
-        for (int left = PATIENT_ATTEMPTS; ; left--) {
+    /** Like {@link #describe}, for polling: retries if the broker is temporarily busy. */
+    JsonObject describeWithRetry(String link) throws InterruptedException {
+        for (int left = MAX_ATTEMPTS; ; left--) {
             try {
-                return one(link);
+                return describe(link);
             } catch (CommandFailure unanswered) {
                 if (left == 0) {
                     throw unanswered;
                 }
-                Thread.sleep(PAUSE_MS);
+                Thread.sleep(RETRY_BACKOFF_MS);
             }
         }
     }
@@ -76,24 +76,24 @@ final class LinkClient {
     }
 
     void delete(String link) throws InterruptedException {
-        node.delete(PATH + "/" + BrokerHttpClient.escaped(link));
+        node.delete(PATH + "/" + BrokerHttpClient.urlEncode(link));
     }
 
     JsonObject update(String link, JsonObject changes) throws InterruptedException {
-        return expect(node.send("PATCH", PATH + "/" + BrokerHttpClient.escaped(link), changes.encode()));
+        return expect(node.send("PATCH", PATH + "/" + BrokerHttpClient.urlEncode(link), changes.encode()));
     }
 
     JsonObject verify(String link, JsonObject scope) throws InterruptedException {
-        return node.post(PATH + "/" + BrokerHttpClient.escaped(link) + "/verify", scope);
+        return node.post(PATH + "/" + BrokerHttpClient.urlEncode(link) + "/verify", scope);
     }
 
     /** Promotes topics. Rejected while the verification fails, unless the body has {@code now}. */
-    BrokerHttpClient.Answer promote(String link, JsonObject body) throws InterruptedException {
-        return node.send("POST", PATH + "/" + BrokerHttpClient.escaped(link) + "/promote", body.encode());
+    BrokerHttpClient.Response promote(String link, JsonObject body) throws InterruptedException {
+        return node.send("POST", PATH + "/" + BrokerHttpClient.urlEncode(link) + "/promote", body.encode());
     }
 
-    JsonObject expect(BrokerHttpClient.Answer answer) {
-        return (JsonObject) node.expect(answer);
+    JsonObject expect(BrokerHttpClient.Response answer) {
+        return (JsonObject) node.requireSuccess(answer);
     }
 
     static List<JsonObject> objects(JsonArray array) {

@@ -87,7 +87,7 @@ public final class MigrateCommand implements Callable<Integer> {
                     + " To check a cut-over in advance, use --verify.");
         }
         Set<Check> skipped = checks.skipped();
-        LinkClient linkClient = new LinkClient(options.node());
+        LinkClient linkClient = new LinkClient(options.httpClient());
         boolean begun = linkClient.all().stream()
                 .anyMatch(link -> link.getString("name").equals(LINK));
         if (cutOver || undo || verify || !source.isGiven()) {
@@ -116,7 +116,7 @@ public final class MigrateCommand implements Callable<Integer> {
 
     private int show(LinkClient linkClient, Set<Check> skipped) throws InterruptedException {
         JsonObject link = new MigrationTable(console, clock, linkClient, LINK).awaitVerified(skipped);
-        console.note(
+        console.printErr(
                 link.getLong("following") == 0
                         ? "The cut-over is complete: " + DisplayFormat.count(link.getLong("own"), "topic")
                                 + " promoted. Run 'millrace mirror delete " + LINK + "' to remove the link."
@@ -129,7 +129,7 @@ public final class MigrateCommand implements Callable<Integer> {
         JsonObject link = source.link(LINK);
         List<String> plan = SourcePlan.of(linkClient.plan(link)).lines(link);
         if (dryRun) {
-            plan.forEach(console::note);
+            plan.forEach(console::printErr);
         } else {
             Confirmation.require(console, plan, yes);
             linkClient.create(link);
@@ -139,21 +139,21 @@ public final class MigrateCommand implements Callable<Integer> {
     private int cutOver(LinkClient linkClient, Set<Check> skipped) throws InterruptedException {
         List<String> promoted =
                 new CutOverRunner(console, clock, linkClient).finish(LINK, List.of("*"), cutOverOptions, skipped);
-        if (promoted.isEmpty() && linkClient.one(LINK).getLong("own") == 0) {
+        if (promoted.isEmpty() && linkClient.describe(LINK).getLong("own") == 0) {
             throw CommandFailure.failed(
                     "No topics were migrated. Run 'millrace mirror describe " + LINK + "' to see the errors.");
         }
-        console.note(
+        console.printErr(
                 promoted.isEmpty()
                         ? "All topics are already writable."
                         : "The cut-over is complete: " + DisplayFormat.count(promoted.size(), "topic")
                                 + " now writable. Start producers and consumers with the bootstrap address of this cluster.");
-        console.note("When you no longer need the source cluster, run: millrace mirror delete " + LINK);
+        console.printErr("When you no longer need the source cluster, run: millrace mirror delete " + LINK);
         return ExitCode.OK;
     }
 
     private int undo(LinkClient linkClient) throws InterruptedException, IOException {
-        JsonObject link = linkClient.one(LINK);
+        JsonObject link = linkClient.describe(LINK);
         if (link.getLong("own") > 0) {
             throw CommandFailure.failed("The migration cannot be undone after the cut-over: "
                     + DisplayFormat.count(link.getLong("own"), "topic")
@@ -170,10 +170,10 @@ public final class MigrateCommand implements Callable<Integer> {
                         + " will be deleted from this cluster and kept at the source: " + DisplayFormat.names(copies)),
                 yes);
         for (String topic : copies) {
-            options.node().delete("/admin/topics/" + BrokerHttpClient.escaped(topic));
+            options.httpClient().delete("/admin/topics/" + BrokerHttpClient.urlEncode(topic));
         }
         linkClient.delete(LINK);
-        console.note("Deleted the mirror topics and the link. Any ACLs, quotas and group configs that were"
+        console.printErr("Deleted the mirror topics and the link. Any ACLs, quotas and group configs that were"
                 + " mirrored remain on this cluster.");
         return ExitCode.OK;
     }

@@ -19,20 +19,20 @@ import java.util.function.Predicate;
 
 /** Shows the progress of a migration until it has caught up. Confined to its command. */
 final class MigrationTable {
-    private static final long LOOK_MS = 1_000;
+    private static final long POLL_INTERVAL_MS = 1_000;
     private static final long CAUGHT_UP_MS = 2_000;
     private static final int ROWS = 15;
     /** The number of recent polls used for the rate; older ones say little about the current rate. */
-    private static final int LOOKS = 10;
+    private static final int MAX_SAMPLES = 10;
 
     private final Console console;
     private final Clock clock;
     private final LinkClient linkClient;
     private final String link;
-    private final Deque<Look> looks = new ArrayDeque<>();
+    private final Deque<Sample> samples = new ArrayDeque<>();
     private List<String> shown = List.of();
 
-    private record Look(long atMs, long records, long bytes) {}
+    private record Sample(long atMs, long records, long bytes) {}
 
     MigrationTable(Console console, Clock clock, LinkClient linkClient, String link) {
         this.console = console;
@@ -45,7 +45,7 @@ final class MigrationTable {
     JsonObject awaitVerified(Set<Check> skipped) throws InterruptedException {
         long deadlineMs = clock.monotonicMs() + Verification.SETTLE.toMillis();
         while (true) {
-            JsonObject now = linkClient.again(link);
+            JsonObject now = linkClient.describeWithRetry(link);
             List<JsonObject> topics = LinkClient.objects(now.getJsonArray("topics"));
             if (now.getLong("following") > 0 || topics.isEmpty()) {
                 print(now, topics);
@@ -71,24 +71,24 @@ final class MigrationTable {
                     return now;
                 }
             }
-            Thread.sleep(LOOK_MS);
+            Thread.sleep(POLL_INTERVAL_MS);
         }
     }
 
     private void print(JsonObject now, List<JsonObject> topics) {
         boolean terminal = Console.isTerminal();
-        looks.addLast(new Look(clock.monotonicMs(), sum(topics, "end"), sum(topics, "bytes")));
-        if (looks.size() > LOOKS) {
-            looks.removeFirst();
+        samples.addLast(new Sample(clock.monotonicMs(), sum(topics, "end"), sum(topics, "bytes")));
+        if (samples.size() > MAX_SAMPLES) {
+            samples.removeFirst();
         }
         List<String> lines = new ArrayList<>(terminal ? rows(topics) : List.of());
         lines.add(total(now));
-        lines.addAll(MirrorDescribeCommand.troubles(now));
+        lines.addAll(MirrorDescribeCommand.errors(now));
         if (terminal && !shown.isEmpty()) {
-            console.takeBack(shown.size());
+            console.eraseLines(shown.size());
         }
         if (terminal || !lines.equals(shown)) {
-            lines.forEach(console::note);
+            lines.forEach(console::printErr);
         }
         shown = lines;
     }
@@ -112,7 +112,7 @@ final class MigrationTable {
                 .forEach(topic -> table.row(
                         topic.getString("topic"),
                         topic.getLong("end"),
-                        MirrorDescribeCommand.recordsBehind(topic),
+                        MirrorDescribeCommand.formatRecordLag(topic),
                         topic.getBoolean("lag_known", true)
                                 ? percent(topic.getLong("end"), topic.getLong("records_behind")) + " %"
                                 : "unknown"));
@@ -125,11 +125,11 @@ final class MigrationTable {
             return "Waiting for end offsets from the source.";
         }
         long missing = now.getLong("records_behind");
-        Look first = looks.getFirst();
-        Look last = looks.getLast();
+        Sample first = samples.getFirst();
+        Sample last = samples.getLast();
         if (!now.getBoolean("lag_known", true)) {
             return DisplayFormat.count(last.records(), "record") + " mirrored, lag: "
-                    + MirrorDescribeCommand.recordsBehind(now);
+                    + MirrorDescribeCommand.formatRecordLag(now);
         }
         double seconds = Math.max(1, last.atMs() - first.atMs()) / 1e3;
         double rate = (last.records() - first.records()) / seconds;

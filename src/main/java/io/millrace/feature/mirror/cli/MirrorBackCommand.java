@@ -125,7 +125,7 @@ final class MirrorBackCommand implements Callable<Integer> {
         try (Admin here = options.admin();
                 Admin other = Admin.create(there)) {
             FailbackTopics selection =
-                    new FailbackTopics(here, other, name -> wanted.take(name) && !unwanted.take(name));
+                    new FailbackTopics(here, other, name -> wanted.matches(name) && !unwanted.matches(name));
             Confirmation.require(console, plan(selection.find()), yes);
             keepWriting(new FailbackVerifier(selection, options.properties(Map.of()), there), skipped);
             return ExitCode.OK;
@@ -139,7 +139,7 @@ final class MirrorBackCommand implements Callable<Integer> {
         }
     }
 
-    private List<String> plan(FailbackTopics.Found found) {
+    private List<String> plan(FailbackTopics.Selection found) {
         if (found.shared().isEmpty()) {
             throw CommandFailure.failed("No topic on this cluster was migrated from " + to
                     + ". Topics are matched by topic ID, not by name.");
@@ -175,7 +175,7 @@ final class MirrorBackCommand implements Callable<Integer> {
         boolean begun = false;
         while (true) {
             try (FailbackReplicator back = new FailbackReplicator(verifier.settingsHere(), verifier.settingsThere())) {
-                FailbackTopics.Found found = verifier.topics().find();
+                FailbackTopics.Selection found = verifier.topics().find();
                 verifier.topics().addPartitions(found);
                 begun |= !found.growing().isEmpty(); // The new partitions may not have leaders yet.
                 back.begin(found.partitions());
@@ -188,7 +188,7 @@ final class MirrorBackCommand implements Callable<Integer> {
                 if (!begun || passing.isEmpty()) {
                     throw failed;
                 }
-                console.note("One of the clusters is unavailable. Replication will resume when both respond: "
+                console.printErr("One of the clusters is unavailable. Replication will resume when both respond: "
                         + passing.get());
                 Thread.sleep(PAUSE_MS);
             }
@@ -197,46 +197,46 @@ final class MirrorBackCommand implements Callable<Integer> {
 
     /** Returns true once it has finished, and false when the partitions have changed and it has to begin again. */
     private boolean write(
-            FailbackReplicator back, FailbackVerifier verifier, FailbackTopics.Found begun, Set<Check> skipped)
+            FailbackReplicator back, FailbackVerifier verifier, FailbackTopics.Selection begun, Set<Check> skipped)
             throws ExecutionException, InterruptedException {
         long nextStatusMs = clock.monotonicMs();
         while (true) {
             int records = back.step();
             written += records;
-            boolean done = finish && records == 0 && back.missing() == 0 && isQuiet(back, verifier, begun);
+            boolean done = finish && records == 0 && back.lag() == 0 && isQuiet(back, verifier, begun);
             boolean onlyWaiting = records == 0 && !waitingFor.isEmpty();
             if (!done && (onlyWaiting || clock.monotonicMs() < nextStatusMs)) {
                 continue;
             }
-            FailbackTopics.Found found = verifier.topics().find();
+            FailbackTopics.Selection found = verifier.topics().find();
             if (!found.shared().equals(begun.shared())) {
-                console.note("Topics or partitions have changed. Continuing with the current ones.");
+                console.printErr("Topics or partitions have changed. Continuing with the current ones.");
                 return false;
             }
             Map<String, Map<TopicPartition, OffsetAndMetadata>> committed =
-                    positions(verifier.topics().here());
-            List<Difference> unmoved = back.bringPositions(committed);
+                    committedOffsets(verifier.topics().here());
+            List<Difference> unmoved = back.commitGroupOffsets(committed);
             long lost = back.deleted();
-            console.note("Replicated " + DisplayFormat.count(written, "record") + " back, lag: " + back.missing() + "."
+            console.printErr("Replicated " + DisplayFormat.count(written, "record") + " back, lag: " + back.lag() + "."
                     + (lost == 0
                             ? ""
                             : " " + Amounts.count(lost, "offset was", "offsets were")
                                     + " deleted here before being replicated."));
             if (!done) {
-                unmoved.forEach(difference -> console.note(difference.message()));
+                unmoved.forEach(difference -> console.printErr(difference.message()));
             } else if (isVerified(back, verifier, found, committed, unmoved, skipped)) {
-                console.note("Applications can resume on " + to + ".");
+                console.printErr("Applications can resume on " + to + ".");
                 return true;
             }
             nextStatusMs = clock.monotonicMs() + STATUS_MS;
         }
     }
 
-    private boolean isQuiet(FailbackReplicator back, FailbackVerifier verifier, FailbackTopics.Found found)
+    private boolean isQuiet(FailbackReplicator back, FailbackVerifier verifier, FailbackTopics.Selection found)
             throws ExecutionException, InterruptedException {
         Optional<String> pending =
                 verifier.pending(back, found.partitions(), clock.nowMs(), quietPeriod.map(Duration::toMillis));
-        pending.filter(reason -> !reason.equals(waitingFor)).ifPresent(console::note);
+        pending.filter(reason -> !reason.equals(waitingFor)).ifPresent(console::printErr);
         waitingFor = pending.orElse("");
         return pending.isEmpty();
     }
@@ -245,13 +245,13 @@ final class MirrorBackCommand implements Callable<Integer> {
     private boolean isVerified(
             FailbackReplicator back,
             FailbackVerifier verifier,
-            FailbackTopics.Found found,
+            FailbackTopics.Selection found,
             Map<String, Map<TopicPartition, OffsetAndMetadata>> committed,
             List<Difference> unmoved,
             Set<Check> skipped)
             throws ExecutionException, InterruptedException {
         List<Difference> differences = new ArrayList<>(verifier.verify(back, found, committed, skipped));
-        if (back.missing() > 0) {
+        if (back.lag() > 0) {
             return false;
         }
         differences.addAll(unmoved);
@@ -269,7 +269,7 @@ final class MirrorBackCommand implements Callable<Integer> {
         return true;
     }
 
-    private static Map<String, Map<TopicPartition, OffsetAndMetadata>> positions(Admin here)
+    private static Map<String, Map<TopicPartition, OffsetAndMetadata>> committedOffsets(Admin here)
             throws ExecutionException, InterruptedException {
         Map<String, ListConsumerGroupOffsetsSpec> groups = new HashMap<>();
         here.listGroups().all().get().stream()

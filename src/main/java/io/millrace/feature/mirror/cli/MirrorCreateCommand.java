@@ -47,16 +47,16 @@ final class MirrorCreateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, IOException {
-        LinkClient linkClient = new LinkClient(options.node());
+        LinkClient linkClient = new LinkClient(options.httpClient());
         JsonObject link = source.link(name);
         List<String> plan = SourcePlan.of(linkClient.plan(link)).lines(link);
         if (dryRun) {
-            plan.forEach(console::note);
+            plan.forEach(console::printErr);
             return ExitCode.OK;
         }
         Confirmation.require(console, plan, yes);
         linkClient.create(link);
-        console.note("Created link " + name + ". Run 'millrace mirror describe " + name + "' to see its progress.");
+        console.printErr("Created link " + name + ". Run 'millrace mirror describe " + name + "' to see its progress.");
         return ExitCode.OK;
     }
 }

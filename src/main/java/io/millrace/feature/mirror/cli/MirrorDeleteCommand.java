@@ -40,18 +40,18 @@ final class MirrorDeleteCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, IOException {
-        LinkClient linkClient = new LinkClient(options.node());
-        JsonObject link = linkClient.one(linkClient.name(Optional.of(name)));
+        LinkClient linkClient = new LinkClient(options.httpClient());
+        JsonObject link = linkClient.describe(linkClient.name(Optional.of(name)));
         if (link.getLong("following")
                 == 0) { // Otherwise the broker rejects the deletion, so there is nothing to confirm.
-            List<String> plan = new ArrayList<>(MirrorDescribeCommand.troubles(link, "left_behind"));
+            List<String> plan = new ArrayList<>(MirrorDescribeCommand.errors(link, "left_behind"));
             plan.add("The address and credentials of " + link.getString("source") + " will be deleted. "
                     + DisplayFormat.count(link.getLong("own"), "promoted topic") + " will be kept.");
             plan.add("The source will no longer be checked for records that were written after the cut-over.");
             Confirmation.require(console, plan, yes);
         }
         linkClient.delete(name);
-        console.note("Deleted link " + name + ". Its topics were kept.");
+        console.printErr("Deleted link " + name + ". Its topics were kept.");
         return ExitCode.OK;
     }
 }

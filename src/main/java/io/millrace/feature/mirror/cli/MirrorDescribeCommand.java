@@ -39,9 +39,9 @@ final class MirrorDescribeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        LinkClient linkClient = new LinkClient(options.node());
-        JsonObject link = linkClient.one(linkClient.name(name));
-        settings(link).forEach(console::say);
+        LinkClient linkClient = new LinkClient(options.httpClient());
+        JsonObject link = linkClient.describe(linkClient.name(name));
+        settings(link).forEach(console::printlnAndFlush);
         Table table = partitions
                 ? new Table("topic", "partition", "end offset", "source end offset", "lag", "time lag")
                 : new Table("topic", "state", "lag", "time lag");
@@ -53,22 +53,22 @@ final class MirrorDescribeCommand implements Callable<Integer> {
                                 partition.getInteger("partition"),
                                 partition.getLong("end"),
                                 partition.getValue("source_end") == null ? "?" : partition.getLong("source_end"),
-                                recordsBehind(partition),
-                                timeBehind(partition)));
+                                formatRecordLag(partition),
+                                formatTimeLag(partition)));
             } else {
                 boolean follows = topic.getString("state").equals("follows");
                 table.row(
                         topic.getString("topic"),
                         follows ? "mirroring" : "promoted",
-                        follows ? recordsBehind(topic) : "-",
-                        follows ? timeBehind(topic) : "-");
+                        follows ? formatRecordLag(topic) : "-",
+                        follows ? formatTimeLag(topic) : "-");
             }
         }
         table.print(console);
-        troubles(link).forEach(console::say);
-        unanswered(link).ifPresent(console::say);
+        errors(link).forEach(console::printlnAndFlush);
+        missingBrokersWarning(link).ifPresent(console::printlnAndFlush);
         if (link.getLong("following") > 0) {
-            console.say("A failover now would lose " + loss(link)
+            console.printlnAndFlush("A failover now would lose " + describeLoss(link)
                     + (offsetsStalled(link)
                             ? ". Groups whose committed offsets are not mirrored would lose their progress."
                             : ". Groups would also lose their most recent offset commits."));
@@ -105,7 +105,7 @@ final class MirrorDescribeCommand implements Callable<Integer> {
     }
 
     /** Formats the record lag of a link, topic or partition. */
-    static String recordsBehind(JsonObject status) {
+    static String formatRecordLag(JsonObject status) {
         long records = status.getLong("records_behind");
         if (status.getBoolean("lag_known", true)) {
             return Long.toString(records);
@@ -117,13 +117,13 @@ final class MirrorDescribeCommand implements Callable<Integer> {
      * Formats the time lag of a link, topic or partition. Partitions without a report add nothing, so 0 proves nothing
      * while the lag is unknown.
      */
-    static String timeBehind(JsonObject status) {
+    static String formatTimeLag(JsonObject status) {
         long ms = status.getLong("ms_behind");
-        return ms < 1_000 && !status.getBoolean("lag_known", true) ? "unknown" : CompactDurations.behind(ms);
+        return ms < 1_000 && !status.getBoolean("lag_known", true) ? "unknown" : CompactDurations.formatLag(ms);
     }
 
     /** Each broker reports only its own errors, so a status without some brokers may look healthier than it is. */
-    static Optional<String> unanswered(JsonObject status) {
+    static Optional<String> missingBrokersWarning(JsonObject status) {
         List<String> brokers = texts(status, "unanswered");
         return brokers.isEmpty()
                 ? Optional.empty()
@@ -132,11 +132,11 @@ final class MirrorDescribeCommand implements Callable<Integer> {
     }
 
     static boolean offsetsStalled(JsonObject link) {
-        return !troubles(link, "offsets").isEmpty();
+        return !errors(link, "offsets").isEmpty();
     }
 
     /** The errors of one kind. */
-    static List<String> troubles(JsonObject link, String kind) {
+    static List<String> errors(JsonObject link, String kind) {
         return LinkClient.objects(link.getJsonArray("troubles")).stream()
                 .filter(trouble -> kind.equals(trouble.getString("kind")))
                 .map(trouble -> trouble.getString("trouble"))
@@ -145,7 +145,7 @@ final class MirrorDescribeCommand implements Callable<Integer> {
     }
 
     /** Describes the data that only the source has, for a link or a topic. */
-    static String loss(JsonObject status) {
+    static String describeLoss(JsonObject status) {
         long records = status.getLong("records_behind");
         long ms = status.getLong("ms_behind");
         if (!status.getBoolean("lag_known", true)) {
@@ -153,10 +153,10 @@ final class MirrorDescribeCommand implements Callable<Integer> {
         }
         if (records > 0 || ms >= 1_000) {
             return "at least " + DisplayFormat.count(records, "record") + ", from the last "
-                    + CompactDurations.behind(ms) + " of writes";
+                    + CompactDurations.formatLag(ms) + " of writes";
         }
         boolean troubled =
-                status.containsKey("troubles") && !troubles(status, "sync").isEmpty();
+                status.containsKey("troubles") && !errors(status, "sync").isEmpty();
         if (troubled) {
             return "any data that is not mirrored because of the errors above";
         }
@@ -168,7 +168,7 @@ final class MirrorDescribeCommand implements Callable<Integer> {
      *
      * @param link the topic's link, which has the error for a topic that is not mirrored at all
      */
-    static String loss(JsonObject link, JsonObject topic) {
+    static String describeLoss(JsonObject link, JsonObject topic) {
         Stream<String> ofTopic = LinkClient.objects(link.getJsonArray("troubles")).stream()
                 .filter(trouble -> topic.getString("topic").equals(trouble.getString("topic")))
                 .map(trouble -> trouble.getString("trouble"));
@@ -178,11 +178,11 @@ final class MirrorDescribeCommand implements Callable<Integer> {
                 .filter(Objects::nonNull)
                 .findFirst()
                 .map(why -> "an unknown number of records: " + why)
-                .orElseGet(() -> loss(topic));
+                .orElseGet(() -> describeLoss(topic));
     }
 
     /** Returns the distinct error messages. */
-    static List<String> troubles(JsonObject link) {
+    static List<String> errors(JsonObject link) {
         Stream<String> ofTopics =
                 LinkClient.objects(link.getJsonArray("troubles")).stream().map(trouble -> trouble.getString("trouble"));
         Stream<String> ofPartitions = LinkClient.objects(link.getJsonArray("topics")).stream()

@@ -56,9 +56,9 @@ final class MirrorFailoverCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException, IOException {
         List<String> topics = copies.topics();
         Set<Check> skipped = checks.skipped();
-        LinkClient linkClient = new LinkClient(options.node());
+        LinkClient linkClient = new LinkClient(options.httpClient());
         String link = linkClient.name(copies.link());
-        Confirmation.require(console, plan(linkClient.one(link), topics), yes);
+        Confirmation.require(console, plan(linkClient.describe(link), topics), yes);
         JsonObject done = linkClient.expect(
                 linkClient.promote(link, Verification.scope(topics, skipped).put("now", true)));
         List<String> promoted =
@@ -67,7 +67,7 @@ final class MirrorFailoverCommand implements Callable<Integer> {
             throw CommandFailure.failed(
                     "No topic was changed, because the topics were promoted or deleted in the meantime.");
         }
-        console.note("Now writable: " + DisplayFormat.names(promoted) + ".");
+        console.printErr("Now writable: " + DisplayFormat.names(promoted) + ".");
         JsonObject report = done.getJsonObject("verification");
         if (report == null) {
             reportUnknown(link, "this broker's version does not verify a failover");
@@ -75,7 +75,7 @@ final class MirrorFailoverCommand implements Callable<Integer> {
             Verification before = Verification.parse(report, skipped);
             print("Before the failover:", before);
             if (done.getBoolean("source_reachable")) {
-                reportLeftBehind(linkClient, link, promoted, before);
+                reportUnmirrored(linkClient, link, promoted, before);
             } else {
                 reportUnknown(link, "the source is unreachable");
             }
@@ -84,13 +84,13 @@ final class MirrorFailoverCommand implements Callable<Integer> {
     }
 
     /** The failover has taken effect, so no error here fails the command. */
-    private void reportLeftBehind(LinkClient linkClient, String link, List<String> promoted, Verification before)
+    private void reportUnmirrored(LinkClient linkClient, String link, List<String> promoted, Verification before)
             throws InterruptedException {
         Verification after;
         try {
-            after = Verification.leftBehind(linkClient, clock, link, promoted);
+            after = Verification.checkUnmirrored(linkClient, clock, link, promoted);
         } catch (CommandFailure failed) {
-            console.note(String.valueOf(failed.getMessage()));
+            console.printErr(String.valueOf(failed.getMessage()));
             reportUnknown(link, "the verification request failed");
             return;
         }
@@ -98,25 +98,25 @@ final class MirrorFailoverCommand implements Callable<Integer> {
         if (before.has(Severity.UNKNOWN) || after.has(Severity.UNKNOWN)) {
             reportUnknown(link, "not everything could be compared");
         } else if (before.blocks() || after.blocks()) {
-            console.note(
+            console.printErr(
                     "The clusters differ as listed above, and these topics are no longer mirrored. Copy any data that you need from the source.");
         } else if (!after.differences().isEmpty()) {
             reportUnknown(link, "the source can still commit open transactions");
         } else {
-            console.note(before.summary()
+            console.printErr(before.summary()
                     + " No records were left behind so far. Stop any producers that still write to the source.");
         }
     }
 
     private void print(String heading, Verification result) {
         if (!result.differences().isEmpty()) {
-            console.note(heading);
-            result.lines().forEach(console::note);
+            console.printErr(heading);
+            result.lines().forEach(console::printErr);
         }
     }
 
     private void reportUnknown(String link, String reason) {
-        console.note("The data loss is unknown, because " + reason
+        console.printErr("The data loss is unknown, because " + reason
                 + ". When the source is available, run 'millrace mirror verify " + link
                 + "' to list the records that were left behind.");
     }
@@ -125,8 +125,9 @@ final class MirrorFailoverCommand implements Callable<Integer> {
         List<String> plan = new ArrayList<>();
         NamePatterns wanted = new NamePatterns(names);
         for (JsonObject topic : LinkClient.objects(link.getJsonArray("topics"))) {
-            if (topic.getString("state").equals("follows") && wanted.take(topic.getString("topic"))) {
-                plan.add("  " + topic.getString("topic") + " would lose " + MirrorDescribeCommand.loss(link, topic));
+            if (topic.getString("state").equals("follows") && wanted.matches(topic.getString("topic"))) {
+                plan.add("  " + topic.getString("topic") + " would lose "
+                        + MirrorDescribeCommand.describeLoss(link, topic));
             }
         }
         if (plan.isEmpty()) {
@@ -139,8 +140,8 @@ final class MirrorFailoverCommand implements Callable<Integer> {
                 DisplayFormat.count(plan.size(), "topic")
                         + " will become writable, without any records that exist only at " + link.getString("source")
                         + ":");
-        plan.addAll(MirrorDescribeCommand.troubles(link, "offsets"));
-        plan.addAll(MirrorDescribeCommand.troubles(link, "sync"));
+        plan.addAll(MirrorDescribeCommand.errors(link, "offsets"));
+        plan.addAll(MirrorDescribeCommand.errors(link, "sync"));
         if (link.getBoolean("paused", false)) {
             plan.add("The link is paused, so offsets that were committed since the pause are not mirrored.");
         }

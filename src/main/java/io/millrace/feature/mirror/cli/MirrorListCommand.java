@@ -24,7 +24,7 @@ final class MirrorListCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Table table = new Table("link", "source", "mirroring", "promoted", "lag", "time lag", "errors", "state");
-        JsonObject overview = new LinkClient(options.node()).overview();
+        JsonObject overview = new LinkClient(options.httpClient()).overview();
         for (JsonObject link : LinkClient.objects(overview.getJsonArray("mirrors"))) {
             boolean promoted = link.getLong("following") == 0 && link.getLong("own") > 0;
             table.row(
@@ -32,13 +32,13 @@ final class MirrorListCommand implements Callable<Integer> {
                     link.getString("source"),
                     link.getLong("following"),
                     link.getLong("own"),
-                    promoted ? "-" : MirrorDescribeCommand.recordsBehind(link),
-                    promoted ? "-" : MirrorDescribeCommand.timeBehind(link),
+                    promoted ? "-" : MirrorDescribeCommand.formatRecordLag(link),
+                    promoted ? "-" : MirrorDescribeCommand.formatTimeLag(link),
                     link.getJsonArray("troubles").size() + link.getLong("stalled_partitions", 0L),
                     link.getBoolean("paused", false) ? "paused" : "running");
         }
         table.print(console);
-        MirrorDescribeCommand.unanswered(overview).ifPresent(console::note);
+        MirrorDescribeCommand.missingBrokersWarning(overview).ifPresent(console::printErr);
         return ExitCode.OK;
     }
 }

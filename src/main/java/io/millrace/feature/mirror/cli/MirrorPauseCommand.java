@@ -30,10 +30,10 @@ final class MirrorPauseCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        LinkClient linkClient = new LinkClient(options.node());
+        LinkClient linkClient = new LinkClient(options.httpClient());
         String link = linkClient.name(name);
         linkClient.update(link, new JsonObject().put("paused", true));
-        console.note("Paused link " + link
+        console.printErr("Paused link " + link
                 + ". Resume it before retention at the source deletes records that are not yet mirrored.");
         return ExitCode.OK;
     }

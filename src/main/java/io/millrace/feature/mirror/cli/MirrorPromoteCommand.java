@@ -50,7 +50,7 @@ final class MirrorPromoteCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         List<String> topics = copies.topics();
-        LinkClient linkClient = new LinkClient(options.node());
+        LinkClient linkClient = new LinkClient(options.httpClient());
         List<String> promoted = new CutOverRunner(console, clock, linkClient)
                 .finish(linkClient.name(copies.link()), topics, cutOver, checks.skipped());
         if (promoted.isEmpty()) {
@@ -58,7 +58,7 @@ final class MirrorPromoteCommand implements Callable<Integer> {
                     "None of these topics is a mirror topic of the link. Run 'millrace mirror describe' to list"
                             + " its topics.");
         }
-        console.note("Now writable: " + DisplayFormat.names(promoted) + ".");
+        console.printErr("Now writable: " + DisplayFormat.names(promoted) + ".");
         return ExitCode.OK;
     }
 }

@@ -27,10 +27,10 @@ final class MirrorResumeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        LinkClient linkClient = new LinkClient(options.node());
+        LinkClient linkClient = new LinkClient(options.httpClient());
         String link = linkClient.name(name);
         linkClient.update(link, new JsonObject().put("paused", false));
-        console.note("Resumed link " + link + ". Run 'millrace mirror describe " + link + "' to see its lag.");
+        console.printErr("Resumed link " + link + ". Run 'millrace mirror describe " + link + "' to see its lag.");
         return ExitCode.OK;
     }
 }

@@ -57,24 +57,24 @@ final class MirrorReverseCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, IOException {
-        LinkClient linkClient = new LinkClient(options.node());
+        LinkClient linkClient = new LinkClient(options.httpClient());
         JsonObject link = source.link(name).put("existing", true);
         SourcePlan found = SourcePlan.of(linkClient.plan(link));
         List<String> plan = new ArrayList<>();
         plan.add("Topics on this cluster will become read-only mirror topics.");
         plan.addAll(found.lines(link));
         if (found.isEmpty()) {
-            plan.forEach(console::note);
+            plan.forEach(console::printErr);
             throw CommandFailure.failed("No topic can be mirrored from the new source. Nothing was changed.");
         }
-        plan.add(found.cut());
+        plan.add(found.describeTruncation());
         plan.add("Topic configs, group configs and committed offsets will be replaced with those of the new"
                 + " source.");
         Set<Check> skipped = checks.skipped();
         Confirmation.require(console, plan, yes);
         linkClient.create(link);
         new MigrationTable(console, clock, linkClient, name).awaitVerified(skipped);
-        console.note(
+        console.printErr(
                 "The topics now mirror the new source. Run 'millrace mirror describe " + name + "' to see their lag.");
         return ExitCode.OK;
     }

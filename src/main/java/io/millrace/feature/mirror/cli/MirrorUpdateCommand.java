@@ -95,9 +95,9 @@ final class MirrorUpdateCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         JsonObject changes = changes();
-        LinkClient linkClient = new LinkClient(options.node());
+        LinkClient linkClient = new LinkClient(options.httpClient());
         JsonObject link = linkClient.update(linkClient.name(name), changes);
-        MirrorDescribeCommand.settings(link).forEach(console::note);
+        MirrorDescribeCommand.settings(link).forEach(console::printErr);
         return ExitCode.OK;
     }
 

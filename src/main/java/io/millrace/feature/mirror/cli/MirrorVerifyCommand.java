@@ -57,14 +57,14 @@ final class MirrorVerifyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        LinkClient linkClient = new LinkClient(options.node());
+        LinkClient linkClient = new LinkClient(options.httpClient());
         return report(
                 console, Verification.run(linkClient, clock, linkClient.name(name), topics, checks.skipped(), timeout));
     }
 
     /** Here a warning fails the command too: the question is whether the clusters agree, and not whether a cut-over is safe. */
     static int report(Console console, Verification result) {
-        result.lines().forEach(console::say);
+        result.lines().forEach(console::printlnAndFlush);
         if (!result.differences().isEmpty()) {
             throw CommandFailure.failed(
                     result.blocks()
@@ -74,7 +74,7 @@ final class MirrorVerifyCommand implements Callable<Integer> {
         if (result.partitions() == 0) {
             throw CommandFailure.failed("Nothing was compared, because the link has no matching topics.");
         }
-        console.say(result.summary());
+        console.printlnAndFlush(result.summary());
         return ExitCode.OK;
     }
 }

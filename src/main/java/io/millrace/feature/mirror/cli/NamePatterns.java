@@ -17,7 +17,7 @@ final class NamePatterns {
                 .toList();
     }
 
-    boolean take(String name) {
+    boolean matches(String name) {
         return patterns.stream().anyMatch(pattern -> pattern.matcher(name).matches());
     }
 }

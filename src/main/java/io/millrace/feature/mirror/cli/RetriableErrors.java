@@ -14,7 +14,7 @@ final class RetriableErrors {
     static Optional<String> of(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
             if (cause instanceof RetriableException) {
-                return Optional.of(EmbeddedMessage.ended(cause.getMessage()));
+                return Optional.of(EmbeddedMessage.asSentence(cause.getMessage()));
             }
         }
         return Optional.empty();

@@ -21,20 +21,24 @@ final class SourcePlan {
 
     private static final int MAX_DROPPED_CONFIGS = 50;
 
-    private final List<JsonObject> coming;
-    private final List<JsonObject> staying;
+    private final List<JsonObject> includedTopics;
+    private final List<JsonObject> excludedTopics;
     private final List<JsonObject> groups;
-    private final JsonObject answer;
+    private final JsonObject response;
 
-    private SourcePlan(List<JsonObject> coming, List<JsonObject> staying, List<JsonObject> groups, JsonObject answer) {
-        this.coming = coming;
-        this.staying = staying;
+    private SourcePlan(
+            List<JsonObject> includedTopics,
+            List<JsonObject> excludedTopics,
+            List<JsonObject> groups,
+            JsonObject response) {
+        this.includedTopics = includedTopics;
+        this.excludedTopics = excludedTopics;
         this.groups = groups;
-        this.answer = answer;
+        this.response = response;
     }
 
-    static SourcePlan of(JsonObject answer) {
-        List<JsonObject> topics = LinkClient.objects(answer.getJsonArray("topics"));
+    static SourcePlan of(JsonObject response) {
+        List<JsonObject> topics = LinkClient.objects(response.getJsonArray("topics"));
         return new SourcePlan(
                 topics.stream()
                         .filter(topic -> topic.getString("trouble") == null)
@@ -42,12 +46,12 @@ final class SourcePlan {
                 topics.stream()
                         .filter(topic -> topic.getString("trouble") != null)
                         .toList(),
-                LinkClient.objects(answer.getJsonArray("groups")),
-                answer);
+                LinkClient.objects(response.getJsonArray("groups")),
+                response);
     }
 
     long bytes() {
-        return coming.stream().mapToLong(SourcePlan::bytes).sum();
+        return includedTopics.stream().mapToLong(SourcePlan::bytes).sum();
     }
 
     private static long bytes(JsonObject topic) {
@@ -56,12 +60,12 @@ final class SourcePlan {
     }
 
     boolean isEmpty() {
-        return coming.isEmpty();
+        return includedTopics.isEmpty();
     }
 
     /** Describes what is truncated from this cluster's logs when its topics become mirrors. */
-    String cut() {
-        List<JsonObject> losing = coming.stream()
+    String describeTruncation() {
+        List<JsonObject> losing = includedTopics.stream()
                 .filter(topic -> topic.getLong("cut", 0L) != null && topic.getLong("cut", 0L) > 0)
                 .sorted(Comparator.comparingLong((JsonObject topic) -> topic.getLong("cut"))
                         .reversed())
@@ -85,20 +89,22 @@ final class SourcePlan {
     List<String> lines(JsonObject link) {
         JsonObject source = link.getJsonObject("source");
         List<String> lines = new ArrayList<>();
-        long partitions =
-                coming.stream().mapToLong(topic -> topic.getLong("partitions")).sum();
+        long partitions = includedTopics.stream()
+                .mapToLong(topic -> topic.getLong("partitions"))
+                .sum();
         lines.add("Mirroring from " + source.getString("bootstrap.servers") + " will include "
-                + DisplayFormat.count(coming.size(), "topic") + " with " + DisplayFormat.count(partitions, "partition")
+                + DisplayFormat.count(includedTopics.size(), "topic") + " with "
+                + DisplayFormat.count(partitions, "partition")
                 + size(link.getLong("max_bytes_per_second", 0L)) + ":");
-        coming.stream()
+        includedTopics.stream()
                 .sorted(Comparator.comparingLong((JsonObject topic) -> bytes(topic))
                         .reversed())
                 .limit(20)
                 .forEach(topic -> lines.add("  " + topic.getString("topic") + ", "
                         + DisplayFormat.count(topic.getLong("partitions"), "partition")
                         + (topic.getLong("bytes") == null ? "" : ", " + DisplayFormat.bytes((double) bytes(topic)))));
-        if (coming.size() > 20) {
-            lines.add("  and " + (coming.size() - 20) + " more");
+        if (includedTopics.size() > 20) {
+            lines.add("  and " + (includedTopics.size() - 20) + " more");
         }
         List<String> moving = named("classic", "consumer", "share", "streams");
         lines.add(
@@ -116,11 +122,11 @@ final class SourcePlan {
                     + " of a type that this version does not support: " + DisplayFormat.names(others));
         }
         if (link.getBoolean("rules", false)) {
-            lines.add(DisplayFormat.count(answer.getLong("rules"), "ACL")
+            lines.add(DisplayFormat.count(response.getLong("rules"), "ACL")
                     + " will be mirrored. ACLs are enforced only if access control is enabled.");
         }
         if (link.getBoolean("quotas", false)) {
-            lines.add("Quotas will be copied for " + DisplayFormat.count(answer.getLong("quotas"), "client") + ".");
+            lines.add("Quotas will be copied for " + DisplayFormat.count(response.getLong("quotas"), "client") + ".");
         }
         if (!texts("configured_groups").isEmpty()) {
             lines.add("Group configs will be mirrored for: " + DisplayFormat.names(texts("configured_groups")));
@@ -137,7 +143,7 @@ final class SourcePlan {
                     + " this cluster before they connect"
                     + (users.isEmpty() ? "." : ": " + DisplayFormat.names(users)));
         }
-        staying.forEach(topic -> lines.add(
+        excludedTopics.forEach(topic -> lines.add(
                 "Topic " + topic.getString("topic") + " will not be mirrored: " + topic.getString("trouble")));
         absent(link.getJsonArray("topics", new JsonArray()))
                 .forEach(topic -> lines.add(
@@ -147,7 +153,7 @@ final class SourcePlan {
 
     /** Returns the literal names that match no topic, which are usually typos. */
     private List<String> absent(JsonArray wanted) {
-        Set<String> found = Stream.concat(coming.stream(), staying.stream())
+        Set<String> found = Stream.concat(includedTopics.stream(), excludedTopics.stream())
                 .map(topic -> topic.getString("topic"))
                 .collect(Collectors.toSet());
         return wanted.stream()
@@ -164,19 +170,19 @@ final class SourcePlan {
     }
 
     private String size(long throttle) {
-        if (coming.stream().allMatch(topic -> topic.getLong("bytes") == null)) {
+        if (includedTopics.stream().allMatch(topic -> topic.getLong("bytes") == null)) {
             return "";
         }
         boolean throttled = throttle > 0 && throttle < BYTES_PER_SECOND;
         long seconds = Math.max(1, Math.round(bytes() / (throttled ? (double) throttle : BYTES_PER_SECOND)));
-        boolean partial = coming.stream().anyMatch(topic -> topic.getLong("bytes") == null);
+        boolean partial = includedTopics.stream().anyMatch(topic -> topic.getLong("bytes") == null);
         return " and " + (partial ? "at least " : "") + DisplayFormat.bytes((double) bytes()) + " (about "
                 + CompactDurations.of(seconds) + " at " + (throttled ? DisplayFormat.bytes((double) throttle) : "50 MB")
                 + "/s)";
     }
 
     private List<String> texts(String field) {
-        return answer.getJsonArray(field, new JsonArray()).stream()
+        return response.getJsonArray(field, new JsonArray()).stream()
                 .map(String::valueOf)
                 .toList();
     }

@@ -66,7 +66,7 @@ record Verification(int partitions, List<Difference> differences, int omitted, S
     }
 
     /** Looks for records that only the source has in promoted topics. They will never arrive, so only an unknown result is retried. */
-    static Verification leftBehind(LinkClient linkClient, Clock clock, String link, List<String> topics)
+    static Verification checkUnmirrored(LinkClient linkClient, Clock clock, String link, List<String> topics)
             throws InterruptedException {
         return retry(
                 linkClient,
@@ -133,10 +133,10 @@ record Verification(int partitions, List<Difference> differences, int omitted, S
      * @param state what the user needs to know about the two clusters then
      */
     void require(Console console, String state) {
-        lines().forEach(console::note);
+        lines().forEach(console::printErr);
         if (blocks()) {
             throw CommandFailure.failed("Verification failed. " + state);
         }
-        console.note(summary());
+        console.printErr(summary());
     }
 }

@@ -1,9 +1,9 @@
 package io.millrace.feature.mirror.http;
 
+import io.millrace.http.JsonFields;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.MirrorOptions;
 import io.millrace.metadata.NameFilter;
-import io.millrace.http.JsonFields;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,17 +26,17 @@ record LinkUpdate(
         Map<String, List<String>> filters = new HashMap<>();
         for (String field : List.of("topics", "without_topics", "groups", "without_groups")) {
             List<String> patterns = body.texts(field);
-            if (body.isGiven(field)) {
+            if (body.isNonNull(field)) {
                 filters.put(field, patterns);
             }
         }
         LinkUpdate update = new LinkUpdate(
-                body.settings("source"),
+                body.stringMap("source"),
                 filters,
                 body.flag("rules"),
                 body.flag("paused"),
                 body.number("max_bytes_per_second", 0, Long.MAX_VALUE));
-        body.end();
+        body.rejectUnknownFields();
         return update;
     }
 
@@ -57,7 +57,7 @@ record LinkUpdate(
 
     private NameFilter filter(String field, NameFilter before) {
         return new NameFilter(
-                filters.getOrDefault(field, before.wanted()),
-                filters.getOrDefault("without_" + field, before.unwanted()));
+                filters.getOrDefault(field, before.includes()),
+                filters.getOrDefault("without_" + field, before.excludes()));
     }
 }

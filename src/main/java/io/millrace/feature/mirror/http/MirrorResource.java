@@ -4,17 +4,17 @@ import static io.millrace.http.BodySchema.flag;
 import static io.millrace.http.BodySchema.listOf;
 import static io.millrace.http.BodySchema.number;
 import static io.millrace.http.BodySchema.object;
-import static io.millrace.http.BodySchema.settings;
+import static io.millrace.http.BodySchema.stringMap;
 import static io.millrace.http.BodySchema.text;
 import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.MirrorLink;
-import io.millrace.metadata.MirrorOptions;
-import io.millrace.metadata.NameFilter;
 import io.millrace.common.Outcome;
+import io.millrace.feature.mirror.runtime.LinkPlans;
+import io.millrace.feature.mirror.runtime.MirrorService;
+import io.millrace.feature.mirror.runtime.MirrorSource;
+import io.millrace.feature.mirror.runtime.MirrorSourceException;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.JsonFields;
@@ -23,10 +23,10 @@ import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ScatterGather;
-import io.millrace.feature.mirror.runtime.LinkPlans;
-import io.millrace.feature.mirror.runtime.MirrorService;
-import io.millrace.feature.mirror.runtime.MirrorSource;
-import io.millrace.feature.mirror.runtime.MirrorSourceException;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.MirrorOptions;
+import io.millrace.metadata.NameFilter;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -73,8 +73,8 @@ public final class MirrorResource {
         reports.register(REWIND_GROUPS, request -> mirrors.reversal().rewindGroups(requested(request.json())));
         patient.register(
                 POSITIONS,
-                request -> mirrors.bringPositions(request.pathParameter("link"))
-                        .map(done -> ApiReply.json(new JsonArray())));
+                request ->
+                        mirrors.syncOffsets(request.pathParameter("link")).map(done -> ApiReply.json(new JsonArray())));
     }
 
     public void addTo(RouteTable.Builder routes) {
@@ -87,8 +87,8 @@ public final class MirrorResource {
                         onCluster(DESCRIBE),
                         request -> status.of(known(request), request).map(ApiReply::json))
                 .post("/admin/mirrors", onCluster(ALTER), this::create, "dry_run")
-                .takes(object().needs("name", text())
-                        .needs("source", settings())
+                .body(object().withRequired("name", text())
+                        .withRequired("source", stringMap())
                         .with("topics", listOf(text()))
                         .with("without_topics", listOf(text()))
                         .with("groups", listOf(text()))
@@ -98,7 +98,7 @@ public final class MirrorResource {
                         .with("quotas", flag())
                         .with("max_bytes_per_second", number()))
                 .patch("/admin/mirrors/{link}", onCluster(ALTER), this::update)
-                .takes(object().with("source", settings())
+                .body(object().with("source", stringMap())
                         .with("topics", listOf(text()))
                         .with("without_topics", listOf(text()))
                         .with("groups", listOf(text()))
@@ -110,9 +110,9 @@ public final class MirrorResource {
                         "/admin/mirrors/{link}/verify",
                         onCluster(ALTER),
                         request -> promotion.verify(known(request), request))
-                .takes(object().with("topics", listOf(text())).with("skip_checks", listOf(text())))
+                .body(object().with("topics", listOf(text())).with("skip_checks", listOf(text())))
                 .post("/admin/mirrors/{link}/promote", onCluster(ALTER), this::promote, "dry_run")
-                .takes(object().with("topics", listOf(text()))
+                .body(object().with("topics", listOf(text()))
                         .with("now", flag())
                         .with("skip_checks", listOf(text()))
                         .with("quiet_ms", number()))
@@ -132,7 +132,7 @@ public final class MirrorResource {
         return link;
     }
 
-    private void refuseWhereReadOnly() {
+    private void rejectIfReadOnly() {
         readOnly.ifPresent(why -> {
             throw new RequestRejectedException(ProblemCode.READ_ONLY, why);
         });
@@ -148,27 +148,28 @@ public final class MirrorResource {
         boolean existing = body.flag("existing").orElse(false);
         boolean rules = body.flag("rules").orElse(false);
         boolean quotas = body.flag("quotas").orElse(false);
-        body.end();
+        body.rejectUnknownFields();
         requireAddress(wanted);
-        Future<LinkPlans.Limits> limits = answer(() -> mirrors.plans().limits(wanted, rules, quotas));
+        Future<LinkPlans.AclsAndQuotas> limits =
+                mapSourceErrors(() -> mirrors.plans().fetchAclsAndQuotas(wanted, rules, quotas));
         Future<JsonObject> plan =
-                limits.compose(found -> answer(() -> mirrors.plans().plan(wanted, existing))
+                limits.compose(found -> mapSourceErrors(() -> mirrors.plans().plan(wanted, existing))
                         .map(topics -> json(topics)
-                                .put("rules", found.rules().size())
+                                .put("rules", found.acls().size())
                                 .put("quotas", found.quotas().size())));
-        if (request.querySwitch("dry_run")) {
+        if (request.queryFlag("dry_run")) {
             return plan.map(ApiReply::json);
         }
-        refuseWhereReadOnly();
+        rejectIfReadOnly();
         // The link is created last, so its existence implies that all other steps succeeded.
         return plan.compose(json -> (existing ? prepareReverse(request) : Future.<Void>succeededFuture())
-                .compose(prepared -> mirrors.bring(limits.result()))
+                .compose(prepared -> mirrors.importAclsAndQuotas(limits.result()))
                 .map(Problems::valueOf)
                 .map(brought -> rules
                         ? wanted.with(wanted.options()
-                                .withAcls(Set.copyOf(limits.result().rules())))
+                                .withAcls(Set.copyOf(limits.result().acls())))
                         : wanted)
-                .compose(link -> answer(() -> mirrors.link(link, existing)))
+                .compose(link -> mapSourceErrors(() -> mirrors.link(link, existing)))
                 .map(outcome -> {
                     Problems.valueOf(outcome);
                     return ApiReply.json(json);
@@ -177,7 +178,7 @@ public final class MirrorResource {
 
     private static MirrorLink requested(JsonFields body) {
         Map<String, String> source = new HashMap<>();
-        body.settings("source").forEach((name, value) -> value.ifPresent(text -> source.put(name, text)));
+        body.stringMap("source").forEach((name, value) -> value.ifPresent(text -> source.put(name, text)));
         long throttle = body.number("max_bytes_per_second", 0, Long.MAX_VALUE).orElse(MirrorOptions.UNTHROTTLED);
         return new MirrorLink(
                 body.requiredText("name"),
@@ -217,12 +218,12 @@ public final class MirrorResource {
     private Future<ApiReply> update(ApiRequest request) {
         MirrorLink before = link(request);
         LinkUpdate update = LinkUpdate.parse(request.json());
-        refuseWhereReadOnly();
+        rejectIfReadOnly();
         MirrorLink after = update.apply(before);
         requireAddress(after);
         Future<List<String>> foreign = after.source().equals(before.source())
                 ? Future.succeededFuture(List.of())
-                : answer(() -> mirrors.plans().foreignTopics(after));
+                : mapSourceErrors(() -> mirrors.plans().foreignTopics(after));
         boolean startsAcls = after.options().syncsAcls() && !before.options().syncsAcls();
         return foreign.compose(topics -> {
                     if (!topics.isEmpty()) {
@@ -233,7 +234,7 @@ public final class MirrorResource {
                     }
                     // The sync creates the ACLs. This only checks that they can be read.
                     return startsAcls
-                            ? answer(() -> mirrors.plans().limits(after, true, false))
+                            ? mapSourceErrors(() -> mirrors.plans().fetchAclsAndQuotas(after, true, false))
                                     .mapEmpty()
                             : Future.succeededFuture();
                 })
@@ -247,34 +248,34 @@ public final class MirrorResource {
     }
 
     /** Reports an error from the source cluster as an error of the request. */
-    static <T> Future<T> answer(Supplier<Future<T>> question) {
+    static <T> Future<T> mapSourceErrors(Supplier<Future<T>> question) {
         return Future.succeededFuture()
                 .compose(begin -> question.get())
                 .recover(failed -> Future.failedFuture(
                         failed instanceof MirrorSourceException trouble
-                                ? new RequestRejectedException(ProblemCode.SOURCE_TROUBLE, trouble.sentence())
+                                ? new RequestRejectedException(ProblemCode.SOURCE_TROUBLE, trouble.errorMessage())
                                 : failed));
     }
 
     private static JsonObject json(LinkPlans.Plan plan) {
         JsonArray topics = new JsonArray();
         for (int index = 0; index < plan.found().size(); index++) {
-            MirrorSource.FoundTopic topic = plan.found().get(index);
+            MirrorSource.RemoteTopic topic = plan.found().get(index);
             Outcome<String> outcome = plan.topics().get(index);
             topics.add(new JsonObject()
                     .put("topic", topic.name())
                     .put("partitions", topic.partitions())
                     .put("bytes", plan.sizes().get(topic.name()))
-                    .put("cut", plan.cut().get(topic.name()))
+                    .put("cut", plan.truncated().get(topic.name()))
                     .put(
                             "trouble",
                             outcome instanceof Outcome.Refused<String> refused
-                                    ? refused.refusal().message()
+                                    ? refused.error().message()
                                     : null));
         }
         JsonArray groups = new JsonArray();
         plan.groups().stream()
-                .sorted(Comparator.comparing(MirrorSource.FoundGroup::id))
+                .sorted(Comparator.comparing(MirrorSource.RemoteGroup::id))
                 .forEach(group ->
                         groups.add(new JsonObject().put("group", group.id()).put("kind", group.kind())));
         return new JsonObject()
@@ -287,8 +288,8 @@ public final class MirrorResource {
 
     private Future<ApiReply> delete(ApiRequest request) {
         String link = known(request);
-        refuseWhereReadOnly();
-        return mirrors.unlink(link).map(outcome -> {
+        rejectIfReadOnly();
+        return mirrors.deleteLink(link).map(outcome -> {
             Problems.valueOf(outcome);
             return ApiReply.json(new JsonObject().put("name", link));
         });
@@ -296,8 +297,8 @@ public final class MirrorResource {
 
     private Future<ApiReply> promote(ApiRequest request) {
         MirrorLink link = link(request);
-        if (!request.querySwitch("dry_run")) {
-            refuseWhereReadOnly();
+        if (!request.queryFlag("dry_run")) {
+            rejectIfReadOnly();
         }
         return promotion.promote(link, request);
     }

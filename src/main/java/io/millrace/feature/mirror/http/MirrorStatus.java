@@ -1,14 +1,14 @@
 package io.millrace.feature.mirror.http;
 
+import io.millrace.feature.mirror.runtime.LinkHealth;
+import io.millrace.feature.mirror.runtime.MirrorService;
+import io.millrace.feature.mirror.runtime.MirroredPartition;
+import io.millrace.http.ApiRequest;
+import io.millrace.http.cluster.ScatterGather;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.NameFilter;
-import io.millrace.http.ApiRequest;
-import io.millrace.http.cluster.ScatterGather;
-import io.millrace.feature.mirror.runtime.LinkHealth;
-import io.millrace.feature.mirror.runtime.MirrorService;
-import io.millrace.feature.mirror.runtime.MirroredPartition;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -36,22 +36,22 @@ final class MirrorStatus {
         this.mirrors = mirrors;
         this.cluster = cluster;
         this.nodes = nodes;
-        nodes.registerNow(NAME, request -> ofThisNode());
+        nodes.registerSync(NAME, request -> ofThisNode());
     }
 
     private JsonArray ofThisNode() {
         JsonArray all = new JsonArray();
         mirrors.links().forEach((name, link) -> {
-            link.trouble().ifPresent(why -> all.add(trouble(name, "", why)));
-            mirrors.troubles(name).forEach((topic, why) -> all.add(trouble(name, topic, why)));
+            link.error().ifPresent(why -> all.add(errorJson(name, "", why)));
+            mirrors.errors(name).forEach((topic, why) -> all.add(errorJson(name, topic, why)));
             link.health()
                     .offsetErrors()
-                    .forEach(error -> all.add(trouble(name, "", error).put("kind", "offsets")));
-            link.health().settingsError().ifPresent(error -> all.add(trouble(name, "", error)));
+                    .forEach(error -> all.add(errorJson(name, "", error).put("kind", "offsets")));
+            link.health().settingsError().ifPresent(error -> all.add(errorJson(name, "", error)));
             link.health()
-                    .leftBehind()
+                    .unmirrored()
                     .forEach((topic, offsets) ->
-                            all.add(trouble(name, topic, LinkHealth.describeLeftBehind(topic, offsets))
+                            all.add(errorJson(name, topic, LinkHealth.describeUnmirrored(topic, offsets))
                                     .put("kind", "left_behind")));
             for (MirroredPartition partition : link.partitions().values()) {
                 all.add(new JsonObject()
@@ -63,45 +63,45 @@ final class MirrorStatus {
                         .put(
                                 "source_end",
                                 partition.sourceEnd() == MirroredPartition.UNKNOWN ? null : partition.sourceEnd())
-                        .put("records_behind", partition.missing())
-                        .put("ms_behind", partition.behindMs())
+                        .put("records_behind", partition.recordLag())
+                        .put("ms_behind", partition.timeLagMs())
                         .put(
                                 "lag_known",
                                 partition.isCurrent() && !link.link().options().paused())
                         .put("first_copy", !partition.wasComplete())
-                        .put("trouble", partition.trouble().orElse(null)));
+                        .put("trouble", partition.error().orElse(null)));
             }
         });
         return all;
     }
 
-    private static JsonObject trouble(String link, String topic, String why) {
+    private static JsonObject errorJson(String link, String topic, String why) {
         return new JsonObject().put("link", link).put("topic", topic).put("trouble", why);
     }
 
     /** All links, without their partitions. */
     Future<JsonObject> ofAll(ApiRequest request) {
-        return nodes.ask(NAME, request).map(answers -> {
+        return nodes.query(NAME, request).map(answers -> {
             JsonArray links = new JsonArray();
             cluster.image().mirrors().links().keySet().stream()
                     .sorted()
                     .forEach(name -> links.add(of(name, answers, false)));
-            return new JsonObject().put("mirrors", links).put("unanswered", new JsonArray(answers.unanswered()));
+            return new JsonObject().put("mirrors", links).put("unanswered", new JsonArray(answers.unresponsive()));
         });
     }
 
     /** One link with its topics and partitions. */
     Future<JsonObject> of(String link, ApiRequest request) {
-        return nodes.ask(NAME, request)
-                .map(answers -> of(link, answers, true).put("unanswered", new JsonArray(answers.unanswered())));
+        return nodes.query(NAME, request)
+                .map(answers -> of(link, answers, true).put("unanswered", new JsonArray(answers.unresponsive())));
     }
 
-    private JsonObject of(String name, ScatterGather.Answers answers, boolean whole) {
+    private JsonObject of(String name, ScatterGather.Responses answers, boolean whole) {
         ClusterImage image = cluster.image();
         MirrorLink link = image.mirrors().links().get(name);
         Map<String, List<JsonObject>> found = new TreeMap<>();
         JsonArray troubles = new JsonArray();
-        answers.found().stream()
+        answers.results().stream()
                 .filter(element -> element.getString("link").equals(name))
                 .forEach(element -> {
                     String topic = element.getString("topic");
@@ -125,7 +125,7 @@ final class MirrorStatus {
             List<JsonObject> partitions = found.getOrDefault(state.getKey(), List.of());
             boolean follows = state.getValue().equals("follows");
             long topicRecords = follows ? sum(partitions, "records_behind") : 0;
-            long topicMs = follows ? most(partitions, "ms_behind") : 0;
+            long topicMs = follows ? max(partitions, "ms_behind") : 0;
             following += follows ? 1 : 0;
             own += follows ? 0 : 1;
             records += topicRecords;
@@ -165,10 +165,10 @@ final class MirrorStatus {
         return new JsonObject()
                 .put("name", link.name())
                 .put("source", link.address())
-                .put("topics_wanted", new JsonArray(link.topics().wanted()))
-                .put("topics_unwanted", new JsonArray(link.topics().unwanted()))
-                .put("groups_wanted", new JsonArray(link.groups().wanted()))
-                .put("groups_unwanted", new JsonArray(link.groups().unwanted()))
+                .put("topics_wanted", new JsonArray(link.topics().includes()))
+                .put("topics_unwanted", new JsonArray(link.topics().excludes()))
+                .put("groups_wanted", new JsonArray(link.groups().includes()))
+                .put("groups_unwanted", new JsonArray(link.groups().excludes()))
                 .put("paused", link.options().paused())
                 .put("max_bytes_per_second", link.options().maxBytesPerSecond())
                 .put("rules", link.options().syncsAcls());
@@ -214,7 +214,7 @@ final class MirrorStatus {
         Map<String, String> states = new TreeMap<>();
         image.mirrors().topics().forEach((id, mirror) -> {
             if (mirror.link().equals(link)) {
-                image.topic(id).ifPresent(topic -> states.put(topic.name(), mirror.follows() ? "follows" : "own"));
+                image.topic(id).ifPresent(topic -> states.put(topic.name(), mirror.mirroring() ? "follows" : "own"));
             }
         });
         return states;
@@ -226,7 +226,7 @@ final class MirrorStatus {
                 .sum();
     }
 
-    private static long most(List<JsonObject> partitions, String field) {
+    private static long max(List<JsonObject> partitions, String field) {
         return partitions.stream()
                 .mapToLong(partition -> partition.getLong(field, 0L))
                 .max()

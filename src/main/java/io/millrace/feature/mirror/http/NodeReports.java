@@ -1,14 +1,14 @@
 package io.millrace.feature.mirror.http;
 
+import io.millrace.feature.mirror.compare.Difference;
+import io.millrace.feature.mirror.compare.Difference.Check;
+import io.millrace.feature.mirror.compare.Report;
+import io.millrace.feature.mirror.runtime.MirrorSourceException;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.ScatterGather;
-import io.millrace.feature.mirror.runtime.MirrorSourceException;
-import io.millrace.feature.mirror.compare.Difference;
-import io.millrace.feature.mirror.compare.Difference.Check;
-import io.millrace.feature.mirror.compare.Report;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -38,15 +38,15 @@ final class NodeReports {
     }
 
     Future<Report> run(String step, ApiRequest request) {
-        return nodes.ask(step, request).map(responses -> {
-            Report all = responses.found().stream().map(NodeReports::parse).reduce(Report.EMPTY, Report::plus);
-            return responses.unanswered().isEmpty()
+        return nodes.query(step, request).map(responses -> {
+            Report all = responses.results().stream().map(NodeReports::parse).reduce(Report.EMPTY, Report::plus);
+            return responses.unresponsive().isEmpty()
                     ? all
                     : all.plus(Difference.unknown(
                             Check.RECORDS,
                             ("Brokers %s did not respond in time. They may be down, or run a version that cannot verify"
                                             + " mirrors.")
-                                    .formatted(responses.unanswered())));
+                                    .formatted(responses.unresponsive())));
         });
     }
 

@@ -1,22 +1,22 @@
 package io.millrace.feature.mirror.http;
 
-import io.millrace.metadata.MirrorLink;
-import io.millrace.metadata.NameFilter;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.text.Amounts;
+import io.millrace.feature.mirror.compare.Difference;
+import io.millrace.feature.mirror.compare.Difference.Check;
+import io.millrace.feature.mirror.compare.Report;
+import io.millrace.feature.mirror.runtime.MirrorService;
+import io.millrace.feature.mirror.runtime.MirrorSourceException;
+import io.millrace.feature.mirror.runtime.SourceComparisons.Comparison;
+import io.millrace.feature.mirror.runtime.VerifyScope;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
-import io.millrace.feature.mirror.runtime.MirrorService;
-import io.millrace.feature.mirror.runtime.MirrorSourceException;
-import io.millrace.feature.mirror.runtime.SourceComparisons.Comparison;
-import io.millrace.feature.mirror.runtime.VerifyScope;
-import io.millrace.feature.mirror.compare.Difference;
-import io.millrace.feature.mirror.compare.Difference.Check;
-import io.millrace.feature.mirror.compare.Report;
+import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.NameFilter;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -76,7 +76,7 @@ final class Promotion {
     Future<ApiReply> verify(String link, ApiRequest request) {
         JsonFields body = request.json();
         VerifyScope scope = scope(body, false);
-        body.end();
+        body.rejectUnknownFields();
         return mirrors.verifier()
                 .verify(link, scope, () -> nodes.run(VERIFY, request))
                 .map(report -> ApiReply.json(NodeReports.json(report).put("verified", report.isVerified())));
@@ -90,8 +90,8 @@ final class Promotion {
         JsonFields body = request.json();
         VerifyScope scope = scope(body, true);
         boolean now = body.flag("now").orElse(false);
-        body.end();
-        if (request.querySwitch("dry_run")) {
+        body.rejectUnknownFields();
+        if (request.queryFlag("dry_run")) {
             return compare(link.name(), scope)
                     .map(found -> ApiReply.json(new JsonObject()
                             .put("missing", byTopic(found.missing()))
@@ -120,7 +120,7 @@ final class Promotion {
                         .verify(link, scope, () -> nodes.run(VERIFY, request))
                         .timeout(FAILOVER_VERIFY_MS, TimeUnit.MILLISECONDS))
                 .otherwise(failure -> notCompared(failure, probe.succeeded()))
-                .compose(report -> mirrors.promote(link, scope.topics()::takes)
+                .compose(report -> mirrors.promote(link, scope.topics()::matches)
                         .map(outcome -> ApiReply.json(reply(Problems.valueOf(outcome), Map.of())
                                 .put("verified", false)
                                 .put("source_reachable", probe.succeeded())
@@ -140,14 +140,14 @@ final class Promotion {
     /** The end offsets of the source must be the same before and after the verification. */
     private Future<ApiReply> cutOver(String link, VerifyScope scope, ApiRequest request) {
         return compare(link, scope).compose(first -> {
-            refuseWhileMissing(first);
+            rejectIfLagging(first);
             return mirrors.verifier()
                     .verify(link, scope, () -> nodes.run(VERIFY_CUT_OVER, request))
-                    .compose(report -> MirrorResource.answer(
+                    .compose(report -> MirrorResource.mapSourceErrors(
                                     () -> mirrors.comparisons().compareLater(link, scope.topics()))
                             .compose(last -> {
-                                refuseWhileMissing(last);
-                                refuseWhileWritten(last.writtenSince(first));
+                                rejectIfLagging(last);
+                                rejectIfSourceWritten(last.writtenSince(first));
                                 NodeReports.requireClean(report, "Not ready for the cut-over:");
                                 if (!last.topics().equals(first.topics())) {
                                     throw new RequestRejectedException(
@@ -178,14 +178,14 @@ final class Promotion {
         return new JsonObject().put("promoted", new JsonArray(promoted)).put("late", byTopic(late));
     }
 
-    private static void refuseWhileMissing(Comparison comparison) {
-        if (!comparison.remade().isEmpty()) {
+    private static void rejectIfLagging(Comparison comparison) {
+        if (!comparison.recreated().isEmpty()) {
             throw new RequestRejectedException(
                     ProblemCode.ILLEGAL_STATE,
                     ("These topics were deleted and recreated at the source: %s. The mirror topics contain the"
                                     + " records of the old topics. Delete them to mirror the new topics, or fail over to keep the"
                                     + " old records.")
-                            .formatted(String.join(", ", comparison.remade())));
+                            .formatted(String.join(", ", comparison.recreated())));
         }
         JsonObject missing = byTopic(comparison.missing());
         if (!missing.isEmpty()) {
@@ -204,7 +204,7 @@ final class Promotion {
     }
 
     /** Further writes would exist only on the source, even if the mirror is caught up right now. */
-    private static void refuseWhileWritten(Map<TopicPartition, Long> written) {
+    private static void rejectIfSourceWritten(Map<TopicPartition, Long> written) {
         JsonObject topics = byTopic(written);
         if (!topics.isEmpty()) {
             throw new RequestRejectedException(
@@ -230,6 +230,6 @@ final class Promotion {
     }
 
     private Future<Comparison> compare(String link, VerifyScope scope) {
-        return MirrorResource.answer(() -> mirrors.comparisons().compare(link, scope.topics()));
+        return MirrorResource.mapSourceErrors(() -> mirrors.comparisons().compare(link, scope.topics()));
     }
 }

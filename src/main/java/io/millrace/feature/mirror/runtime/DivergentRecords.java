@@ -1,11 +1,11 @@
 package io.millrace.feature.mirror.runtime;
 
-import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.text.Amounts;
-import io.millrace.feature.mirror.compare.OffsetRange;
 import io.millrace.coordinator.group.service.LogViews;
+import io.millrace.feature.mirror.compare.OffsetRange;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
@@ -39,12 +39,12 @@ final class DivergentRecords {
         for (String name : topics) {
             image.topic(name)
                     .filter(topic -> image.mirrors().sourceOf(topic.id()).isEmpty())
-                    .ifPresent(topic -> terms.putAll(terms(topic)));
+                    .ifPresent(topic -> terms.putAll(leaderEpochs(topic)));
         }
         if (terms.isEmpty()) {
             return Future.succeededFuture(Map.of());
         }
-        return logs.ends(List.copyOf(terms.keySet())).compose(ends -> {
+        return logs.endOffsets(List.copyOf(terms.keySet())).compose(ends -> {
             if (ends.size() < terms.size()) {
                 return Future.failedFuture(new MirrorSourceException(
                         ("Cannot count the records to truncate, because %s no available leader on this"
@@ -55,7 +55,7 @@ final class DivergentRecords {
             Map<TopicPartition, LogEndAndEpoch> tips = new HashMap<>();
             terms.forEach((partition, term) ->
                     tips.put(partition, new LogEndAndEpoch(ends.getOrDefault(partition, 0L), term)));
-            return source.sharedEnds(tips).map(shared -> {
+            return source.divergenceOffsets(tips).map(shared -> {
                 Map<TopicPartition, OffsetRange> own = new HashMap<>();
                 ends.forEach((partition, end) ->
                         own.put(partition, new OffsetRange(shared.getOrDefault(partition, end), end)));
@@ -64,7 +64,7 @@ final class DivergentRecords {
         });
     }
 
-    private static Map<TopicPartition, Integer> terms(TopicRegistration topic) {
+    private static Map<TopicPartition, Integer> leaderEpochs(TopicRegistration topic) {
         Map<TopicPartition, Integer> terms = new HashMap<>();
         topic.partitions()
                 .forEach(partition ->

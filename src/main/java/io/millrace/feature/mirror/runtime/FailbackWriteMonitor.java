@@ -1,10 +1,10 @@
 package io.millrace.feature.mirror.runtime;
 
 import io.millrace.common.TopicPartition;
-import io.millrace.feature.mirror.runtime.MirrorSource.FoundPosition;
 import io.millrace.feature.mirror.compare.FailbackProgressGroup;
 import io.millrace.feature.mirror.compare.FailbackProgressGroup.Written;
 import io.millrace.feature.mirror.compare.OffsetRange;
+import io.millrace.feature.mirror.runtime.MirrorSource.RemoteOffset;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +20,7 @@ final class FailbackWriteMonitor {
     private final Map<TopicPartition, Searched> searched = new HashMap<>();
 
     private record Searched(OffsetRange range, Optional<Long> firstRecord) {
-        boolean answers(OffsetRange wanted) {
+        boolean covers(OffsetRange wanted) {
             return range.equals(wanted) || (range.start() == wanted.start() && firstRecord.isPresent());
         }
     }
@@ -30,26 +30,27 @@ final class FailbackWriteMonitor {
      *
      * @param written from the cut-over to the end at the source, for the partitions with records in that range
      */
-    Future<Map<TopicPartition, Long>> foreign(MirrorSource source, Map<TopicPartition, OffsetRange> written) {
+    Future<Map<TopicPartition, Long>> countForeignWrites(
+            MirrorSource source, Map<TopicPartition, OffsetRange> written) {
         searched.keySet().retainAll(written.keySet());
         if (written.isEmpty()) {
             return Future.succeededFuture(Map.of());
         }
         // In this order, the progress covers every record of mirror back that is below the last stable offset.
-        return source.stableEnds(List.copyOf(written.keySet()))
-                .compose(stable ->
-                        source.wayBackProgress().compose(progress -> foreign(source, written, stable, progress)));
+        return source.lastStableOffsets(List.copyOf(written.keySet()))
+                .compose(stable -> source.failbackProgress()
+                        .compose(progress -> countForeignWrites(source, written, stable, progress)));
     }
 
-    private Future<Map<TopicPartition, Long>> foreign(
+    private Future<Map<TopicPartition, Long>> countForeignWrites(
             MirrorSource source,
             Map<TopicPartition, OffsetRange> written,
             Map<TopicPartition, Long> stableEnds,
-            Map<TopicPartition, FoundPosition> progress) {
+            Map<TopicPartition, RemoteOffset> progress) {
         Map<TopicPartition, Long> foreign = new HashMap<>();
         Map<TopicPartition, OffsetRange> after = new HashMap<>();
         written.forEach((partition, range) -> {
-            FoundPosition position = progress.get(partition);
+            RemoteOffset position = progress.get(partition);
             if (position == null || !FailbackProgressGroup.beganAt(position.metadata(), range.start())) {
                 foreign.put(partition, range.endExclusive() - range.start());
                 return;
@@ -75,7 +76,7 @@ final class FailbackWriteMonitor {
         Map<TopicPartition, OffsetRange> unread = new HashMap<>(ranges);
         unread.entrySet().removeIf(range -> {
             Searched known = searched.get(range.getKey());
-            return known != null && known.answers(range.getValue());
+            return known != null && known.covers(range.getValue());
         });
         return source.firstCommitted(unread)
                 .onSuccess(found -> unread.forEach((partition, range) ->

@@ -1,12 +1,10 @@
 package io.millrace.feature.mirror.runtime;
 
+import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
-
 import io.millrace.metadata.controller.MirrorDecisions;
 import io.millrace.metadata.controller.SourceLeaderEpoch;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.common.Outcome;
-import io.millrace.common.TopicId;
 import io.vertx.core.Context;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,8 +22,7 @@ final class LeaderEpochBumper {
     private final MetadataCommands metadata;
     private final Context context;
     private final Map<PartitionId, SourceLeaderEpoch> waiting = new LinkedHashMap<>();
-    private boolean underWay;
-
+    private boolean inFlight;
 
     LeaderEpochBumper(MetadataCommands metadata, Context context) {
         this.metadata = metadata;
@@ -33,7 +30,7 @@ final class LeaderEpochBumper {
     }
 
     /** Requests a bump. The caller checks later and retries if it has not happened. */
-    void raise(SourceLeaderEpoch term) {
+    void bump(SourceLeaderEpoch term) {
         context.runOnContext(ignored -> {
             waiting.put(new PartitionId(term.topicId(), term.partition()), term);
             submit();
@@ -41,21 +38,22 @@ final class LeaderEpochBumper {
     }
 
     private void submit() {
-        if (underWay || waiting.isEmpty()) {
+        if (inFlight || waiting.isEmpty()) {
             return;
         }
         List<SourceLeaderEpoch> terms = List.copyOf(waiting.values());
         waiting.clear();
-        underWay = true;
-        metadata.submit(state -> MirrorDecisions.raiseTerms(state, terms)).onComplete(done -> {
-            underWay = false;
-            if (done.succeeded() && done.result() instanceof Outcome.Refused<Integer> refused) {
-                log.info(
-                        "Failed to bump the leader epochs of {} mirror partitions, will retry: {}",
-                        terms.size(),
-                        refused.refusal().message());
-            }
-            submit();
-        });
+        inFlight = true;
+        metadata.submit(state -> MirrorDecisions.raiseLeaderEpochs(state, terms))
+                .onComplete(done -> {
+                    inFlight = false;
+                    if (done.succeeded() && done.result() instanceof Outcome.Refused<Integer> refused) {
+                        log.info(
+                                "Failed to bump the leader epochs of {} mirror partitions, will retry: {}",
+                                terms.size(),
+                                refused.error().message());
+                    }
+                    submit();
+                });
     }
 }

@@ -1,6 +1,5 @@
 package io.millrace.feature.mirror.runtime;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
@@ -9,13 +8,14 @@ import io.millrace.feature.mirror.compare.Difference;
 import io.millrace.feature.mirror.compare.Difference.Check;
 import io.millrace.feature.mirror.compare.OffsetRange;
 import io.millrace.feature.mirror.compare.RecordChecksum;
-import io.millrace.partition.HostedPartition;
-import io.millrace.partition.HostedPartitions;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordHeader;
 import io.millrace.log.record.RecordReader;
 import io.millrace.log.record.RecordSlice;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.HostedPartitions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -49,7 +49,8 @@ final class LedPartitions {
                         .filter(partition -> partition.leader() == nodeId)
                         .flatMap(partition -> directory
                                 .find(topic.id(), partition.partition())
-                                .filter(hosted -> hosted.snapshot().closed().isEmpty())
+                                .filter(hosted ->
+                                        hosted.snapshot().clientError().isEmpty())
                                 .filter(hosted -> hosted.snapshot().leaderEpoch() >= partition.leaderEpoch())
                                 .stream()))
                 .toList();
@@ -91,12 +92,12 @@ final class LedPartitions {
                     partition.toString(),
                     read(hosted, range),
                     source,
-                    hosted.log().config().asksForCompaction());
+                    hosted.log().config().policyIncludesCompact());
         } catch (IOException | CorruptRecordException unreadable) {
             return Optional.of(Difference.unknown(
                     Check.RECORDS,
                     "The last records of " + partition + " could not be read here: "
-                            + EmbeddedMessage.ended(unreadable.getMessage())));
+                            + EmbeddedMessage.asSentence(unreadable.getMessage())));
         }
     }
 
@@ -132,7 +133,7 @@ final class LedPartitions {
         Outcome<RecordSlice> read =
                 hosted.log().read(offset, READ_BYTES, hosted.snapshot().highWatermark(), true);
         if (read instanceof Outcome.Refused<RecordSlice> refused) {
-            throw new IOException(refused.refusal().message());
+            throw new IOException(refused.error().message());
         }
         try (RecordSlice slice = ((Outcome.Done<RecordSlice>) read).value()) {
             return RecordSlice.copyOf(slice);

@@ -21,7 +21,7 @@ public final class LinkHealth {
     private volatile List<String> offsetErrors = List.of();
     private volatile long offsetErrorsSinceMs;
     private volatile Optional<String> settingsError = Optional.empty();
-    private volatile Map<TopicPartition, Long> leftBehind = Map.of();
+    private volatile Map<TopicPartition, Long> unmirrored = Map.of();
 
     LinkHealth(Clock clock) {
         this.clock = clock;
@@ -60,19 +60,19 @@ public final class LinkHealth {
         return settingsError;
     }
 
-    void leftBehind(Map<TopicPartition, Long> offsets) {
-        leftBehind = Map.copyOf(offsets);
+    void unmirrored(Map<TopicPartition, Long> offsets) {
+        unmirrored = Map.copyOf(offsets);
     }
 
     /** By topic, how many offsets the source has that were not mirrored before the promotion. */
-    public SortedMap<String, Long> leftBehind() {
+    public SortedMap<String, Long> unmirrored() {
         SortedMap<String, Long> byTopic = new TreeMap<>();
-        leftBehind.forEach((partition, offsets) -> byTopic.merge(partition.topic(), offsets, Long::sum));
+        unmirrored.forEach((partition, offsets) -> byTopic.merge(partition.topic(), offsets, Long::sum));
         return byTopic;
     }
 
     /** The error message for records that only the source has. */
-    public static String describeLeftBehind(String subject, long offsets) {
+    public static String describeUnmirrored(String subject, long offsets) {
         return ("%s has up to %s at the source, written or committed after mirroring stopped. Stop the producers"
                         + " that still write there, and copy or discard those records.")
                 .formatted(subject, Amounts.count(offsets, "record"));

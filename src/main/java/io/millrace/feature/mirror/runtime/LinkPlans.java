@@ -1,5 +1,12 @@
 package io.millrace.feature.mirror.runtime;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
+import io.millrace.coordinator.group.service.LogViews;
+import io.millrace.feature.mirror.runtime.MirrorSource.PerGroup;
+import io.millrace.feature.mirror.runtime.MirrorSource.RemoteGroup;
+import io.millrace.feature.mirror.runtime.MirrorSource.RemoteTopic;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.ClusterView;
@@ -10,15 +17,8 @@ import io.millrace.metadata.controller.MirrorConfigSync;
 import io.millrace.metadata.controller.MirrorDecisions;
 import io.millrace.metadata.controller.SourceTopic;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.common.OperationError;
-import io.millrace.common.Outcome;
-import io.millrace.common.TopicId;
-import io.millrace.feature.mirror.runtime.MirrorSource.FoundGroup;
-import io.millrace.feature.mirror.runtime.MirrorSource.FoundTopic;
-import io.millrace.feature.mirror.runtime.MirrorSource.PerGroup;
-import io.millrace.security.quota.QuotaChange;
 import io.millrace.security.access.AclEntry;
-import io.millrace.coordinator.group.service.LogViews;
+import io.millrace.security.quota.QuotaChange;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -59,35 +59,35 @@ public final class LinkPlans {
      *
      * @param topics the outcome for each topic: successful if it would be mirrored
      * @param sizes bytes by topic, if the source reports them
-     * @param cut by topic, the records that only this cluster has, which are truncated when mirroring starts
+     * @param truncated by topic, the records that only this cluster has, which are truncated when mirroring starts
      * @param users the users that must be recreated here, because Kafka does not expose their credentials
      * @param configuredGroups the groups whose configs are mirrored
      * @param droppedConfigs a message for each topic or group config that is not mirrored
      */
     public record Plan(
-            List<FoundTopic> found,
+            List<RemoteTopic> found,
             List<Outcome<String>> topics,
             Map<String, Long> sizes,
-            Map<String, Long> cut,
-            List<FoundGroup> groups,
+            Map<String, Long> truncated,
+            List<RemoteGroup> groups,
             List<String> users,
             List<String> configuredGroups,
             List<String> droppedConfigs) {}
 
     /** Returns what a link would mirror. Changes nothing. */
     public Future<Plan> plan(MirrorLink wanted, boolean existing) {
-        MirrorSource source = open.tentative(wanted);
-        return source.topics(wanted.topics()::takes)
+        MirrorSource source = open.openForPreview(wanted);
+        return source.topics(wanted.topics()::matches)
                 .compose(found -> decide(wanted, found, existing).compose(outcomes -> {
                     Future<Map<String, Long>> sizes = source.sizes(
-                                    found.stream().map(FoundTopic::name).toList())
+                                    found.stream().map(RemoteTopic::name).toList())
                             .otherwise(Map.of()); // Requires a permission that the rest of the plan does not.
                     Future<Map<String, Long>> cut = existing
-                            ? DivergentRecords.count(cluster.image(), coming(outcomes), logs, source)
+                            ? DivergentRecords.count(cluster.image(), includedTopics(outcomes), logs, source)
                             : Future.succeededFuture(Map.of());
-                    Future<List<FoundGroup>> groups = source.groups();
+                    Future<List<RemoteGroup>> groups = source.groups();
                     Future<List<String>> users = source.users();
-                    Future<PerGroup<Map<String, String>>> configs = source.groupConfigs(wanted.groups()::takes);
+                    Future<PerGroup<Map<String, String>>> configs = source.groupConfigs(wanted.groups()::matches);
                     return Future.all(sizes, cut, groups, users, configs)
                             .map(all -> new Plan(
                                     found,
@@ -95,7 +95,7 @@ public final class LinkPlans {
                                     sizes.result(),
                                     cut.result(),
                                     groups.result().stream()
-                                            .filter(group -> wanted.groups().takes(group.id()))
+                                            .filter(group -> wanted.groups().matches(group.id()))
                                             .toList(),
                                     users.result(),
                                     configs.result().found().entrySet().stream()
@@ -108,19 +108,19 @@ public final class LinkPlans {
                 .onComplete(done -> source.close());
     }
 
-    private List<String> droppedConfigs(List<FoundTopic> topics, PerGroup<Map<String, String>> groups) {
+    private List<String> droppedConfigs(List<RemoteTopic> topics, PerGroup<Map<String, String>> groups) {
         ClusterImage image = cluster.image();
-        MirrorConfigSync settings = decisions.settings();
+        MirrorConfigSync settings = decisions.configSync();
         List<String> dropped = new ArrayList<>();
-        for (FoundTopic topic : topics) {
+        for (RemoteTopic topic : topics) {
             if (topic.settings().isEmpty()) {
-                dropped.add(MirrorTopicReconciler.unseenSettings(topic.name()));
+                dropped.add(MirrorTopicReconciler.unreadableConfigsMessage(topic.name()));
             }
             settings.unsupported(image, MirrorTopicReconciler.sourceTopic(topic, Set.of()), topic.explicit())
                     .forEach(config -> dropped.add(MetadataVerifier.notMirrored("Topic", topic.name(), config)));
         }
         groups.found()
-                .forEach((group, configs) -> settings.unsupportedOfGroup(image, configs)
+                .forEach((group, configs) -> settings.unsupportedGroupConfigs(image, configs)
                         .forEach((key, error) -> dropped.add(MetadataVerifier.notMirrored(
                                 "Group", group, "%s=%s (%s)".formatted(key, configs.get(key), error)))));
         groups.failed().forEach((group, error) -> dropped.add(MetadataVerifier.unreadable(group, error)));
@@ -129,9 +129,9 @@ public final class LinkPlans {
 
     /** The topics that a reversed link would mirror. */
     Future<List<String>> reversible(MirrorLink wanted, MirrorSource source) {
-        return source.topics(wanted.topics()::takes)
+        return source.topics(wanted.topics()::matches)
                 .compose(found -> decide(wanted, found, true))
-                .map(LinkPlans::coming);
+                .map(LinkPlans::includedTopics);
     }
 
     /**
@@ -139,9 +139,9 @@ public final class LinkPlans {
      * different cluster.
      */
     public Future<List<String>> foreignTopics(MirrorLink changed) {
-        Map<String, TopicId> mirrored = MirrorDecisions.following(cluster.image(), changed.name()).stream()
+        Map<String, TopicId> mirrored = MirrorDecisions.mirroringTopics(cluster.image(), changed.name()).stream()
                 .collect(Collectors.toMap(TopicRegistration::name, TopicRegistration::id));
-        MirrorSource source = open.tentative(changed);
+        MirrorSource source = open.openForPreview(changed);
         return source.topics(mirrored::containsKey)
                 .map(found -> found.stream().anyMatch(topic -> topic.id().equals(mirrored.get(topic.name())))
                         ? List.<String>of()
@@ -149,17 +149,17 @@ public final class LinkPlans {
                 .onComplete(done -> source.close());
     }
 
-    private static List<String> coming(List<Outcome<String>> topics) {
+    private static List<String> includedTopics(List<Outcome<String>> topics) {
         return topics.stream()
                 .flatMap(topic -> topic instanceof Outcome.Done<String> done ? Stream.of(done.value()) : Stream.of())
                 .toList();
     }
 
-    private Future<List<Outcome<String>>> decide(MirrorLink wanted, List<FoundTopic> found, boolean existing) {
+    private Future<List<Outcome<String>>> decide(MirrorLink wanted, List<RemoteTopic> found, boolean existing) {
         return metadata.submit(state -> {
                     Decision<Outcome<MirrorLink>> linked = decisions.link(state, wanted, random);
                     if (linked.reply() instanceof Outcome.Refused<MirrorLink> refused) {
-                        return new Decision<>(List.of(), refused(refused.refusal(), found.size()));
+                        return new Decision<>(List.of(), refused(refused.error(), found.size()));
                     }
                     ClusterState then = state.apply(linked.changes());
                     List<SourceTopic> topics = sourceTopics(found);
@@ -172,14 +172,14 @@ public final class LinkPlans {
                 })
                 .map(outcome -> outcome instanceof Outcome.Done<List<Outcome<String>>> done
                         ? done.value()
-                        : refused(((Outcome.Refused<List<Outcome<String>>>) outcome).refusal(), found.size()));
+                        : refused(((Outcome.Refused<List<Outcome<String>>>) outcome).error(), found.size()));
     }
 
     private static List<Outcome<String>> withoutAbsent(
             ClusterImage image, String link, List<SourceTopic> topics, List<Outcome<String>> decided) {
         List<Outcome<String>> coming = new ArrayList<>(decided);
         for (int index = 0; index < topics.size(); index++) {
-            Optional<String> why = MirrorDecisions.staysAway(image, link, topics.get(index));
+            Optional<String> why = MirrorDecisions.skipReason(image, link, topics.get(index));
             if (why.isPresent() && decided.get(index) instanceof Outcome.Done<String>) {
                 coming.set(index, Outcome.refused(OperationError.Reason.TOPIC_ALREADY_EXISTS, why.get()));
             }
@@ -191,22 +191,22 @@ public final class LinkPlans {
         return Collections.nCopies(count, new Outcome.Refused<>(operationError));
     }
 
-    static List<SourceTopic> sourceTopics(List<FoundTopic> found) {
+    static List<SourceTopic> sourceTopics(List<RemoteTopic> found) {
         return found.stream()
                 .map(topic -> MirrorTopicReconciler.sourceTopic(topic, Set.of()))
                 .toList();
     }
 
     /** The ACLs and quotas of a source. Immutable. */
-    public record Limits(List<AclEntry> rules, List<QuotaChange> quotas) {}
+    public record AclsAndQuotas(List<AclEntry> acls, List<QuotaChange> quotas) {}
 
     /** Fetches the source's ACLs and quotas, as requested. Changes nothing. */
-    public Future<Limits> limits(MirrorLink wanted, boolean rules, boolean quotas) {
-        MirrorSource source = open.tentative(wanted);
-        Future<List<AclEntry>> allowed = rules ? source.rules() : Future.succeededFuture(List.of());
+    public Future<AclsAndQuotas> fetchAclsAndQuotas(MirrorLink wanted, boolean rules, boolean quotas) {
+        MirrorSource source = open.openForPreview(wanted);
+        Future<List<AclEntry>> allowed = rules ? source.acls() : Future.succeededFuture(List.of());
         Future<List<QuotaChange>> limited = quotas ? source.quotas() : Future.succeededFuture(List.of());
         return Future.all(allowed, limited)
-                .map(all -> new Limits(allowed.result(), limited.result()))
+                .map(all -> new AclsAndQuotas(allowed.result(), limited.result()))
                 .onComplete(done -> source.close());
     }
 }

@@ -1,9 +1,9 @@
 package io.millrace.feature.mirror.runtime;
 
+import io.millrace.feature.mirror.runtime.OpenLinks.OpenLink;
+import io.millrace.feature.mirror.runtime.UnmirroredRecordsMonitor.Unmirrored;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.controller.MirrorDecisions;
-import io.millrace.feature.mirror.runtime.OpenLinks.OpenLink;
-import io.millrace.feature.mirror.runtime.UnmirroredRecordsMonitor.LeftBehind;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
@@ -26,14 +26,14 @@ final class LinkSyncTasks {
     private final MirrorTopicReconciler topics;
     private final SettingsSync settings;
     private final OffsetSync offsets;
-    private final UnmirroredRecordsMonitor leftBehind;
+    private final UnmirroredRecordsMonitor unmirroredMonitor;
     private final Map<String, CoalescingRunner> rounds = new HashMap<>();
 
     /** Links whose next round reads the group configs, and whether it also writes every committed offset again. */
     private final Map<String, Boolean> requested = new HashMap<>();
 
     LinkSyncTasks(
-            MirrorService.Ports ports,
+            MirrorService.Dependencies ports,
             OpenLinks open,
             MirrorTopicReconciler topics,
             LedPartitions led,
@@ -42,9 +42,9 @@ final class LinkSyncTasks {
         this.cluster = ports.cluster();
         this.open = open;
         this.topics = topics;
-        this.settings = new SettingsSync(ports.metadata(), ports.decisions().settings(), ports.clock());
+        this.settings = new SettingsSync(ports.metadata(), ports.decisions().configSync(), ports.clock());
         this.offsets = new OffsetSync(groups, ports.logs(), cluster, ports.clock());
-        this.leftBehind = new UnmirroredRecordsMonitor(ports.vertx(), cluster, led);
+        this.unmirroredMonitor = new UnmirroredRecordsMonitor(ports.vertx(), cluster, led);
     }
 
     OffsetSync offsets() {
@@ -58,7 +58,7 @@ final class LinkSyncTasks {
         topics.retain(links);
         settings.retain(links);
         offsets.retain(links);
-        leftBehind.retain(links);
+        unmirroredMonitor.retain(links);
     }
 
     /**
@@ -88,20 +88,20 @@ final class LinkSyncTasks {
             MirrorSource source = now.source().get();
             Future<?> synced = now.link().options().paused() ? Future.succeededFuture() : sync(now, source);
             // The source may be shut down after the cut-over. That is not an error, and the last result is kept.
-            Future<?> watched = checkLeftBehind(now, source)
+            Future<?> watched = checkUnmirrored(now, source)
                     .onFailure(
                             failure -> log.debug("Cannot check the source of link {} for new records", link, failure));
             return Future.join(synced, watched).mapEmpty();
         });
     }
 
-    Future<LeftBehind> checkLeftBehind(OpenLink link, MirrorSource source) {
-        return leftBehind.check(link.link().name(), source).onSuccess(found -> {
-            Set<String> before = link.health().leftBehind().keySet();
-            link.health().leftBehind(found.offsets());
-            link.health().leftBehind().forEach((topic, count) -> {
+    Future<Unmirrored> checkUnmirrored(OpenLink link, MirrorSource source) {
+        return unmirroredMonitor.check(link.link().name(), source).onSuccess(found -> {
+            Set<String> before = link.health().unmirrored().keySet();
+            link.health().unmirrored(found.offsets());
+            link.health().unmirrored().forEach((topic, count) -> {
                 if (!before.contains(topic)) {
-                    log.warn("Link {}: {}", link.link().name(), LinkHealth.describeLeftBehind(topic, count));
+                    log.warn("Link {}: {}", link.link().name(), LinkHealth.describeUnmirrored(topic, count));
                 }
             });
         });
@@ -113,12 +113,13 @@ final class LinkSyncTasks {
             topics.forget(link.link().name());
             return syncOffsets(link, source);
         }
-        return topics.look(link.link(), source)
+        return topics.poll(link.link(), source)
                 .compose(done -> Future.join(syncSettings(link, source), syncOffsets(link, source)));
     }
 
     private boolean mirrorsTopics(OpenLink link) {
-        return !MirrorDecisions.following(cluster.image(), link.link().name()).isEmpty();
+        return !MirrorDecisions.mirroringTopics(cluster.image(), link.link().name())
+                .isEmpty();
     }
 
     private Future<?> syncSettings(OpenLink link, MirrorSource source) {

@@ -1,10 +1,5 @@
 package io.millrace.feature.mirror.runtime;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
-import io.millrace.metadata.MirrorLink;
-import io.millrace.metadata.PartitionRegistration;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
@@ -12,11 +7,16 @@ import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.command.ListGroups;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetFetch;
-import io.millrace.coordinator.runtime.ShardHash;
-import io.millrace.feature.mirror.runtime.MirrorSource.FoundGroup;
-import io.millrace.feature.mirror.runtime.MirrorSource.FoundPosition;
 import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.coordinator.runtime.ShardHash;
+import io.millrace.feature.mirror.runtime.MirrorSource.RemoteGroup;
+import io.millrace.feature.mirror.runtime.MirrorSource.RemoteOffset;
 import io.millrace.feature.queues.partition.ShareOffsets;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -69,12 +69,12 @@ final class LocalGroups {
                 .count();
     }
 
-    static boolean isMirrored(MirrorLink link, FoundGroup group) {
-        return TYPES.contains(group.kind()) && link.groups().takes(group.id());
+    static boolean isMirrored(MirrorLink link, RemoteGroup group) {
+        return TYPES.contains(group.kind()) && link.groups().matches(group.id());
     }
 
     /** The groups of a source that the link mirrors and that this broker coordinates. */
-    List<FoundGroup> mirroredHere(MirrorLink link, List<FoundGroup> found) {
+    List<RemoteGroup> mirroredHere(MirrorLink link, List<RemoteGroup> found) {
         List<PartitionRegistration> partitions = offsetsPartitions();
         return found.stream()
                 .filter(group -> isMirrored(link, group))
@@ -87,11 +87,11 @@ final class LocalGroups {
     }
 
     /** The groups that exist on this broker. */
-    Future<List<FoundGroup>> list() {
+    Future<List<RemoteGroup>> list() {
         return groups.list(new ListGroups(Set.of(), Set.of()))
                 .compose(LocalGroups::require)
                 .map(reply -> reply.groups().stream()
-                        .map(group -> new FoundGroup(
+                        .map(group -> new RemoteGroup(
                                 group.groupId(),
                                 group.type().toLowerCase(Locale.ROOT),
                                 Optional.of(!Set.of("Empty", "Dead").contains(group.state()))))
@@ -99,19 +99,20 @@ final class LocalGroups {
     }
 
     /** The committed offsets of a group; none if it does not exist. Fails if they cannot be read. */
-    Future<Map<TopicPartition, Long>> read(FoundGroup group) {
+    Future<Map<TopicPartition, Long>> read(RemoteGroup group) {
         Future<Outcome<Map<TopicPartition, Long>>> read = group.isShare()
                 ? shares.all(group.id())
                         .map(outcome -> outcome.map(starts -> starts.stream()
                                 .filter(start -> start.startOffset() >= 0)
                                 .collect(Collectors.toMap(
-                                        ShareOffsets.Position::partition, ShareOffsets.Position::startOffset))))
+                                        ShareOffsets.PartitionOffset::partition,
+                                        ShareOffsets.PartitionOffset::startOffset))))
                 : groups.submit(group.id(), new OffsetFetch(group.id(), Optional.empty(), -1, false, Optional.empty()))
-                        .map(outcome -> outcome.map(reply -> reply.positions().stream()
+                        .map(outcome -> outcome.map(reply -> reply.offsets().stream()
                                 .filter(committed -> committed.offset() >= 0)
                                 .collect(Collectors.toMap(
-                                        OffsetFetch.FetchedPosition::partition, OffsetFetch.FetchedPosition::offset))));
-        return read.compose(outcome -> refusalOf(outcome)
+                                        OffsetFetch.FetchedOffset::partition, OffsetFetch.FetchedOffset::offset))));
+        return read.compose(outcome -> errorOf(outcome)
                         .filter(operationError -> operationError.reason() == OperationError.Reason.GROUP_ID_NOT_FOUND)
                         .isPresent()
                 ? Future.succeededFuture(Map.of())
@@ -119,37 +120,39 @@ final class LocalGroups {
     }
 
     /** Commits offsets. The result is false if the group has members, which own its offsets; any other error fails the future. */
-    Future<Boolean> write(FoundGroup group, Map<TopicPartition, FoundPosition> offsets) {
+    Future<Boolean> write(RemoteGroup group, Map<TopicPartition, RemoteOffset> offsets) {
         if (offsets.isEmpty()) {
             return Future.succeededFuture(true);
         }
-        return (group.isShare() ? moveShares(group.id(), offsets) : commit(group.id(), offsets))
+        return (group.isShare() ? alterShareOffsets(group.id(), offsets) : commit(group.id(), offsets))
                 .compose(error ->
                         error.isEmpty() || HAS_MEMBERS.contains(error.get().reason())
                                 ? Future.succeededFuture(error.isEmpty())
                                 : Future.failedFuture(new MirrorSourceException(
-                                        EmbeddedMessage.ended(error.get().message()))));
+                                        EmbeddedMessage.asSentence(error.get().message()))));
     }
 
-    private Future<Optional<OperationError>> moveShares(String group, Map<TopicPartition, FoundPosition> offsets) {
+    private Future<Optional<OperationError>> alterShareOffsets(
+            String group, Map<TopicPartition, RemoteOffset> offsets) {
         Map<TopicPartition, Long> starts = new HashMap<>();
         offsets.forEach((partition, position) -> starts.put(partition, position.offset()));
         return shares.alter(group, starts).map(outcome -> firstError(outcome, errors -> errors.values().stream()));
     }
 
-    private Future<Optional<OperationError>> commit(String group, Map<TopicPartition, FoundPosition> offsets) {
-        List<OffsetCommit.Position> all = new ArrayList<>();
+    private Future<Optional<OperationError>> commit(String group, Map<TopicPartition, RemoteOffset> offsets) {
+        List<OffsetCommit.PartitionOffset> all = new ArrayList<>();
         offsets.forEach((partition, position) -> cluster.image()
                 .topic(partition.topic())
-                .ifPresent(topic -> all.add(new OffsetCommit.Position(
+                .ifPresent(topic -> all.add(new OffsetCommit.PartitionOffset(
                         topic.id(), partition, position.offset(), position.leaderEpoch(), position.metadata()))));
         Future<Optional<OperationError>> committed = Future.succeededFuture(Optional.empty());
         for (int from = 0; from < all.size(); from += PARTITIONS_PER_COMMIT) {
-            List<OffsetCommit.Position> some = all.subList(from, Math.min(all.size(), from + PARTITIONS_PER_COMMIT));
+            List<OffsetCommit.PartitionOffset> some =
+                    all.subList(from, Math.min(all.size(), from + PARTITIONS_PER_COMMIT));
             OffsetCommit commit = new OffsetCommit(group, "", Optional.empty(), -1, Optional.empty(), true, some);
             committed = committed.compose(before -> groups.submit(group, commit)
                     .map(outcome -> before.or(() -> firstError(
-                            outcome, reply -> reply.positions().stream().map(OffsetCommit.StoredPosition::refusal)))));
+                            outcome, reply -> reply.partitions().stream().map(OffsetCommit.PartitionResult::error)))));
         }
         return committed;
     }
@@ -158,18 +161,18 @@ final class LocalGroups {
             Outcome<T> outcome, Function<T, Stream<Optional<OperationError>>> ofPartitions) {
         return outcome instanceof Outcome.Done<T> done
                 ? ofPartitions.apply(done.value()).flatMap(Optional::stream).findFirst()
-                : refusalOf(outcome);
+                : errorOf(outcome);
     }
 
-    private static Optional<OperationError> refusalOf(Outcome<?> outcome) {
-        return outcome instanceof Outcome.Refused<?> refused ? Optional.of(refused.refusal()) : Optional.empty();
+    private static Optional<OperationError> errorOf(Outcome<?> outcome) {
+        return outcome instanceof Outcome.Refused<?> refused ? Optional.of(refused.error()) : Optional.empty();
     }
 
     /** The value of an outcome, or a failure with its error message. */
     static <T> Future<T> require(Outcome<T> outcome) {
         return outcome instanceof Outcome.Done<T> done
                 ? Future.succeededFuture(done.value())
-                : Future.failedFuture(new MirrorSourceException(
-                        EmbeddedMessage.ended(refusalOf(outcome).orElseThrow().message())));
+                : Future.failedFuture(new MirrorSourceException(EmbeddedMessage.asSentence(
+                        errorOf(outcome).orElseThrow().message())));
     }
 }

@@ -1,5 +1,11 @@
 package io.millrace.feature.mirror.runtime;
 
+import io.millrace.common.text.Amounts;
+import io.millrace.feature.mirror.compare.Comparisons;
+import io.millrace.feature.mirror.compare.Comparisons.Direction;
+import io.millrace.feature.mirror.compare.Difference;
+import io.millrace.feature.mirror.compare.Difference.Check;
+import io.millrace.feature.mirror.runtime.MirrorSource.RemoteTopic;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.MirrorLink;
@@ -7,12 +13,6 @@ import io.millrace.metadata.MirrorTopic;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.MirrorConfigSync;
 import io.millrace.metadata.controller.SourceTopic;
-import io.millrace.common.text.Amounts;
-import io.millrace.feature.mirror.runtime.MirrorSource.FoundTopic;
-import io.millrace.feature.mirror.compare.Comparisons;
-import io.millrace.feature.mirror.compare.Comparisons.Direction;
-import io.millrace.feature.mirror.compare.Difference;
-import io.millrace.feature.mirror.compare.Difference.Check;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.AclSet;
 import io.millrace.security.access.RoleMember;
@@ -55,12 +55,12 @@ final class MetadataVerifier {
         Set<String> linked = new HashSet<>(mirrored);
         linked.addAll(names(scope.promoted(cluster.image(), link.name())));
         return source.topics(name -> linked.contains(name)
-                        || (link.topics().takes(name) && scope.topics().takes(name)))
+                        || (link.topics().matches(name) && scope.topics().matches(name)))
                 .compose(found -> {
                     List<Difference> differences = new ArrayList<>();
                     ClusterImage image = cluster.image();
                     found.forEach(topic -> compare(image, link, topic, differences));
-                    Set<String> listed = found.stream().map(FoundTopic::name).collect(Collectors.toSet());
+                    Set<String> listed = found.stream().map(RemoteTopic::name).collect(Collectors.toSet());
                     List<String> unlisted = linked.stream()
                             .filter(name -> !listed.contains(name))
                             .toList();
@@ -89,14 +89,14 @@ final class MetadataVerifier {
         return topics.stream().map(TopicRegistration::name).collect(Collectors.toSet());
     }
 
-    private void compare(ClusterImage image, MirrorLink link, FoundTopic there, List<Difference> differences) {
+    private void compare(ClusterImage image, MirrorLink link, RemoteTopic there, List<Difference> differences) {
         String name = there.name();
         String leaveOut = " To continue without it, run: millrace mirror update %s --exclude-topics %s"
                 .formatted(link.name(), name);
         TopicRegistration here = image.topicsByName().get(name);
         MirrorTopic state = here == null ? null : image.mirrors().topics().get(here.id());
         boolean ofLink = state != null && state.link().equals(link.name());
-        if (ofLink && !Objects.requireNonNull(state).follows()) {
+        if (ofLink && !Objects.requireNonNull(state).mirroring()) {
             return; // Promoted: only records that were left behind matter.
         }
         if (here == null) {
@@ -118,9 +118,10 @@ final class MetadataVerifier {
     }
 
     private void compareConfigs(
-            ClusterImage image, TopicRegistration here, FoundTopic there, List<Difference> differences) {
+            ClusterImage image, TopicRegistration here, RemoteTopic there, List<Difference> differences) {
         if (there.settings().isEmpty()) {
-            differences.add(Difference.unknown(Check.CONFIGS, MirrorTopicReconciler.unseenSettings(there.name())));
+            differences.add(
+                    Difference.unknown(Check.CONFIGS, MirrorTopicReconciler.unreadableConfigsMessage(there.name())));
             return;
         }
         SourceTopic topic = MirrorTopicReconciler.sourceTopic(there, Set.of());
@@ -137,7 +138,7 @@ final class MetadataVerifier {
     }
 
     private Future<List<Difference>> groupConfigs(MirrorLink link, MirrorSource source) {
-        return source.groupConfigs(link.groups()::takes).map(configs -> {
+        return source.groupConfigs(link.groups()::matches).map(configs -> {
             ClusterImage image = cluster.image();
             List<Difference> differences = new ArrayList<>();
             configs.failed()
@@ -146,7 +147,7 @@ final class MetadataVerifier {
             configs.found().forEach((group, there) -> {
                 Map<String, String> here = image.dynamicConfigs().groups().getOrDefault(group, Map.of());
                 differences.addAll(Comparisons.configs(
-                        "Group " + group, here, there, there.keySet(), settings.unsupportedOfGroup(image, there)));
+                        "Group " + group, here, there, there.keySet(), settings.unsupportedGroupConfigs(image, there)));
             });
             return differences;
         });
@@ -159,14 +160,14 @@ final class MetadataVerifier {
     /** A link that does not mirror ACLs needs no permission for them, and its user chose to manage them: differences are warnings. */
     private Future<List<Difference>> acls(MirrorLink link, MirrorSource source) {
         boolean synced = link.options().syncsAcls();
-        Future<List<Difference>> compared = source.rules().map(found -> {
+        Future<List<Difference>> compared = source.acls().map(found -> {
             Set<AclEntry> there = Set.copyOf(found);
-            AclSet rules = cluster.image().security().rules();
+            AclSet rules = cluster.image().security().acls();
             Set<AclEntry> here = new HashSet<>(rules.all());
             rules.roles()
                     .members()
                     .forEach((role, members) ->
-                            members.forEach(member -> here.add(new RoleMember(role, member).asRule())));
+                            members.forEach(member -> here.add(new RoleMember(role, member).toAcl())));
             if (synced) {
                 return Comparisons.acls(
                         Direction.FROM_SOURCE, there, here, link.options().sourceAcls()::contains);

@@ -12,17 +12,17 @@ import java.util.function.Supplier;
 /** Describes the problems of this broker's mirrors, for operators. Thread-safe because it only reads. */
 public final class MirrorHealthChecks {
     private final Supplier<Map<String, OpenLink>> links;
-    private final long behindMaxMs;
+    private final long maxLagMs;
 
     /**
      * Creates the checks.
      *
      * @param links supplies this broker's current links
-     * @param behindMaxMs the maximum acceptable time lag
+     * @param maxLagMs the maximum acceptable time lag
      */
-    public MirrorHealthChecks(Supplier<Map<String, OpenLink>> links, long behindMaxMs) {
+    public MirrorHealthChecks(Supplier<Map<String, OpenLink>> links, long maxLagMs) {
         this.links = links;
-        this.behindMaxMs = behindMaxMs;
+        this.maxLagMs = maxLagMs;
     }
 
     /**
@@ -30,34 +30,34 @@ public final class MirrorHealthChecks {
      *
      * @param kind identifies the problem, together with the link, for as long as it lasts
      */
-    public record Finding(String kind, String link, String sentence) {}
+    public record Finding(String kind, String link, String message) {}
 
     /** Returns the current problems, at most one per kind and link. */
-    public List<Finding> standing() {
+    public List<Finding> activeFindings() {
         List<Finding> found = new ArrayList<>();
         links.get().forEach((link, open) -> {
-            open.trouble().ifPresent(why -> found.add(new Finding("mirror_stalled", link, why)));
+            open.error().ifPresent(why -> found.add(new Finding("mirror_stalled", link, why)));
             found.addAll(ofHealth(link, open.health()));
             List<MirroredPartition> behind = open.partitions().values().stream()
                     .filter(partition ->
-                            partition.wasComplete() || partition.trouble().isPresent())
-                    .filter(partition -> partition.behindMs() > behindMaxMs)
-                    .sorted(Comparator.comparingLong(MirroredPartition::behindMs)
+                            partition.wasComplete() || partition.error().isPresent())
+                    .filter(partition -> partition.timeLagMs() > maxLagMs)
+                    .sorted(Comparator.comparingLong(MirroredPartition::timeLagMs)
                             .reversed())
                     .toList();
             List<MirroredPartition> stalled = behind.stream()
-                    .filter(partition -> partition.trouble().isPresent())
+                    .filter(partition -> partition.error().isPresent())
                     .toList();
             if (!stalled.isEmpty()) {
                 found.add(new Finding("mirror_stalled", link, stalled(link, stalled)));
             }
             behind.stream()
-                    .filter(MirroredPartition::isBeingOvertaken)
+                    .filter(MirroredPartition::isAtRetentionRisk)
                     .findFirst()
                     .ifPresent(next -> found.add(new Finding(
                             "mirror_overtaken",
                             link,
-                            next.topicPartition() + " lags by " + Amounts.count(next.missing(), "record")
+                            next.topicPartition() + " lags by " + Amounts.count(next.recordLag(), "record")
                                     + ", and retention at the source is about to delete the oldest of them.")));
             if (!behind.isEmpty()) {
                 found.add(new Finding(
@@ -69,7 +69,7 @@ public final class MirrorHealthChecks {
                                         link,
                                         Amounts.count(behind.size(), "partition"),
                                         behind.get(0).topicPartition(),
-                                        behind.get(0).behindMs() / 1_000)));
+                                        behind.get(0).timeLagMs() / 1_000)));
             }
         });
         return found;
@@ -77,7 +77,7 @@ public final class MirrorHealthChecks {
 
     private List<Finding> ofHealth(String link, LinkHealth health) {
         List<Finding> found = new ArrayList<>();
-        SortedMap<String, Long> leftBehind = health.leftBehind();
+        SortedMap<String, Long> leftBehind = health.unmirrored();
         if (!leftBehind.isEmpty()) {
             String topic = leftBehind.firstKey();
             String others = leftBehind.size() == 1
@@ -87,9 +87,9 @@ public final class MirrorHealthChecks {
             found.add(new Finding(
                     "mirror_records_left_behind",
                     link,
-                    LinkHealth.describeLeftBehind(topic, leftBehind.getOrDefault(topic, 0L)) + others));
+                    LinkHealth.describeUnmirrored(topic, leftBehind.getOrDefault(topic, 0L)) + others));
         }
-        if (health.offsetErrorsMs() > behindMaxMs) {
+        if (health.offsetErrorsMs() > maxLagMs) {
             health.offsetErrors().stream()
                     .findFirst()
                     .ifPresent(error -> found.add(new Finding("mirror_offsets_stalled", link, error)));
@@ -100,7 +100,7 @@ public final class MirrorHealthChecks {
     private static String stalled(String link, List<MirroredPartition> stalled) {
         MirroredPartition first = stalled.get(0);
         String sentence = "Mirroring of " + first.topicPartition() + " is stalled: "
-                + first.trouble().orElse("");
+                + first.error().orElse("");
         return stalled.size() == 1
                 ? sentence
                 : sentence

@@ -24,9 +24,9 @@ public final class MirrorMetrics implements MetricsSource {
         this.maxSeries = maxSeries;
     }
 
-    private record Behind(String link, String topic, long records, long ms, long stalled, boolean known) {
-        Behind plus(Behind other) {
-            return new Behind(
+    private record Lag(String link, String topic, long records, long ms, long stalled, boolean known) {
+        Lag plus(Lag other) {
+            return new Lag(
                     link,
                     topic,
                     records + other.records,
@@ -38,20 +38,20 @@ public final class MirrorMetrics implements MetricsSource {
 
     @Override
     public void addTo(Exposition out) {
-        Map<List<String>, Behind> byTopic = new HashMap<>();
+        Map<List<String>, Lag> byTopic = new HashMap<>();
         mirrors.links()
                 .forEach((link, open) -> open.partitions().values().forEach(partition -> {
                     String topic = partition.topicPartition().topic();
-                    long stalled = partition.trouble().isPresent() ? 1 : 0;
+                    long stalled = partition.error().isPresent() ? 1 : 0;
                     boolean known =
                             partition.isCurrent() && !open.link().options().paused();
                     byTopic.merge(
                             List.of(link, topic),
-                            new Behind(link, topic, partition.missing(), partition.behindMs(), stalled, known),
-                            Behind::plus);
+                            new Lag(link, topic, partition.recordLag(), partition.timeLagMs(), stalled, known),
+                            Lag::plus);
                 }));
-        List<Behind> shown = byTopic.values().stream()
-                .sorted(Comparator.comparingLong(Behind::ms).reversed())
+        List<Lag> shown = byTopic.values().stream()
+                .sorted(Comparator.comparingLong(Lag::ms).reversed())
                 .limit(maxSeries)
                 .toList();
         out.gauge("millrace_mirror_records_behind", "Number of records at the source that are not yet mirrored");

@@ -1,5 +1,12 @@
 package io.millrace.feature.mirror.runtime;
 
+import io.millrace.common.Clock;
+import io.millrace.common.Outcome;
+import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.coordinator.group.service.LogViews;
+import io.millrace.coordinator.transaction.service.TransactionMarkers;
+import io.millrace.feature.mirror.runtime.OpenLinks.OpenLink;
+import io.millrace.feature.queues.partition.ShareOffsets;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
@@ -9,14 +16,7 @@ import io.millrace.metadata.controller.Controller;
 import io.millrace.metadata.controller.MirrorDecisions;
 import io.millrace.metadata.controller.QuotaDecisions;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.common.Clock;
-import io.millrace.common.Outcome;
-import io.millrace.feature.mirror.runtime.OpenLinks.OpenLink;
 import io.millrace.partition.HostedPartitions;
-import io.millrace.coordinator.group.service.GroupService;
-import io.millrace.coordinator.group.service.LogViews;
-import io.millrace.coordinator.transaction.service.TransactionMarkers;
-import io.millrace.feature.queues.partition.ShareOffsets;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -59,9 +59,9 @@ public final class MirrorService {
     /**
      * The service's dependencies. Immutable.
      *
-     * @param positionsTopic creates the offsets topic if it does not exist
+     * @param offsetsTopic creates the offsets topic if it does not exist
      */
-    public record Ports(
+    public record Dependencies(
             Vertx vertx,
             int nodeId,
             ClusterView cluster,
@@ -73,10 +73,10 @@ public final class MirrorService {
             ShareOffsets shares,
             LogViews logs,
             TransactionMarkers markers,
-            Supplier<Future<?>> positionsTopic,
+            Supplier<Future<?>> offsetsTopic,
             Clock clock) {}
 
-    public MirrorService(Ports ports, OpenLinks open) {
+    public MirrorService(Dependencies ports, OpenLinks open) {
         this.vertx = ports.vertx();
         this.context = vertx.getOrCreateContext();
         this.nodeId = ports.nodeId();
@@ -85,7 +85,7 @@ public final class MirrorService {
         this.decisions = ports.decisions();
         this.random = ports.random();
         this.open = open;
-        this.positionsTopic = ports.positionsTopic();
+        this.positionsTopic = ports.offsetsTopic();
         this.plans = new LinkPlans(open, cluster, metadata, decisions, random, ports.logs());
         this.comparisons = new SourceComparisons(vertx, open, cluster, ports.logs());
         this.topics = new MirrorTopicReconciler(metadata, decisions, Controller.MAX_PARTITIONS_PER_COMMAND);
@@ -101,27 +101,27 @@ public final class MirrorService {
 
     /** Starts the periodic tasks and returns an action that stops them. */
     public Runnable start() {
-        long timer = vertx.setPeriodic(INTERVAL_MS, ignored -> look());
-        open.onNews(this::look);
+        long timer = vertx.setPeriodic(INTERVAL_MS, ignored -> poll());
+        open.onChange(this::poll);
         return () -> vertx.cancelTimer(timer);
     }
 
     /** Polls every source now, or again after a poll in progress. An unresponsive source does not delay the others. */
-    private void look() {
+    private void poll() {
         context.runOnContext(ignored -> {
             ClusterImage image = cluster.image();
             rounds.retain(image.mirrors().links().keySet());
             if (image.mirrors().links().isEmpty()) {
                 return;
             }
-            open.lookAgain(image);
-            ownRounds.next(() -> lookHere(cluster.image()));
+            open.reapply(image);
+            ownRounds.next(() -> runLocalTasks(cluster.image()));
             open.links().keySet().forEach(rounds::run);
         });
     }
 
     /** Runs the local tasks, which do not depend on any source. */
-    private Future<Void> lookHere(ClusterImage image) {
+    private Future<Void> runLocalTasks(ClusterImage image) {
         Future<Void> aborted = transactions.abort(context, image);
         boolean makesTopic = image.controllerId() == nodeId
                 && image.topic(InternalTopics.CONSUMER_OFFSETS).isEmpty();
@@ -129,7 +129,7 @@ public final class MirrorService {
     }
 
     /** Mirrors the committed offsets of this broker's groups now, for a cut-over that a broker of an older version runs. */
-    public Future<Void> bringPositions(String link) {
+    public Future<Void> syncOffsets(String link) {
         Promise<Void> done = ((ContextInternal) vertx.getOrCreateContext()).promise();
         context.runOnContext(ignored -> rounds.runNow(link, true)
                 .compose(synced -> open.require(link).health().offsetErrors().stream()
@@ -166,8 +166,8 @@ public final class MirrorService {
     }
 
     /** Returns the errors, as known to this broker, that keep a link's topics from being mirrored. */
-    public Map<String, String> troubles(String link) {
-        return topics.troubles(link);
+    public Map<String, String> errors(String link) {
+        return topics.errors(link);
     }
 
     /**
@@ -177,36 +177,36 @@ public final class MirrorService {
      */
     public Future<Outcome<MirrorLink>> link(MirrorLink wanted, boolean existing) {
         return metadata.submit(state -> decisions.link(state, wanted, random))
-                .map(MirrorService::inner)
+                .map(MirrorService::flatten)
                 .compose(outcome -> outcome instanceof Outcome.Done<MirrorLink> done && existing
                         ? turn(done.value()).map(outcome)
                         : Future.succeededFuture(outcome));
     }
 
     private Future<?> turn(MirrorLink link) {
-        MirrorSource source = open.tentative(link);
-        return source.topics(link.topics()::takes)
+        MirrorSource source = open.openForPreview(link);
+        return source.topics(link.topics()::matches)
                 .compose(found -> metadata.submit(
                         state -> decisions.mirror(state, link.name(), LinkPlans.sourceTopics(found), true)))
                 .compose(LocalGroups::require)
-                .compose(turned -> source.groupConfigs(link.groups()::takes))
+                .compose(turned -> source.groupConfigs(link.groups()::matches))
                 .compose(configs -> metadata.submit(
-                        state -> decisions.settings().syncGroups(state, configs.found(), (group, key) -> true)))
+                        state -> decisions.configSync().syncGroups(state, configs.found(), (group, key) -> true)))
                 .compose(LocalGroups::require)
                 .onComplete(done -> source.close());
     }
 
-    private static <T> Outcome<T> inner(Outcome<Outcome<T>> outcome) {
+    private static <T> Outcome<T> flatten(Outcome<Outcome<T>> outcome) {
         return outcome instanceof Outcome.Done<Outcome<T>> done
                 ? done.value()
-                : new Outcome.Refused<>(((Outcome.Refused<Outcome<T>>) outcome).refusal());
+                : new Outcome.Refused<>(((Outcome.Refused<Outcome<T>>) outcome).error());
     }
 
     /** Imports ACLs and quotas. Existing ACLs are kept; quotas for the same clients are replaced. */
-    public Future<Outcome<Integer>> bring(LinkPlans.Limits limits) {
+    public Future<Outcome<Integer>> importAclsAndQuotas(LinkPlans.AclsAndQuotas limits) {
         Future<Outcome<Integer>> nothing = Future.succeededFuture(Outcome.done(0));
         Future<Outcome<Integer>> ruled =
-                limits.rules().isEmpty() ? nothing : metadata.submit(state -> AclDecisions.add(state, limits.rules()));
+                limits.acls().isEmpty() ? nothing : metadata.submit(state -> AclDecisions.add(state, limits.acls()));
         return ruled.compose(outcome -> outcome instanceof Outcome.Done<Integer>
                         && !limits.quotas().isEmpty()
                 ? metadata.submit(state -> QuotaDecisions.alter(state, limits.quotas()))
@@ -217,12 +217,12 @@ public final class MirrorService {
     /** Changes an existing link. */
     public Future<Outcome<MirrorLink>> update(String name, UnaryOperator<MirrorLink> change) {
         return metadata.submit(state -> MirrorDecisions.update(state, name, change))
-                .map(MirrorService::inner);
+                .map(MirrorService::flatten);
     }
 
     /** Deletes a link that no longer mirrors any topic. */
-    public Future<Outcome<MirrorLink>> unlink(String name) {
-        return metadata.submit(state -> decisions.unlink(state, name)).map(MirrorService::inner);
+    public Future<Outcome<MirrorLink>> deleteLink(String name) {
+        return metadata.submit(state -> decisions.unlink(state, name)).map(MirrorService::flatten);
     }
 
     /** Promotes mirror topics in their current state, and returns the names of those that were mirrors. */

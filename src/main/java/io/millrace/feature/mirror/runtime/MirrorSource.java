@@ -4,8 +4,8 @@ import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.feature.mirror.compare.OffsetRange;
 import io.millrace.feature.mirror.compare.RecordChecksum;
-import io.millrace.security.quota.QuotaChange;
 import io.millrace.security.access.AclEntry;
+import io.millrace.security.quota.QuotaChange;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  */
 public interface MirrorSource {
     /** Returns the topics that match a filter, excluding internal topics. */
-    Future<List<FoundTopic>> topics(Predicate<String> names);
+    Future<List<RemoteTopic>> topics(Predicate<String> names);
 
     /**
      * Returns the given topics that the source confirms do not exist. A topic that the link is not authorized to
@@ -31,13 +31,13 @@ public interface MirrorSource {
     Future<Map<String, Long>> sizes(List<String> topics);
 
     /** Lists the source's groups. */
-    Future<List<FoundGroup>> groups();
+    Future<List<RemoteGroup>> groups();
 
     /** Committed offsets by partition; for a share group, the first record that is not acknowledged. */
-    Future<PerGroup<Map<TopicPartition, FoundPosition>>> offsets(List<FoundGroup> groups);
+    Future<PerGroup<Map<TopicPartition, RemoteOffset>>> offsets(List<RemoteGroup> groups);
 
     /** Whether each group has members. */
-    Future<PerGroup<Boolean>> active(List<FoundGroup> groups);
+    Future<PerGroup<Boolean>> active(List<RemoteGroup> groups);
 
     /** The configs that are set on groups, including groups that have configs and do not exist yet. */
     Future<PerGroup<Map<String, String>>> groupConfigs(Predicate<String> names);
@@ -46,43 +46,43 @@ public interface MirrorSource {
     Future<List<String>> users();
 
     /** Returns the source's ACLs, excluding types that this broker does not support. */
-    Future<List<AclEntry>> rules();
+    Future<List<AclEntry>> acls();
 
-    /** Whether {@link #rules} failed because the source has no authorizer, and so no ACLs. */
+    /** Whether {@link #acls} failed because the source has no authorizer, and so no ACLs. */
     boolean hasNoAuthorizer(Throwable failure);
 
     /** Returns the source's client quotas. */
     Future<List<QuotaChange>> quotas();
 
     /** Returns the end offsets visible to consumers. */
-    Future<Map<TopicPartition, Long>> ends(List<TopicPartition> partitions);
+    Future<Map<TopicPartition, Long>> endOffsets(List<TopicPartition> partitions);
 
     /** The last stable offsets of partitions. */
-    Future<Map<TopicPartition, Long>> stableEnds(List<TopicPartition> partitions);
+    Future<Map<TopicPartition, Long>> lastStableOffsets(List<TopicPartition> partitions);
 
     /** The offset of the first committed record in each range that has one. No range may end after the last stable offset. */
     Future<Map<TopicPartition, Long>> firstCommitted(Map<TopicPartition, OffsetRange> ranges);
 
     /** The committed offsets of {@code mirror back}, once none is pending in a transaction; empty if the link may not describe them. */
-    Future<Map<TopicPartition, FoundPosition>> wayBackProgress();
+    Future<Map<TopicPartition, RemoteOffset>> failbackProgress();
 
     /** The log start offsets of partitions. */
-    Future<Map<TopicPartition, Long>> starts(List<TopicPartition> partitions);
+    Future<Map<TopicPartition, Long>> logStartOffsets(List<TopicPartition> partitions);
 
     /** Checksums of the records in a range of each partition. Partitions that could not be read in time are missing. */
     Future<Map<TopicPartition, List<RecordChecksum>>> checksums(Map<TopicPartition, OffsetRange> ranges);
 
     /** Pauses or throttles the fetches of this broker; {@link MirrorOptions#UNTHROTTLED} for no throttle. */
-    void limit(boolean paused, long maxBytesPerSecond);
+    void setThrottle(boolean paused, long maxBytesPerSecond);
 
     /** Returns the offsets up to which the local and source logs have the same records. */
-    Future<Map<TopicPartition, Long>> sharedEnds(Map<TopicPartition, LogEndAndEpoch> here);
+    Future<Map<TopicPartition, Long>> divergenceOffsets(Map<TopicPartition, LogEndAndEpoch> here);
 
     /** Starts fetching for a partition. */
-    void follow(MirroredPartition partition);
+    void startFetching(MirroredPartition partition);
 
     /** Stops fetching for a partition and discards fetches in flight. */
-    void leave(MirroredPartition partition);
+    void stopFetching(MirroredPartition partition);
 
     /** Returns whether the source is closed, in which case failures are expected. */
     boolean isClosed();
@@ -96,7 +96,7 @@ public interface MirrorSource {
      * @param settings the effective configs, by Kafka's names; empty if the link may not describe them
      * @param explicit the keys that are set on the topic itself
      */
-    record FoundTopic(
+    record RemoteTopic(
             TopicId id,
             String name,
             int partitions,
@@ -110,7 +110,7 @@ public interface MirrorSource {
      * @param kind the Kafka group type: consumer, classic, share or streams
      * @param active whether it has members; empty before Kafka 2.6, which does not list that
      */
-    record FoundGroup(String id, String kind, Optional<Boolean> active) {
+    record RemoteGroup(String id, String kind, Optional<Boolean> active) {
         public boolean isShare() {
             return kind.equals("share");
         }
@@ -124,5 +124,5 @@ public interface MirrorSource {
     record PerGroup<T>(Map<String, T> found, Map<String, String> failed) {}
 
     /** A group's committed offset at the source. Immutable. */
-    record FoundPosition(long offset, int leaderEpoch, String metadata) {}
+    record RemoteOffset(long offset, int leaderEpoch, String metadata) {}
 }

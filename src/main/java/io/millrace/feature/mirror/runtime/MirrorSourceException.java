@@ -4,21 +4,21 @@ package io.millrace.feature.mirror.runtime;
 public final class MirrorSourceException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    public MirrorSourceException(String sentence) {
-        super(sentence);
+    public MirrorSourceException(String errorMessage) {
+        super(errorMessage);
     }
 
-    public MirrorSourceException(String sentence, Throwable cause) {
-        super(sentence, cause);
+    public MirrorSourceException(String errorMessage, Throwable cause) {
+        super(errorMessage, cause);
     }
 
     /** The message for users about any failure of a request to a source. */
     public static String messageOf(Throwable failure) {
-        return failure instanceof MirrorSourceException trouble ? trouble.sentence() : failure.toString();
+        return failure instanceof MirrorSourceException trouble ? trouble.errorMessage() : failure.toString();
     }
 
     /** Returns the error message. */
-    public String sentence() {
+    public String errorMessage() {
         return String.valueOf(getMessage());
     }
 }

@@ -1,11 +1,11 @@
 package io.millrace.feature.mirror.runtime;
 
+import io.millrace.common.Outcome;
+import io.millrace.feature.mirror.runtime.MirrorSource.RemoteTopic;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.controller.MirrorDecisions;
 import io.millrace.metadata.controller.SourceTopic;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.common.Outcome;
-import io.millrace.feature.mirror.runtime.MirrorSource.FoundTopic;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,7 +35,7 @@ final class MirrorTopicReconciler {
     private final Map<String, Map<String, Map<String, String>>> seen = new HashMap<>();
 
     /** The errors that keep topics from being mirrored, by link and topic. */
-    private final Map<String, Map<String, String>> troubles = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, String>> errors = new ConcurrentHashMap<>();
 
     MirrorTopicReconciler(MetadataCommands metadata, MirrorDecisions decisions, int maxPartitions) {
         this.metadata = metadata;
@@ -44,39 +44,39 @@ final class MirrorTopicReconciler {
     }
 
     /** Returns the errors that this broker found for a link's topics. Callable from any thread. */
-    Map<String, String> troubles(String link) {
-        return troubles.getOrDefault(link, Map.of());
+    Map<String, String> errors(String link) {
+        return errors.getOrDefault(link, Map.of());
     }
 
     void retain(Set<String> links) {
         seen.keySet().retainAll(links);
-        troubles.keySet().retainAll(links);
+        errors.keySet().retainAll(links);
     }
 
     /** Drops a link's state, which becomes stale once another broker is the controller. */
     void forget(String link) {
         seen.remove(link);
-        troubles.remove(link);
+        errors.remove(link);
     }
 
     /** Polls the source once. */
-    Future<Void> look(MirrorLink link, MirrorSource source) {
-        return source.topics(link.topics()::takes)
+    Future<Void> poll(MirrorLink link, MirrorSource source) {
+        return source.topics(link.topics()::matches)
                 .compose(found -> mirror(link.name(), found))
                 .otherwise(failed -> {
                     String why = MirrorSourceException.messageOf(failed);
                     if (!source.isClosed()) {
-                        note(link.name(), Map.of("", why));
+                        recordErrors(link.name(), Map.of("", why));
                     }
                     return null;
                 });
     }
 
-    private Future<Void> mirror(String link, List<FoundTopic> found) {
+    private Future<Void> mirror(String link, List<RemoteTopic> found) {
         Map<String, Map<String, String>> before = seen.getOrDefault(link, Map.of());
         List<SourceTopic> topics = new ArrayList<>();
         Map<String, Map<String, String>> now = new HashMap<>();
-        for (FoundTopic topic : found) {
+        for (RemoteTopic topic : found) {
             // A failure to read configs must not hide a change, or look like one, at the next poll.
             Map<String, String> known = topic.settings().isEmpty() ? before.get(topic.name()) : topic.settings();
             if (known != null) {
@@ -86,10 +86,10 @@ final class MirrorTopicReconciler {
         }
         Map<String, String> refused = new HashMap<>();
         Future<Void> all = Future.succeededFuture();
-        for (List<SourceTopic> some : inParts(topics)) {
+        for (List<SourceTopic> some : splitIntoBatches(topics)) {
             all = all.compose(done -> metadata.submit(state -> decisions.mirror(state, link, some, false)))
                     .map(outcome -> {
-                        note(some, outcome, refused);
+                        recordErrors(some, outcome, refused);
                         return null;
                     });
         }
@@ -97,19 +97,19 @@ final class MirrorTopicReconciler {
             seen.put(link, now);
             found.stream()
                     .filter(topic -> topic.settings().isEmpty())
-                    .forEach(topic -> refused.putIfAbsent(topic.name(), unseenSettings(topic.name())));
-            note(link, refused);
+                    .forEach(topic -> refused.putIfAbsent(topic.name(), unreadableConfigsMessage(topic.name())));
+            recordErrors(link, refused);
         });
     }
 
     /** Such a mirror may delete records that the source retains. */
-    static String unseenSettings(String topic) {
+    static String unreadableConfigsMessage(String topic) {
         return "The configs of " + topic
                 + " cannot be read at the source, so they are not mirrored. The link's user needs"
                 + " DESCRIBE_CONFIGS on the topic.";
     }
 
-    static SourceTopic sourceTopic(FoundTopic topic, Set<String> changed) {
+    static SourceTopic sourceTopic(RemoteTopic topic, Set<String> changed) {
         return new SourceTopic(
                 topic.id(), topic.name(), topic.partitions(), topic.replicationFactor(), topic.settings(), changed);
     }
@@ -128,7 +128,7 @@ final class MirrorTopicReconciler {
     }
 
     /** Too many new partitions in one commit would block other work for too long. */
-    private List<List<SourceTopic>> inParts(List<SourceTopic> topics) {
+    private List<List<SourceTopic>> splitIntoBatches(List<SourceTopic> topics) {
         List<List<SourceTopic>> parts = new ArrayList<>();
         List<SourceTopic> part = new ArrayList<>();
         int partitions = 0;
@@ -145,22 +145,22 @@ final class MirrorTopicReconciler {
         return parts;
     }
 
-    private static void note(
+    private static void recordErrors(
             List<SourceTopic> topics, Outcome<List<Outcome<String>>> outcome, Map<String, String> refused) {
         if (outcome instanceof Outcome.Refused<List<Outcome<String>>> none) {
-            refused.put("", none.refusal().message());
+            refused.put("", none.error().message());
             return;
         }
         List<Outcome<String>> each = ((Outcome.Done<List<Outcome<String>>>) outcome).value();
         for (int index = 0; index < each.size(); index++) {
             if (each.get(index) instanceof Outcome.Refused<String> no) {
-                refused.put(topics.get(index).name(), no.refusal().message());
+                refused.put(topics.get(index).name(), no.error().message());
             }
         }
     }
 
-    private void note(String link, Map<String, String> now) {
-        Map<String, String> before = troubles.put(link, Map.copyOf(now));
+    private void recordErrors(String link, Map<String, String> now) {
+        Map<String, String> before = errors.put(link, Map.copyOf(now));
         now.forEach((topic, why) -> {
             if (before == null || !why.equals(before.get(topic))) {
                 if (topic.isEmpty()) {

@@ -1,13 +1,13 @@
 package io.millrace.feature.mirror.runtime;
 
+import io.millrace.feature.mirror.compare.Difference;
+import io.millrace.feature.mirror.compare.Difference.Check;
+import io.millrace.feature.mirror.compare.Report;
+import io.millrace.feature.mirror.runtime.OpenLinks.OpenLink;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.feature.mirror.runtime.OpenLinks.OpenLink;
-import io.millrace.feature.mirror.compare.Difference;
-import io.millrace.feature.mirror.compare.Difference.Check;
-import io.millrace.feature.mirror.compare.Report;
 import io.millrace.partition.HostedPartition;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -38,7 +38,11 @@ public final class MirrorVerifier {
     private final MetadataVerifier metadata;
 
     MirrorVerifier(
-            MirrorService.Ports ports, OpenLinks open, LinkSyncTasks rounds, LedPartitions led, LocalGroups groups) {
+            MirrorService.Dependencies ports,
+            OpenLinks open,
+            LinkSyncTasks rounds,
+            LedPartitions led,
+            LocalGroups groups) {
         this.vertx = ports.vertx();
         this.context = vertx.getOrCreateContext();
         this.cluster = ports.cluster();
@@ -48,7 +52,7 @@ public final class MirrorVerifier {
         this.groups = groups;
         this.records = new RecordVerifier(vertx, led, ports.clock());
         this.offsets = new OffsetVerifier(groups, rounds.offsets());
-        this.metadata = new MetadataVerifier(cluster, ports.decisions().settings());
+        this.metadata = new MetadataVerifier(cluster, ports.decisions().configSync());
     }
 
     /**
@@ -120,20 +124,20 @@ public final class MirrorVerifier {
                         mirrored.isEmpty()
                                 ? none()
                                 : orUnknown(Check.RECORDS, records.verify(link, source, mirrored, scope)),
-                        promoted.isEmpty() ? none() : orUnknown(Check.RECORDS, leftBehind(link, source, scope))))
+                        promoted.isEmpty() ? none() : orUnknown(Check.RECORDS, checkUnmirrored(link, source, scope))))
                 .map(differences ->
                         Report.of(mirrored.size() + promoted.size(), offsetsPartitions, included(scope, differences)));
     }
 
-    private Future<List<Difference>> leftBehind(OpenLink link, MirrorSource source, VerifyScope scope) {
-        return rounds.checkLeftBehind(link, source).map(found -> {
+    private Future<List<Difference>> checkUnmirrored(OpenLink link, MirrorSource source, VerifyScope scope) {
+        return rounds.checkUnmirrored(link, source).map(found -> {
             Stream<Difference> records = found.offsets().entrySet().stream()
-                    .filter(entry -> scope.topics().takes(entry.getKey().topic()))
+                    .filter(entry -> scope.topics().matches(entry.getKey().topic()))
                     .map(entry -> Difference.different(
                             Check.RECORDS,
-                            LinkHealth.describeLeftBehind(entry.getKey().toString(), entry.getValue())));
+                            LinkHealth.describeUnmirrored(entry.getKey().toString(), entry.getValue())));
             Stream<Difference> transactions = found.openTransactions().stream()
-                    .filter(partition -> scope.topics().takes(partition.topic()))
+                    .filter(partition -> scope.topics().matches(partition.topic()))
                     .map(
                             partition -> Difference.warning(
                                     Check.RECORDS,

@@ -7,8 +7,8 @@ import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.feature.mirror.compare.QuietPeriod;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.partition.replica.FetchPoint;
+import io.millrace.partition.role.LeaderFetchResult;
 import io.vertx.core.Context;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -40,7 +40,7 @@ public final class MirroredPartition {
     /** The writes that were observed at the source, on the monotonic clock. */
     private volatile QuietPeriod writes = QuietPeriod.NO_WRITES;
 
-    private volatile Optional<String> trouble = Optional.empty();
+    private volatile Optional<String> error = Optional.empty();
     private volatile long sourceStart;
     /** The source's log start offset when it was first reported. */
     private volatile long firstStart = UNKNOWN;
@@ -76,8 +76,8 @@ public final class MirroredPartition {
      * Looks up the local log end. The callback runs on another thread and gets empty if this broker is not mirroring
      * the partition.
      */
-    public void locate(Consumer<Optional<FetchPoint>> answer) {
-        hosted.mirrorPoint(context).onComplete(answer::accept, broken -> answer.accept(Optional.empty()));
+    public void findLogEnd(Consumer<Optional<FetchPoint>> answer) {
+        hosted.mirrorFetchPoint(context).onComplete(answer::accept, broken -> answer.accept(Optional.empty()));
     }
 
     /**
@@ -85,7 +85,7 @@ public final class MirroredPartition {
      * stale.
      */
     public void apply(LeaderFetchResult said, Consumer<Outcome<Boolean>> answer) {
-        hosted.mirror(context, said)
+        hosted.applyMirrorFetch(context, said)
                 .onComplete(
                         answer::accept,
                         broken -> answer.accept(Outcome.refused(
@@ -95,7 +95,7 @@ public final class MirroredPartition {
     // ---- monitoring
 
     /** Records the source's current start and end offsets, as visible to consumers, and clears any error. */
-    public void sourceHas(long start, long end) {
+    public void updateSourceOffsets(long start, long end) {
         long nowMs = clock.monotonicMs();
         if (sourceEnd != UNKNOWN && end > sourceEnd) {
             writes = writes.afterWrite(nowMs);
@@ -108,7 +108,7 @@ public final class MirroredPartition {
             firstStart = start;
             firstEnd = end;
         }
-        trouble = Optional.empty();
+        error = Optional.empty();
         if (end() >= firstEnd) {
             wasComplete = true;
         }
@@ -118,9 +118,9 @@ public final class MirroredPartition {
         return writes;
     }
 
-    /** Returns whether {@link #missing} is based on a recent response from the source. */
+    /** Returns whether {@link #recordLag} is based on a recent response from the source. */
     public boolean isCurrent() {
-        return trouble.isEmpty() && sourceEnd != UNKNOWN && clock.monotonicMs() - respondedMs <= STALE_MS;
+        return error.isEmpty() && sourceEnd != UNKNOWN && clock.monotonicMs() - respondedMs <= STALE_MS;
     }
 
     /** Returns whether this broker has caught up at least once, completing the initial sync. */
@@ -132,21 +132,21 @@ public final class MirroredPartition {
      * Returns whether retention at the source may soon delete unmirrored records. False during the initial sync, which
      * starts at the oldest record.
      */
-    public boolean isBeingOvertaken() {
+    public boolean isAtRetentionRisk() {
         long next = hosted.log().logEnd().offset();
         return wasComplete
                 && sourceStart > firstStart
-                && missing() > 0
+                && recordLag() > 0
                 && next - sourceStart < (sourceEnd - sourceStart) / OVERTAKEN_PART;
     }
 
     /** Records why mirroring is stalled. */
-    public void stalls(String why) {
-        trouble = Optional.of(why);
+    public void markStalled(String why) {
+        error = Optional.of(why);
     }
 
-    public Optional<String> trouble() {
-        return trouble;
+    public Optional<String> error() {
+        return error;
     }
 
     public long sourceEnd() {
@@ -154,13 +154,13 @@ public final class MirroredPartition {
     }
 
     /** Returns the number of known source records that are not committed here. */
-    public long missing() {
+    public long recordLag() {
         return Math.max(0, sourceEnd - hosted.snapshot().highWatermark().offset());
     }
 
     /** Returns the age of the oldest write that this broker may be missing. */
-    public long behindMs() {
-        return missing() == 0 && isCurrent() ? 0 : clock.monotonicMs() - lag.completeAsOfMs();
+    public long timeLagMs() {
+        return recordLag() == 0 && isCurrent() ? 0 : clock.monotonicMs() - lag.completeAsOfMs();
     }
 
     /** Returns the size of the local log in bytes. */

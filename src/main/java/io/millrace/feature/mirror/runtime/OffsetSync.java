@@ -1,15 +1,15 @@
 package io.millrace.feature.mirror.runtime;
 
-import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.MirrorLink;
 import io.millrace.common.Clock;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.command.OffsetFetch;
-import io.millrace.feature.mirror.runtime.MirrorSource.FoundGroup;
-import io.millrace.feature.mirror.runtime.MirrorSource.FoundPosition;
-import io.millrace.feature.mirror.runtime.MirrorSource.PerGroup;
 import io.millrace.coordinator.group.service.LogViews;
+import io.millrace.feature.mirror.runtime.MirrorSource.PerGroup;
+import io.millrace.feature.mirror.runtime.MirrorSource.RemoteGroup;
+import io.millrace.feature.mirror.runtime.MirrorSource.RemoteOffset;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.MirrorLink;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,7 +41,7 @@ final class OffsetSync {
      * @param written those of them that were applied
      */
     private record Synced(
-            Map<TopicPartition, FoundPosition> wanted, Map<TopicPartition, FoundPosition> written, long atMs) {}
+            Map<TopicPartition, RemoteOffset> wanted, Map<TopicPartition, RemoteOffset> written, long atMs) {}
 
     OffsetSync(LocalGroups groups, LogViews logs, ClusterView cluster, Clock clock) {
         this.groups = groups;
@@ -71,8 +71,8 @@ final class OffsetSync {
 
     /** The local end offsets of the partitions that the link mirrors and that have a committed offset. */
     Future<Map<TopicPartition, Long>> mirroredEnds(
-            MirrorLink link, PerGroup<Map<TopicPartition, FoundPosition>> offsets) {
-        return logs.ends(offsets.found().values().stream()
+            MirrorLink link, PerGroup<Map<TopicPartition, RemoteOffset>> offsets) {
+        return logs.endOffsets(offsets.found().values().stream()
                 .flatMap(ofGroup -> ofGroup.keySet().stream())
                 .distinct()
                 .filter(partition -> isMirrored(link, partition))
@@ -89,23 +89,23 @@ final class OffsetSync {
 
     private Future<List<String>> write(
             MirrorLink link,
-            List<FoundGroup> ours,
-            PerGroup<Map<TopicPartition, FoundPosition>> offsets,
+            List<RemoteGroup> ours,
+            PerGroup<Map<TopicPartition, RemoteOffset>> offsets,
             Map<TopicPartition, Long> ends) {
         Map<String, Synced> before = synced.computeIfAbsent(link.name(), first -> new HashMap<>());
-        before.keySet().retainAll(ours.stream().map(FoundGroup::id).collect(Collectors.toSet()));
+        before.keySet().retainAll(ours.stream().map(RemoteGroup::id).collect(Collectors.toSet()));
         List<String> errors = new ArrayList<>();
         offsets.failed().forEach((group, error) -> errors.add(notMirrored(group, error)));
         long nowMs = clock.monotonicMs();
         Future<Boolean> all = Future.succeededFuture(true);
-        for (FoundGroup group : ours) {
-            Map<TopicPartition, FoundPosition> wanted =
+        for (RemoteGroup group : ours) {
+            Map<TopicPartition, RemoteOffset> wanted =
                     limited(offsets.found().getOrDefault(group.id(), Map.of()), ends);
             Synced last = before.getOrDefault(group.id(), new Synced(Map.of(), Map.of(), nowMs));
             if (!wanted.isEmpty() && (!wanted.equals(last.wanted()) || nowMs - last.atMs() > REFRESH_MS)) {
                 all = all.compose(done -> groups.read(group))
                         .compose(local -> {
-                            Map<TopicPartition, FoundPosition> applicable = applicable(wanted, local, last.written());
+                            Map<TopicPartition, RemoteOffset> applicable = applicable(wanted, local, last.written());
                             return groups.write(group, toWrite(link, group, applicable, local))
                                     .onSuccess(stored -> {
                                         if (stored) {
@@ -125,16 +125,16 @@ final class OffsetSync {
     }
 
     /** Caps the offsets at the end offsets, omitting partitions whose end offset is unknown. */
-    static Map<TopicPartition, FoundPosition> limited(
-            Map<TopicPartition, FoundPosition> offsets, Map<TopicPartition, Long> ends) {
-        Map<TopicPartition, FoundPosition> limited = new HashMap<>();
+    static Map<TopicPartition, RemoteOffset> limited(
+            Map<TopicPartition, RemoteOffset> offsets, Map<TopicPartition, Long> ends) {
+        Map<TopicPartition, RemoteOffset> limited = new HashMap<>();
         offsets.forEach((partition, position) -> {
             Long end = ends.get(partition);
             if (end != null) {
                 limited.put(
                         partition,
                         position.offset() > end
-                                ? new FoundPosition(end, OffsetFetch.NO_LEADER_EPOCH, position.metadata())
+                                ? new RemoteOffset(end, OffsetFetch.NO_LEADER_EPOCH, position.metadata())
                                 : position);
             }
         });
@@ -145,14 +145,14 @@ final class OffsetSync {
      * An offset is lowered only if it is still the one that the link wrote, which means that the group was reset at the
      * source.
      */
-    private static Map<TopicPartition, FoundPosition> applicable(
-            Map<TopicPartition, FoundPosition> wanted,
+    private static Map<TopicPartition, RemoteOffset> applicable(
+            Map<TopicPartition, RemoteOffset> wanted,
             Map<TopicPartition, Long> local,
-            Map<TopicPartition, FoundPosition> written) {
-        Map<TopicPartition, FoundPosition> applicable = new HashMap<>();
+            Map<TopicPartition, RemoteOffset> written) {
+        Map<TopicPartition, RemoteOffset> applicable = new HashMap<>();
         wanted.forEach((partition, position) -> {
             Long here = local.get(partition);
-            FoundPosition mirrored = written.get(partition);
+            RemoteOffset mirrored = written.get(partition);
             if (here == null || here <= position.offset() || (mirrored != null && mirrored.offset() == here)) {
                 applicable.put(partition, position);
             }
@@ -164,12 +164,12 @@ final class OffsetSync {
      * Excludes topics that were promoted in the meantime, and unchanged share partitions, where a write releases all
      * record locks.
      */
-    private Map<TopicPartition, FoundPosition> toWrite(
+    private Map<TopicPartition, RemoteOffset> toWrite(
             MirrorLink link,
-            FoundGroup group,
-            Map<TopicPartition, FoundPosition> applicable,
+            RemoteGroup group,
+            Map<TopicPartition, RemoteOffset> applicable,
             Map<TopicPartition, Long> local) {
-        Map<TopicPartition, FoundPosition> changes = new HashMap<>(applicable);
+        Map<TopicPartition, RemoteOffset> changes = new HashMap<>(applicable);
         changes.entrySet()
                 .removeIf(entry -> !isMirrored(link, entry.getKey())
                         || (group.isShare() && entry.getValue().offset() == local.getOrDefault(entry.getKey(), -1L)));

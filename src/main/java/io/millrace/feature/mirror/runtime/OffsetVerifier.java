@@ -1,16 +1,16 @@
 package io.millrace.feature.mirror.runtime;
 
-import io.millrace.metadata.MirrorLink;
 import io.millrace.common.TopicPartition;
-import io.millrace.feature.mirror.runtime.MirrorSource.FoundGroup;
-import io.millrace.feature.mirror.runtime.MirrorSource.FoundPosition;
-import io.millrace.feature.mirror.runtime.MirrorSource.PerGroup;
 import io.millrace.feature.mirror.compare.Comparisons;
 import io.millrace.feature.mirror.compare.Comparisons.CommittedOffset;
 import io.millrace.feature.mirror.compare.Comparisons.Direction;
 import io.millrace.feature.mirror.compare.Difference;
 import io.millrace.feature.mirror.compare.Difference.Check;
 import io.millrace.feature.mirror.compare.OffsetRange;
+import io.millrace.feature.mirror.runtime.MirrorSource.PerGroup;
+import io.millrace.feature.mirror.runtime.MirrorSource.RemoteGroup;
+import io.millrace.feature.mirror.runtime.MirrorSource.RemoteOffset;
+import io.millrace.metadata.MirrorLink;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,8 +39,8 @@ final class OffsetVerifier {
      * @param ends the local end offsets at that moment
      */
     private record Snapshot(
-            List<FoundGroup> groups,
-            PerGroup<Map<TopicPartition, FoundPosition>> offsets,
+            List<RemoteGroup> groups,
+            PerGroup<Map<TopicPartition, RemoteOffset>> offsets,
             Map<TopicPartition, Long> ends) {}
 
     /**
@@ -71,7 +71,7 @@ final class OffsetVerifier {
             VerifyScope scope,
             Snapshot before,
             Snapshot after,
-            List<FoundGroup> local) {
+            List<RemoteGroup> local) {
         List<Difference> differences = new ArrayList<>();
         before.offsets()
                 .failed()
@@ -79,20 +79,20 @@ final class OffsetVerifier {
                         Check.OFFSETS, "The committed offsets of group " + group + " could not be read. " + error)));
         Set<String> activeHere = local.stream()
                 .filter(group -> group.active().orElse(false))
-                .map(FoundGroup::id)
+                .map(RemoteGroup::id)
                 .collect(Collectors.toSet());
-        List<FoundGroup> consuming = new ArrayList<>();
+        List<RemoteGroup> consuming = new ArrayList<>();
         Future<Void> all = Future.succeededFuture();
-        for (FoundGroup group : before.groups()) {
-            Map<TopicPartition, FoundPosition> there =
+        for (RemoteGroup group : before.groups()) {
+            Map<TopicPartition, RemoteOffset> there =
                     new HashMap<>(before.offsets().found().getOrDefault(group.id(), Map.of()));
             there.keySet()
-                    .removeIf(
-                            partition -> !scope.topics().takes(partition.topic()) || !sync.isMirrored(link, partition));
+                    .removeIf(partition ->
+                            !scope.topics().matches(partition.topic()) || !sync.isMirrored(link, partition));
             if (!there.isEmpty()) {
                 consuming.add(group);
-                Map<TopicPartition, FoundPosition> expected = OffsetSync.limited(there, before.ends());
-                Map<TopicPartition, FoundPosition> later =
+                Map<TopicPartition, RemoteOffset> expected = OffsetSync.limited(there, before.ends());
+                Map<TopicPartition, RemoteOffset> later =
                         after.offsets().found().getOrDefault(group.id(), Map.of());
                 if (expected.size() < there.size()) {
                     differences.add(Difference.unknown(
@@ -128,7 +128,7 @@ final class OffsetVerifier {
                 activeHere);
     }
 
-    private static Future<List<Difference>> activeGroups(MirrorSource source, List<FoundGroup> consuming) {
+    private static Future<List<Difference>> activeGroups(MirrorSource source, List<RemoteGroup> consuming) {
         return source.active(consuming).map(active -> {
             List<Difference> differences = new ArrayList<>();
             active.found().forEach((group, hasMembers) -> {

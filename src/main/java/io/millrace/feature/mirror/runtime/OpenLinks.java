@@ -1,15 +1,13 @@
 package io.millrace.feature.mirror.runtime;
 
+import io.millrace.common.Clock;
 import io.millrace.common.PartitionId;
-
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.MirrorOptions;
 import io.millrace.metadata.controller.MirrorDecisions;
 import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.common.Clock;
-import io.millrace.common.TopicId;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
 import io.vertx.core.Context;
@@ -37,12 +35,12 @@ public final class OpenLinks implements ImageListener {
     private final MirrorSources sources;
     private final Clock clock;
     private final Context context;
-    private final LeaderEpochBumper terms;
+    private final LeaderEpochBumper epochBumper;
     private final Map<String, OpenLink> links = new ConcurrentHashMap<>();
-    private volatile Runnable onNews = () -> {};
+    private volatile Runnable onChange = () -> {};
     private boolean stopped;
 
-    /** Listeners get an image before the cluster view shows it, so a caller of {@link #lookAgain} may still have an older one. */
+    /** Listeners get an image before the cluster view shows it, so a caller of {@link #reapply} may still have an older one. */
     private volatile @Nullable ClusterImage announced;
 
     /**
@@ -53,17 +51,16 @@ public final class OpenLinks implements ImageListener {
     public record OpenLink(
             MirrorLink link,
             Optional<MirrorSource> source,
-            Optional<String> trouble,
+            Optional<String> error,
             Map<PartitionId, MirroredPartition> partitions,
             LinkHealth health) {
         private void close() {
             source.ifPresent(open -> {
-                partitions.values().forEach(open::leave);
+                partitions.values().forEach(open::stopFetching);
                 open.close();
             });
         }
     }
-
 
     public OpenLinks(
             Vertx vertx,
@@ -77,7 +74,7 @@ public final class OpenLinks implements ImageListener {
         this.sources = sources;
         this.clock = clock;
         this.context = vertx.getOrCreateContext();
-        this.terms = new LeaderEpochBumper(metadata, context);
+        this.epochBumper = new LeaderEpochBumper(metadata, context);
     }
 
     /** The links by name; any thread. */
@@ -100,16 +97,16 @@ public final class OpenLinks implements ImageListener {
                 .map(this::require)
                 .map(open -> open.source()
                         .orElseThrow(
-                                () -> new MirrorSourceException(open.trouble().orElseThrow())));
+                                () -> new MirrorSourceException(open.error().orElseThrow())));
     }
 
     /** Registers a listener that runs after this broker applies an image that affects links or their topics. */
-    void onNews(Runnable told) {
-        onNews = told;
+    void onChange(Runnable told) {
+        onChange = told;
     }
 
     /** Opens a source for queries only, for a link that does not exist yet. */
-    public MirrorSource tentative(MirrorLink link) {
+    public MirrorSource openForPreview(MirrorLink link) {
         return sources.open(link, term -> {});
     }
 
@@ -126,18 +123,18 @@ public final class OpenLinks implements ImageListener {
         // Metadata changes do not wait for mirroring to start.
         context.runOnContext(ignored -> {
             if (!stopped) {
-                follow(newest(current));
-                onNews.run();
+                reconcile(newest(current));
+                onChange.run();
             }
         });
         return Future.succeededFuture();
     }
 
     /** Applies an image again, because a partition whose log failed to open may be available by now. */
-    void lookAgain(ClusterImage image) {
+    void reapply(ClusterImage image) {
         context.runOnContext(ignored -> {
             if (!stopped) {
-                follow(newest(image));
+                reconcile(newest(image));
             }
         });
     }
@@ -157,7 +154,7 @@ public final class OpenLinks implements ImageListener {
         }));
     }
 
-    private void follow(ClusterImage image) {
+    private void reconcile(ClusterImage image) {
         links.values().removeIf(open -> {
             MirrorLink now = image.mirrors().links().get(open.link().name());
             boolean gone = now == null || !now.source().equals(open.link().source());
@@ -170,11 +167,11 @@ public final class OpenLinks implements ImageListener {
                 .links()
                 .forEach((name, link) -> links.compute(name, (key, open) -> {
                     OpenLink known = open == null ? open(link) : open;
-                    return new OpenLink(link, known.source(), known.trouble(), known.partitions(), known.health());
+                    return new OpenLink(link, known.source(), known.error(), known.partitions(), known.health());
                 }));
         Map<String, Map<PartitionId, HostedPartition>> wanted = new HashMap<>();
         image.mirrors().topics().forEach((id, mirror) -> {
-            if (mirror.follows()) {
+            if (mirror.mirroring()) {
                 image.topic(id)
                         .ifPresent(topic -> topic.partitions().stream()
                                 .filter(partition -> partition.leader() == nodeId)
@@ -188,9 +185,9 @@ public final class OpenLinks implements ImageListener {
         links.forEach((name, open) -> {
             Map<PartitionId, HostedPartition> led = wanted.getOrDefault(name, Map.of());
             open.source()
-                    .ifPresent(source -> source.limit(
+                    .ifPresent(source -> source.setThrottle(
                             open.link().options().paused(), throttleShare(image, open.link(), led.size())));
-            follow(open, led);
+            reconcile(open, led);
         });
     }
 
@@ -200,7 +197,7 @@ public final class OpenLinks implements ImageListener {
         if (throttle == MirrorOptions.UNTHROTTLED) {
             return throttle;
         }
-        int all = MirrorDecisions.following(image, link.name()).stream()
+        int all = MirrorDecisions.mirroringTopics(image, link.name()).stream()
                 .mapToInt(topic -> topic.partitions().size())
                 .sum();
         return Math.max(1, (long) ((double) throttle * ledHere / Math.max(1, all)));
@@ -210,22 +207,22 @@ public final class OpenLinks implements ImageListener {
         try {
             return new OpenLink(
                     link,
-                    Optional.of(sources.open(link, terms::raise)),
+                    Optional.of(sources.open(link, epochBumper::bump)),
                     Optional.empty(),
                     new ConcurrentHashMap<>(),
                     new LinkHealth(clock));
         } catch (MirrorSourceException unusable) {
-            log.warn("Failed to open link {}: {}", link.name(), unusable.sentence());
+            log.warn("Failed to open link {}: {}", link.name(), unusable.errorMessage());
             return new OpenLink(
                     link,
                     Optional.empty(),
-                    Optional.of(unusable.sentence()),
+                    Optional.of(unusable.errorMessage()),
                     new ConcurrentHashMap<>(),
                     new LinkHealth(clock));
         }
     }
 
-    private void follow(OpenLink open, Map<PartitionId, HostedPartition> wanted) {
+    private void reconcile(OpenLink open, Map<PartitionId, HostedPartition> wanted) {
         if (open.source().isEmpty()) {
             return;
         }
@@ -233,13 +230,13 @@ public final class OpenLinks implements ImageListener {
         open.partitions().forEach((place, partition) -> {
             HostedPartition hosted = wanted.get(place);
             if (hosted == null || !partition.isOf(hosted)) {
-                source.leave(partition);
+                source.stopFetching(partition);
                 open.partitions().remove(place);
             }
         });
         wanted.forEach((place, hosted) -> open.partitions().computeIfAbsent(place, first -> {
             MirroredPartition partition = new MirroredPartition(hosted, context, clock);
-            source.follow(partition);
+            source.startFetching(partition);
             return partition;
         }));
     }

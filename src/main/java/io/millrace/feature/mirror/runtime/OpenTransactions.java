@@ -1,14 +1,14 @@
 package io.millrace.feature.mirror.runtime;
 
+import io.millrace.common.ActiveProducer;
+import io.millrace.common.Outcome;
+import io.millrace.coordinator.transaction.service.TransactionMarker;
+import io.millrace.coordinator.transaction.service.TransactionMarkers;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.MirrorTopic;
-import io.millrace.common.ActiveProducer;
-import io.millrace.common.Outcome;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
-import io.millrace.coordinator.transaction.service.TransactionMarker;
-import io.millrace.coordinator.transaction.service.TransactionMarkers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ final class OpenTransactions {
         List<Future<Void>> all = new ArrayList<>();
         image.mirrors().topics().forEach((id, mirror) -> {
             MirrorLink link = image.mirrors().links().get(mirror.link());
-            if (!mirror.follows() && link != null) {
+            if (!mirror.mirroring() && link != null) {
                 image.topic(id)
                         .ifPresent(topic -> topic.partitions().stream()
                                 .filter(partition -> partition.leader() == nodeId)
@@ -91,6 +91,6 @@ final class OpenTransactions {
     /** Such a transaction is ended by its coordinator in this cluster. */
     private static boolean isOwn(long producerId, MirrorLink link) {
         return producerId >= link.firstProducerId()
-                && producerId < link.firstProducerId() + MirrorLink.OWN_PRODUCER_IDS;
+                && producerId < link.firstProducerId() + MirrorLink.PRODUCER_ID_RANGE_SIZE;
     }
 }

@@ -1,17 +1,16 @@
 package io.millrace.feature.mirror.runtime;
 
-import io.millrace.common.PartitionId;
-
 import io.millrace.common.Clock;
+import io.millrace.common.PartitionId;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
-import io.millrace.feature.mirror.runtime.MirrorSource.FoundTopic;
-import io.millrace.feature.mirror.runtime.OpenLinks.OpenLink;
 import io.millrace.feature.mirror.compare.Difference;
 import io.millrace.feature.mirror.compare.Difference.Check;
 import io.millrace.feature.mirror.compare.OffsetRange;
 import io.millrace.feature.mirror.compare.QuietPeriod;
 import io.millrace.feature.mirror.compare.RecordChecksum;
+import io.millrace.feature.mirror.runtime.MirrorSource.RemoteTopic;
+import io.millrace.feature.mirror.runtime.OpenLinks.OpenLink;
 import io.millrace.partition.HostedPartition;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -59,7 +58,7 @@ final class RecordVerifier {
                 .collect(Collectors.toSet());
         return source.topics(names::contains).compose(found -> {
             Map<TopicId, Integer> counts =
-                    found.stream().collect(Collectors.toMap(FoundTopic::id, FoundTopic::partitions));
+                    found.stream().collect(Collectors.toMap(RemoteTopic::id, RemoteTopic::partitions));
             // Read before the source's end offsets, so that a log that is longer here proves a difference.
             Map<HostedPartition, Long> endsBefore = partitions.stream()
                     .filter(hosted -> hosted.topicPartition().partition() < counts.getOrDefault(hosted.topicId(), 0))
@@ -68,9 +67,9 @@ final class RecordVerifier {
                     .map(HostedPartition::topicPartition)
                     .toList();
             long deadlineMs = clock.monotonicMs() + (open.link().options().paused() ? 0 : CATCH_UP_MS);
-            return source.ends(listed)
+            return source.endOffsets(listed)
                     .compose(ends -> caughtUp(endsBefore.keySet(), ends, deadlineMs)
-                            .compose(done -> source.starts(listed))
+                            .compose(done -> source.logStartOffsets(listed))
                             .compose(starts -> compare(open, source, endsBefore, starts, ends, scope)));
         });
     }
@@ -101,7 +100,7 @@ final class RecordVerifier {
             long here = LedPartitions.end(hosted);
             if (here < there || endBefore > there) {
                 String error = mirrored(open, hosted)
-                        .flatMap(MirroredPartition::trouble)
+                        .flatMap(MirroredPartition::error)
                         .map(why -> " " + why)
                         .orElse("");
                 differences.add(Difference.different(
@@ -181,7 +180,6 @@ final class RecordVerifier {
 
     private static Optional<MirroredPartition> mirrored(OpenLink open, HostedPartition hosted) {
         return Optional.ofNullable(open.partitions()
-                .get(new PartitionId(
-                        hosted.topicId(), hosted.topicPartition().partition())));
+                .get(new PartitionId(hosted.topicId(), hosted.topicPartition().partition())));
     }
 }

@@ -1,17 +1,17 @@
 package io.millrace.feature.mirror.runtime;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.MirrorLink;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.command.OffsetFetch;
-import io.millrace.feature.mirror.runtime.MirrorSource.FoundGroup;
-import io.millrace.feature.mirror.runtime.MirrorSource.FoundPosition;
+import io.millrace.coordinator.group.service.LogViews;
 import io.millrace.feature.mirror.compare.Difference;
 import io.millrace.feature.mirror.compare.Difference.Check;
 import io.millrace.feature.mirror.compare.OffsetRange;
 import io.millrace.feature.mirror.compare.Report;
+import io.millrace.feature.mirror.runtime.MirrorSource.RemoteGroup;
+import io.millrace.feature.mirror.runtime.MirrorSource.RemoteOffset;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.MirrorLink;
 import io.millrace.partition.HostedPartition;
-import io.millrace.coordinator.group.service.LogViews;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,7 +33,7 @@ public final class ReversePreparation {
     private final LocalGroups groups;
 
     ReversePreparation(
-            MirrorService.Ports ports, OpenLinks open, LinkPlans plans, LedPartitions led, LocalGroups groups) {
+            MirrorService.Dependencies ports, OpenLinks open, LinkPlans plans, LedPartitions led, LocalGroups groups) {
         this.open = open;
         this.cluster = ports.cluster();
         this.logs = ports.logs();
@@ -50,7 +50,7 @@ public final class ReversePreparation {
                     .distinct()
                     .flatMap(topic -> cluster.image().topic(topic).stream())
                     .toList());
-            return source.starts(partitions.stream()
+            return source.logStartOffsets(partitions.stream()
                             .map(HostedPartition::topicPartition)
                             .toList())
                     .compose(starts -> {
@@ -84,8 +84,8 @@ public final class ReversePreparation {
                                 .compose(offsets -> {
                                     List<Difference> differences = new ArrayList<>();
                                     Future<Boolean> all = Future.succeededFuture(true);
-                                    for (FoundGroup group : local) {
-                                        Map<TopicPartition, FoundPosition> there =
+                                    for (RemoteGroup group : local) {
+                                        Map<TopicPartition, RemoteOffset> there =
                                                 offsets.found().getOrDefault(group.id(), Map.of());
                                         all = all.compose(done -> groups.read(group))
                                                 .compose(here -> groups.write(group, rewound(here, there, diverging)))
@@ -103,16 +103,16 @@ public final class ReversePreparation {
                                 })));
     }
 
-    private static Map<TopicPartition, FoundPosition> rewound(
+    private static Map<TopicPartition, RemoteOffset> rewound(
             Map<TopicPartition, Long> here,
-            Map<TopicPartition, FoundPosition> there,
+            Map<TopicPartition, RemoteOffset> there,
             Map<TopicPartition, OffsetRange> diverging) {
-        Map<TopicPartition, FoundPosition> rewound = new HashMap<>();
+        Map<TopicPartition, RemoteOffset> rewound = new HashMap<>();
         here.forEach((partition, offset) -> {
             OffsetRange truncated = diverging.get(partition);
             if (truncated != null) {
-                FoundPosition limit = there.getOrDefault(
-                        partition, new FoundPosition(truncated.start(), OffsetFetch.NO_LEADER_EPOCH, ""));
+                RemoteOffset limit = there.getOrDefault(
+                        partition, new RemoteOffset(truncated.start(), OffsetFetch.NO_LEADER_EPOCH, ""));
                 if (offset > limit.offset()) {
                     rewound.put(partition, limit);
                 }
@@ -124,7 +124,7 @@ public final class ReversePreparation {
     private Future<Report> withDivergence(
             MirrorLink link,
             BiFunction<MirrorSource, Map<TopicPartition, OffsetRange>, Future<List<Difference>>> step) {
-        MirrorSource source = open.tentative(link);
+        MirrorSource source = open.openForPreview(link);
         Future<List<Difference>> done = plans.reversible(link, source)
                 .compose(topics -> DivergentRecords.find(cluster.image(), topics, logs, source))
                 .compose(diverging -> diverging.isEmpty() ? MirrorVerifier.none() : step.apply(source, diverging));

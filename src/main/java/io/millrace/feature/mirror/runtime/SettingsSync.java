@@ -1,10 +1,10 @@
 package io.millrace.feature.mirror.runtime;
 
+import io.millrace.common.Clock;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.controller.MirrorConfigSync;
 import io.millrace.metadata.controller.MirrorDecisions;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.common.Clock;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.Map;
@@ -42,7 +42,7 @@ final class SettingsSync {
 
     Future<?> syncAcls(MirrorLink link, MirrorSource source) {
         return link.options().syncsAcls()
-                ? source.rules()
+                ? source.acls()
                         .map(Set::copyOf)
                         .compose(acls -> metadata.submit(state -> MirrorDecisions.syncAcls(state, link.name(), acls)))
                         .compose(LocalGroups::require)
@@ -56,7 +56,7 @@ final class SettingsSync {
         if (nowMs < last.nextSyncMs()) {
             return Future.succeededFuture();
         }
-        return source.groupConfigs(link.groups()::takes)
+        return source.groupConfigs(link.groups()::matches)
                 .compose(configs -> metadata.submit(state -> settings.syncGroups(
                                 state,
                                 configs.found(),

@@ -1,12 +1,12 @@
 package io.millrace.feature.mirror.runtime;
 
+import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.group.service.LogViews;
+import io.millrace.feature.mirror.runtime.MirrorSource.RemoteTopic;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.NameFilter;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.MirrorDecisions;
-import io.millrace.common.TopicPartition;
-import io.millrace.feature.mirror.runtime.MirrorSource.FoundTopic;
-import io.millrace.coordinator.group.service.LogViews;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ public final class SourceComparisons {
     public record Comparison(
             Map<TopicPartition, Long> sourceEnds,
             Map<TopicPartition, Long> missing,
-            List<String> remade,
+            List<String> recreated,
             Set<String> topics) {
         /** Returns how many offsets the source wrote after an earlier comparison, omitting unchanged partitions. */
         public Map<TopicPartition, Long> writtenSince(Comparison earlier) {
@@ -79,8 +79,8 @@ public final class SourceComparisons {
 
     /** Compares mirror topics with their source. */
     public Future<Comparison> compare(String link, NameFilter names) {
-        List<TopicRegistration> following = MirrorDecisions.following(cluster.image(), link).stream()
-                .filter(topic -> names.takes(topic.name()))
+        List<TopicRegistration> following = MirrorDecisions.mirroringTopics(cluster.image(), link).stream()
+                .filter(topic -> names.matches(topic.name()))
                 .toList();
         Map<String, TopicRegistration> byName =
                 following.stream().collect(Collectors.toMap(TopicRegistration::name, topic -> topic));
@@ -88,7 +88,7 @@ public final class SourceComparisons {
                 .compose(source -> source.topics(byName::containsKey).compose(found -> {
                     List<TopicPartition> partitions = new ArrayList<>();
                     List<String> remade = new ArrayList<>();
-                    for (FoundTopic topic : found) {
+                    for (RemoteTopic topic : found) {
                         if (topic.id()
                                 .equals(Objects.requireNonNull(byName.get(topic.name()))
                                         .id())) {
@@ -99,8 +99,8 @@ public final class SourceComparisons {
                         }
                     }
                     // Read the source first, so that records written in between do not count as missing.
-                    return source.ends(partitions)
-                            .compose(there -> logs.ends(partitions)
+                    return source.endOffsets(partitions)
+                            .compose(there -> logs.endOffsets(partitions)
                                     .map(here -> new Comparison(
                                             there,
                                             missing(there, here),
@@ -137,7 +137,7 @@ public final class SourceComparisons {
     public Future<Map<TopicPartition, Long>> writtenSince(String link, Comparison comparison) {
         return open.source(link)
                 .compose(source ->
-                        source.ends(List.copyOf(comparison.sourceEnds().keySet())))
+                        source.endOffsets(List.copyOf(comparison.sourceEnds().keySet())))
                 .map(now -> new Comparison(now, Map.of(), List.of(), Set.of()).writtenSince(comparison));
     }
 }

@@ -89,7 +89,7 @@ final class SplitTransactions {
     private Future<Void> decide(MirrorSource source) {
         Map<TopicPartition, Split> waiting = new HashMap<>(partitions);
         waiting.values().removeIf(split -> split.undecided().isEmpty());
-        return source.stableEnds(List.copyOf(waiting.keySet())).compose(stableEnds -> {
+        return source.lastStableOffsets(List.copyOf(waiting.keySet())).compose(stableEnds -> {
             waiting.entrySet()
                     .removeIf(split ->
                             split.getValue().undecided().get(0) >= stableEnds.getOrDefault(split.getKey(), 0L));

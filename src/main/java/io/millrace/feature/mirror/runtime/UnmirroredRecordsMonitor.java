@@ -1,14 +1,14 @@
 package io.millrace.feature.mirror.runtime;
 
+import io.millrace.common.EpochEnd;
+import io.millrace.common.TopicPartition;
+import io.millrace.feature.mirror.compare.OffsetRange;
+import io.millrace.feature.mirror.runtime.MirrorSource.RemoteTopic;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.MirrorTopic;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.EpochEnd;
-import io.millrace.common.TopicPartition;
-import io.millrace.feature.mirror.runtime.MirrorSource.FoundTopic;
-import io.millrace.feature.mirror.compare.OffsetRange;
 import io.millrace.partition.HostedPartition;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -28,11 +28,13 @@ final class UnmirroredRecordsMonitor {
     private final Vertx vertx;
     private final ClusterView cluster;
     private final LedPartitions led;
-    private final Map<String, Watched> links = new HashMap<>();
+    private final Map<String, LinkState> links = new HashMap<>();
 
     /** @param checked retention removes old leader epochs from the log, so the offset of the cut-over is kept from the first check */
-    private record Watched(
-            Map<TopicPartition, Checked> checked, FailbackWriteMonitor wayBack, SplitTransactions transactions) {}
+    private record LinkState(
+            Map<TopicPartition, Checked> checked,
+            FailbackWriteMonitor failbackMonitor,
+            SplitTransactions transactions) {}
 
     /** @param hasRecords whether there are records between the two offsets, and not only transaction markers */
     private record Checked(long cutOver, long sourceEnd, boolean hasRecords) {}
@@ -44,7 +46,7 @@ final class UnmirroredRecordsMonitor {
      * @param openTransactions the partitions with a transaction that was open at the cut-over and may still be
      *     committed at the source
      */
-    record LeftBehind(Map<TopicPartition, Long> offsets, Set<TopicPartition> openTransactions) {}
+    record Unmirrored(Map<TopicPartition, Long> offsets, Set<TopicPartition> openTransactions) {}
 
     UnmirroredRecordsMonitor(Vertx vertx, ClusterView cluster, LedPartitions led) {
         this.vertx = vertx;
@@ -60,19 +62,20 @@ final class UnmirroredRecordsMonitor {
     static List<TopicRegistration> promoted(ClusterImage image, String link) {
         return image.mirrors().topics().entrySet().stream()
                 .filter(entry ->
-                        !entry.getValue().follows() && entry.getValue().link().equals(link))
+                        !entry.getValue().mirroring() && entry.getValue().link().equals(link))
                 .flatMap(entry -> image.topic(entry.getKey()).stream())
                 .toList();
     }
 
-    Future<LeftBehind> check(String link, MirrorSource source) {
+    Future<Unmirrored> check(String link, MirrorSource source) {
         List<HostedPartition> partitions = led.of(promoted(cluster.image(), link));
         if (partitions.isEmpty()) {
             links.remove(link);
-            return Future.succeededFuture(new LeftBehind(Map.of(), Set.of()));
+            return Future.succeededFuture(new Unmirrored(Map.of(), Set.of()));
         }
-        Watched watched = links.computeIfAbsent(
-                link, first -> new Watched(new HashMap<>(), new FailbackWriteMonitor(), new SplitTransactions(vertx)));
+        LinkState watched = links.computeIfAbsent(
+                link,
+                first -> new LinkState(new HashMap<>(), new FailbackWriteMonitor(), new SplitTransactions(vertx)));
         Set<String> names = partitions.stream()
                 .map(hosted -> hosted.topicPartition().topic())
                 .collect(Collectors.toSet());
@@ -82,12 +85,12 @@ final class UnmirroredRecordsMonitor {
             cutOvers.replaceAll((partition, offset) -> before.containsKey(partition)
                     ? Math.min(offset, before.get(partition).cutOver())
                     : offset);
-            return source.ends(List.copyOf(cutOvers.keySet()))
+            return source.endOffsets(List.copyOf(cutOvers.keySet()))
                     .compose(ends -> inspect(source, cutOvers, ends, before))
                     .compose(now -> {
                         watched.checked().clear();
                         watched.checked().putAll(now);
-                        return watched.wayBack().foreign(source, withRecords(now));
+                        return watched.failbackMonitor().countForeignWrites(source, withRecords(now));
                     })
                     .compose(after -> watched.transactions()
                             .check(source, partitions, cutOvers)
@@ -95,7 +98,7 @@ final class UnmirroredRecordsMonitor {
                                 Map<TopicPartition, Long> offsets = new HashMap<>(after);
                                 split.committed()
                                         .forEach((partition, count) -> offsets.merge(partition, count, Long::sum));
-                                return new LeftBehind(offsets, split.open());
+                                return new Unmirrored(offsets, split.open());
                             }));
         });
     }
@@ -104,14 +107,14 @@ final class UnmirroredRecordsMonitor {
      * Excludes topics that the source now mirrors from this cluster. The leader of partition 0 also checks partitions
      * that only the source has.
      */
-    private Map<TopicPartition, Long> cutOvers(List<HostedPartition> partitions, List<FoundTopic> found) {
-        Map<String, FoundTopic> byName = found.stream().collect(Collectors.toMap(FoundTopic::name, topic -> topic));
+    private Map<TopicPartition, Long> cutOvers(List<HostedPartition> partitions, List<RemoteTopic> found) {
+        Map<String, RemoteTopic> byName = found.stream().collect(Collectors.toMap(RemoteTopic::name, topic -> topic));
         Map<TopicPartition, Long> cutOvers = new HashMap<>();
         for (HostedPartition hosted : partitions) {
             TopicPartition partition = hosted.topicPartition();
-            FoundTopic there = byName.get(partition.topic());
+            RemoteTopic there = byName.get(partition.topic());
             if (there == null
-                    || there.settings().containsKey(MirrorLink.SETTING)
+                    || there.settings().containsKey(MirrorLink.TOPIC_CONFIG_KEY)
                     || partition.partition() >= there.partitions()) {
                 continue;
             }
@@ -153,7 +156,7 @@ final class UnmirroredRecordsMonitor {
                 unread.put(partition, new OffsetRange(cutOver, end));
             }
         });
-        return source.starts(List.copyOf(unread.keySet()))
+        return source.logStartOffsets(List.copyOf(unread.keySet()))
                 .compose(starts -> {
                     unread.replaceAll((partition, range) -> OffsetRange.tail(
                             Math.max(range.start(), starts.getOrDefault(partition, 0L)), range.endExclusive()));

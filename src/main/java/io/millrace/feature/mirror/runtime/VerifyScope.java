@@ -1,10 +1,10 @@
 package io.millrace.feature.mirror.runtime;
 
+import io.millrace.feature.mirror.compare.Difference.Check;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.NameFilter;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.MirrorDecisions;
-import io.millrace.feature.mirror.compare.Difference.Check;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,7 +21,7 @@ public record VerifyScope(NameFilter topics, Set<Check> skipped, boolean cutOver
     }
 
     List<TopicRegistration> mirrored(ClusterImage image, String link) {
-        return selected(MirrorDecisions.following(image, link));
+        return selected(MirrorDecisions.mirroringTopics(image, link));
     }
 
     List<TopicRegistration> promoted(ClusterImage image, String link) {
@@ -29,6 +29,6 @@ public record VerifyScope(NameFilter topics, Set<Check> skipped, boolean cutOver
     }
 
     private List<TopicRegistration> selected(List<TopicRegistration> all) {
-        return all.stream().filter(topic -> topics.takes(topic.name())).toList();
+        return all.stream().filter(topic -> topics.matches(topic.name())).toList();
     }
 }

@@ -1,17 +1,17 @@
 package io.millrace.feature.mirror.source;
 
-import io.millrace.metadata.controller.SourceLeaderEpoch;
 import io.millrace.common.TopicPartition;
-import io.millrace.feature.mirror.runtime.LogEndAndEpoch;
-import io.millrace.feature.mirror.runtime.MirrorSource;
-import io.millrace.feature.mirror.runtime.MirrorSource.FoundGroup;
-import io.millrace.feature.mirror.runtime.MirrorSource.FoundPosition;
-import io.millrace.feature.mirror.runtime.MirrorSource.FoundTopic;
-import io.millrace.feature.mirror.runtime.MirroredPartition;
 import io.millrace.feature.mirror.compare.OffsetRange;
 import io.millrace.feature.mirror.compare.RecordChecksum;
-import io.millrace.security.quota.QuotaChange;
+import io.millrace.feature.mirror.runtime.LogEndAndEpoch;
+import io.millrace.feature.mirror.runtime.MirrorSource;
+import io.millrace.feature.mirror.runtime.MirrorSource.RemoteGroup;
+import io.millrace.feature.mirror.runtime.MirrorSource.RemoteOffset;
+import io.millrace.feature.mirror.runtime.MirrorSource.RemoteTopic;
+import io.millrace.feature.mirror.runtime.MirroredPartition;
+import io.millrace.metadata.controller.SourceLeaderEpoch;
 import io.millrace.security.access.AclEntry;
+import io.millrace.security.quota.QuotaChange;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
@@ -43,7 +43,7 @@ final class KafkaSource implements MirrorSource {
     }
 
     @Override
-    public Future<List<FoundTopic>> topics(Predicate<String> names) {
+    public Future<List<RemoteTopic>> topics(Predicate<String> names) {
         return admin.topics(names);
     }
 
@@ -58,17 +58,17 @@ final class KafkaSource implements MirrorSource {
     }
 
     @Override
-    public Future<List<FoundGroup>> groups() {
+    public Future<List<RemoteGroup>> groups() {
         return groups.list();
     }
 
     @Override
-    public Future<PerGroup<Map<TopicPartition, FoundPosition>>> offsets(List<FoundGroup> wanted) {
+    public Future<PerGroup<Map<TopicPartition, RemoteOffset>>> offsets(List<RemoteGroup> wanted) {
         return groups.offsets(wanted);
     }
 
     @Override
-    public Future<PerGroup<Boolean>> active(List<FoundGroup> wanted) {
+    public Future<PerGroup<Boolean>> active(List<RemoteGroup> wanted) {
         return groups.active(wanted);
     }
 
@@ -83,8 +83,8 @@ final class KafkaSource implements MirrorSource {
     }
 
     @Override
-    public Future<List<AclEntry>> rules() {
-        return admin.rules();
+    public Future<List<AclEntry>> acls() {
+        return admin.acls();
     }
 
     @Override
@@ -99,12 +99,12 @@ final class KafkaSource implements MirrorSource {
     }
 
     @Override
-    public Future<Map<TopicPartition, Long>> ends(List<TopicPartition> partitions) {
+    public Future<Map<TopicPartition, Long>> endOffsets(List<TopicPartition> partitions) {
         return admin.offsets(partitions, OffsetSpec.latest());
     }
 
     @Override
-    public Future<Map<TopicPartition, Long>> stableEnds(List<TopicPartition> partitions) {
+    public Future<Map<TopicPartition, Long>> lastStableOffsets(List<TopicPartition> partitions) {
         return admin.offsets(partitions, OffsetSpec.latest(), IsolationLevel.READ_COMMITTED);
     }
 
@@ -114,12 +114,12 @@ final class KafkaSource implements MirrorSource {
     }
 
     @Override
-    public Future<Map<TopicPartition, FoundPosition>> wayBackProgress() {
-        return groups.wayBackProgress();
+    public Future<Map<TopicPartition, RemoteOffset>> failbackProgress() {
+        return groups.failbackProgress();
     }
 
     @Override
-    public Future<Map<TopicPartition, Long>> starts(List<TopicPartition> partitions) {
+    public Future<Map<TopicPartition, Long>> logStartOffsets(List<TopicPartition> partitions) {
         return admin.offsets(partitions, OffsetSpec.earliest());
     }
 
@@ -129,18 +129,18 @@ final class KafkaSource implements MirrorSource {
     }
 
     @Override
-    public void limit(boolean paused, long maxBytesPerSecond) {
-        stream.limit(paused, maxBytesPerSecond);
+    public void setThrottle(boolean paused, long maxBytesPerSecond) {
+        stream.setThrottle(paused, maxBytesPerSecond);
     }
 
     @Override
-    public Future<Map<TopicPartition, Long>> sharedEnds(Map<TopicPartition, LogEndAndEpoch> here) {
-        return admin.sharedEnds(here);
+    public Future<Map<TopicPartition, Long>> divergenceOffsets(Map<TopicPartition, LogEndAndEpoch> here) {
+        return admin.divergenceOffsets(here);
     }
 
     @Override
-    public void follow(MirroredPartition partition) {
-        stream.follow(partition);
+    public void startFetching(MirroredPartition partition) {
+        stream.startFetching(partition);
         if (started.compareAndSet(false, true)) {
             Thread thread = new Thread(stream, "millrace-mirror-" + name);
             thread.setDaemon(true);
@@ -149,8 +149,8 @@ final class KafkaSource implements MirrorSource {
     }
 
     @Override
-    public void leave(MirroredPartition partition) {
-        stream.leave(partition);
+    public void stopFetching(MirroredPartition partition) {
+        stream.stopFetching(partition);
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.millrace.feature.mirror.source;
 
-import io.millrace.metadata.MirrorLink;
-import io.millrace.metadata.controller.SourceLeaderEpoch;
 import io.millrace.feature.mirror.runtime.MirrorSource;
 import io.millrace.feature.mirror.runtime.MirrorSources;
+import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.controller.SourceLeaderEpoch;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -32,7 +32,7 @@ public final class KafkaSources implements MirrorSources {
         try {
             new AdminClientConfig(known.ofLink());
         } catch (ConfigException unusable) {
-            throw SourceErrors.trouble(link.address(), unusable);
+            throw SourceErrors.toException(link.address(), unusable);
         }
         return new KafkaSource(vertx, known, terms);
     }

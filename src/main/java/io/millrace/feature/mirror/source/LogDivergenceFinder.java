@@ -19,7 +19,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
  * last leader epoch and receives that epoch's end offset. Stateless; blocks.
  */
 final class LogDivergenceFinder {
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private LogDivergenceFinder() {}
 
@@ -55,7 +55,7 @@ final class LogDivergenceFinder {
                 Set<TopicPartition> partitions = parted.keySet();
                 consumer.assign(partitions);
                 // Discovers the leaders. Without their epochs, the consumer would skip validation.
-                consumer.endOffsets(partitions, PATIENCE);
+                consumer.endOffsets(partitions, TIMEOUT);
                 parted.forEach((partition, tip) -> consumer.seek(
                         partition, new OffsetAndMetadata(tip.endOffset(), Optional.of(tip.leaderEpoch()), "")));
                 partitions.forEach(partition -> shared.merge(partition, valid(consumer, partition, shared), Math::min));
@@ -69,7 +69,7 @@ final class LogDivergenceFinder {
             KafkaConsumer<byte[], byte[]> consumer, TopicPartition partition, Map<TopicPartition, Long> ends) {
         while (true) {
             try {
-                return consumer.position(partition, PATIENCE);
+                return consumer.position(partition, TIMEOUT);
             } catch (LogTruncationException parting) {
                 Map<TopicPartition, OffsetAndMetadata> known = parting.divergentOffsets();
                 parting.offsetOutOfRangePartitions().keySet().forEach(other -> {

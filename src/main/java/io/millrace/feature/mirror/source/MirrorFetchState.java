@@ -22,15 +22,15 @@ final class MirrorFetchState {
     /** The next position to fetch, which may be ahead of the log; null until the partition's owner supplies it. */
     private @Nullable FetchPoint next;
 
-    private boolean asked;
+    private boolean logEndRequested;
     private int unappliedBytes;
-    private long restUntilMs;
-    private long served;
+    private long backoffUntilMs;
+    private long lastServedRound;
 
     /** The ranges being fetched in parallel beyond {@link #next}; empty during sequential fetching. */
     private final ParallelFetchRanges parallelFetchRanges = new ParallelFetchRanges();
 
-    private long plainUntilMs;
+    private long sequentialUntilMs;
 
     MirrorFetchState(MirroredPartition partition) {
         this.partition = partition;
@@ -54,7 +54,7 @@ final class MirrorFetchState {
         return sourceEpoch;
     }
 
-    void ledBy(int leader, int epoch) {
+    void setLeader(int leader, int epoch) {
         if (leader != broker || epoch != sourceEpoch) {
             parallelFetchRanges.clear();
         }
@@ -83,54 +83,54 @@ final class MirrorFetchState {
     }
 
     /** Returns whether the log end offset must be requested from the partition's owner now. */
-    boolean isLost(long nowMs) {
-        return next == null && !asked && unappliedBytes == 0 && nowMs >= restUntilMs;
+    boolean needsLogEnd(long nowMs) {
+        return next == null && !logEndRequested && unappliedBytes == 0 && nowMs >= backoffUntilMs;
     }
 
     /** Sets whether a request for the log end offset is in flight. */
-    void asked(boolean underWay) {
-        asked = underWay;
+    void logEndRequested(boolean underWay) {
+        logEndRequested = underWay;
     }
 
     /** Returns whether the partition can be fetched now. */
     boolean isReady(long nowMs) {
-        return next != null && broker != NO_BROKER && unappliedBytes < UNAPPLIED_MAX_BYTES && nowMs >= restUntilMs;
+        return next != null && broker != NO_BROKER && unappliedBytes < UNAPPLIED_MAX_BYTES && nowMs >= backoffUntilMs;
     }
 
     /** Backs off until the given time, then restarts from the log end offset. */
-    void restUntil(long untilMs) {
+    void backOffUntil(long untilMs) {
         next(null);
-        restUntilMs = untilMs;
+        backoffUntilMs = untilMs;
     }
 
-    ParallelFetchRanges pieces() {
+    ParallelFetchRanges ranges() {
         return parallelFetchRanges;
     }
 
     /** Disables parallel fetching until the given time. */
-    void plainUntil(long untilMs) {
+    void sequentialUntil(long untilMs) {
         parallelFetchRanges.clear();
-        plainUntilMs = untilMs;
+        sequentialUntilMs = untilMs;
     }
 
-    long plainUntilMs() {
-        return plainUntilMs;
+    long sequentialUntilMs() {
+        return sequentialUntilMs;
     }
 
     int unappliedBytes() {
         return unappliedBytes;
     }
 
-    void unapplied(int moreBytes) {
+    void addUnappliedBytes(int moreBytes) {
         unappliedBytes += moreBytes;
     }
 
     /** Returns the round in which the partition last received records, so that others can be served first. */
-    long served() {
-        return served;
+    long lastServedRound() {
+        return lastServedRound;
     }
 
-    void served(long turn) {
-        served = turn;
+    void lastServedRound(long turn) {
+        lastServedRound = turn;
     }
 }

@@ -18,17 +18,17 @@ final class ParallelFetchRanges {
     /** Ranges overlap by the remaining fraction, because a gap costs an extra request. */
     private static final double CERTAIN = 0.97;
 
-    private static final int LEAST_BYTES = 64 << 10;
+    private static final int MIN_BYTES = 64 << 10;
     /** Smaller responses reflect the batch size more than the record size. */
-    private static final int LEARNT_BYTES = 1 << 20;
+    private static final int MIN_SAMPLE_BYTES = 1 << 20;
 
     /** Sorted by start offset. */
-    private final List<Piece> pieces = new ArrayList<>();
+    private final List<Range> ranges = new ArrayList<>();
 
     private double offsetsPerByte;
 
     /** A requested offset range. Confined to the same thread as its owner. */
-    static final class Piece {
+    static final class Range {
         private final int maxBytes;
         private long from;
         /** The end offset, which is an estimate until the response arrives. */
@@ -36,7 +36,7 @@ final class ParallelFetchRanges {
 
         private @Nullable WholeBatches found;
 
-        private Piece(long from, long end, int maxBytes) {
+        private Range(long from, long end, int maxBytes) {
             this.from = from;
             this.end = end;
             this.maxBytes = maxBytes;
@@ -51,28 +51,28 @@ final class ParallelFetchRanges {
         }
     }
 
-    boolean has(Piece piece) {
-        return pieces.contains(piece);
+    boolean has(Range piece) {
+        return ranges.contains(piece);
     }
 
     boolean isEmpty() {
-        return pieces.isEmpty();
+        return ranges.isEmpty();
     }
 
     void clear() {
-        pieces.clear();
+        ranges.clear();
     }
 
     /** Returns the bytes buffered until earlier ranges arrive. */
-    int heldBytes() {
-        return pieces.stream()
+    int bufferedBytes() {
+        return ranges.stream()
                 .mapToInt(
                         piece -> piece.found == null ? 0 : piece.found.records().remaining())
                 .sum();
     }
 
     /** Updates the estimate with the number of offsets that a fetch of {@code maxBytes} returned. */
-    void learn(long offsets, int maxBytes) {
+    void updateEstimate(long offsets, int maxBytes) {
         offsetsPerByte = (double) offsets / maxBytes;
     }
 
@@ -87,33 +87,33 @@ final class ParallelFetchRanges {
      * @param next the first offset that has not been delivered
      * @param sourceEnd the source's end offset
      */
-    Optional<Piece> add(long next, long sourceEnd, int maxBytes) {
+    Optional<Range> add(long next, long sourceEnd, int maxBytes) {
         long reached = next;
         int index = 0;
-        for (; index < pieces.size() && pieces.get(index).from <= reached; index++) {
-            reached = Math.max(reached, pieces.get(index).end);
+        for (; index < ranges.size() && ranges.get(index).from <= reached; index++) {
+            reached = Math.max(reached, ranges.get(index).end);
         }
         if (reached >= sourceEnd || offsetsPerByte == 0) {
             return Optional.empty();
         }
         long end = reached + Math.max(1, (long) (offsetsIn(maxBytes) * CERTAIN));
         int bytes = maxBytes;
-        if (index < pieces.size() && pieces.get(index).from < end) { // A gap.
-            end = pieces.get(index).from;
-            bytes = (int) Math.min(maxBytes, LEAST_BYTES + (end - reached) / offsetsPerByte);
+        if (index < ranges.size() && ranges.get(index).from < end) { // A gap.
+            end = ranges.get(index).from;
+            bytes = (int) Math.min(maxBytes, MIN_BYTES + (end - reached) / offsetsPerByte);
         }
-        Piece piece = new Piece(reached, end, bytes);
-        pieces.add(index, piece);
+        Range piece = new Range(reached, end, bytes);
+        ranges.add(index, piece);
         return Optional.of(piece);
     }
 
     /** Stores the batches fetched for a pending range. Returns false if there are none. */
-    boolean found(Piece piece, WholeBatches batches) {
+    boolean complete(Range piece, WholeBatches batches) {
         if (!batches.records().hasRemaining()) {
             return false;
         }
-        if (batches.records().remaining() > LEARNT_BYTES) {
-            learn(batches.nextOffset() - piece.from, piece.maxBytes);
+        if (batches.records().remaining() > MIN_SAMPLE_BYTES) {
+            updateEstimate(batches.nextOffset() - piece.from, piece.maxBytes);
         }
         piece.found = batches;
         piece.from = Math.min(piece.from, batches.firstOffset()); // The range started in the middle of a batch.
@@ -123,13 +123,13 @@ final class ParallelFetchRanges {
 
     /** Removes and returns the next records, if they have arrived. */
     Optional<WholeBatches> take(long next) {
-        while (!pieces.isEmpty()) {
-            Piece first = pieces.get(0);
+        while (!ranges.isEmpty()) {
+            Range first = ranges.get(0);
             WholeBatches found = first.found;
             if (found == null || first.from > next) {
                 return Optional.empty();
             }
-            pieces.remove(0);
+            ranges.remove(0);
             WholeBatches rest = found.from(next);
             if (rest.records().hasRemaining()) {
                 return Optional.of(rest);

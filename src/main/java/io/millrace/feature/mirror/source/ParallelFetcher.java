@@ -1,6 +1,6 @@
 package io.millrace.feature.mirror.source;
 
-import io.millrace.feature.mirror.source.SourceFetchSender.Asked;
+import io.millrace.feature.mirror.source.SourceFetchSender.PartitionFetch;
 import io.millrace.partition.replica.FetchPoint;
 import java.util.List;
 import java.util.Map;
@@ -19,12 +19,12 @@ import org.apache.kafka.common.utils.Time;
  * fetch path then detects and reports it. Confined to the stream's thread.
  */
 final class ParallelFetcher {
-    private static final long FAR_MS = 10;
-    private static final int PIECE_BYTES = 4 << 20;
-    private static final int LEAST_BYTES = 1 << 20;
+    private static final long MIN_ROUND_TRIP_MS = 10;
+    private static final int RANGE_BYTES = 4 << 20;
+    private static final int MIN_BYTES = 1 << 20;
 
-    private final SourceFetchSender questions;
-    private final SourceResponseHandler answers;
+    private final SourceFetchSender sender;
+    private final SourceResponseHandler responseHandler;
     private final SourceLeaders leaders;
     private final LongSupplier leftBytes;
     private final Time time;
@@ -35,13 +35,13 @@ final class ParallelFetcher {
      * @param leftBytes supplies the remaining fetch budget
      */
     ParallelFetcher(
-            SourceFetchSender questions,
-            SourceResponseHandler answers,
+            SourceFetchSender sender,
+            SourceResponseHandler responseHandler,
             SourceLeaders leaders,
             LongSupplier leftBytes,
             Time time) {
-        this.questions = questions;
-        this.answers = answers;
+        this.sender = sender;
+        this.responseHandler = responseHandler;
         this.leaders = leaders;
         this.leftBytes = leftBytes;
         this.time = time;
@@ -50,61 +50,62 @@ final class ParallelFetcher {
     /** Requests as much of a partition as the budget allows. Returns false if the regular fetch path must be used. */
     boolean fetch(NetworkClient network, List<SourceConnection> lanes, MirrorFetchState mirror, long nowMs) {
         FetchPoint next = mirror.next();
-        ParallelFetchRanges parallelFetchRanges = mirror.pieces();
+        ParallelFetchRanges parallelFetchRanges = mirror.ranges();
         if (next == null || (parallelFetchRanges.isEmpty() && !isWorthwhile(mirror, next, nowMs))) {
             return false;
         }
         for (SourceConnection lane : lanes) {
-            int bytes = (int) Math.min(PIECE_BYTES, leftBytes.getAsLong());
-            if (bytes < LEAST_BYTES) {
+            int bytes = (int) Math.min(RANGE_BYTES, leftBytes.getAsLong());
+            if (bytes < MIN_BYTES) {
                 break; // Wait until some records have been appended.
             }
             if (!lane.isBusy() && network.ready(lane.node(), nowMs)) {
-                Optional<ParallelFetchRanges.Piece> piece = parallelFetchRanges.add(
+                Optional<ParallelFetchRanges.Range> piece = parallelFetchRanges.add(
                         next.fetchOffset(), mirror.partition().sourceEnd(), bytes);
                 if (piece.isEmpty()) {
                     break;
                 }
-                ask(network, lane, mirror, piece.get(), nowMs);
+                sendFetch(network, lane, mirror, piece.get(), nowMs);
             }
         }
         return !parallelFetchRanges.isEmpty();
     }
 
     private boolean isWorthwhile(MirrorFetchState mirror, FetchPoint next, long nowMs) {
-        long piece = mirror.pieces().offsetsIn(PIECE_BYTES);
-        return leaders.roundTripMs() >= FAR_MS
+        long piece = mirror.ranges().offsetsIn(RANGE_BYTES);
+        return leaders.roundTripMs() >= MIN_ROUND_TRIP_MS
                 && mirror.sourceEpoch() >= 0
-                && nowMs >= mirror.plainUntilMs()
+                && nowMs >= mirror.sequentialUntilMs()
                 && piece > 0
                 && mirror.partition().sourceEnd() - next.fetchOffset() > piece;
     }
 
-    private void ask(
+    private void sendFetch(
             NetworkClient network,
             SourceConnection lane,
             MirrorFetchState mirror,
-            ParallelFetchRanges.Piece piece,
+            ParallelFetchRanges.Range piece,
             long nowMs) {
-        Asked asked = new Asked(mirror, new FetchPoint(mirror.sourceEpoch(), piece.from(), FetchPoint.NO_EPOCH));
-        questions.ask(
+        PartitionFetch asked =
+                new PartitionFetch(mirror, new FetchPoint(mirror.sourceEpoch(), piece.from(), FetchPoint.NO_EPOCH));
+        sender.send(
                 network,
                 lane,
                 List.of(asked),
                 piece.maxBytes(),
                 nowMs,
-                (response, found) -> answered(lane, asked, piece, response, found));
+                (response, found) -> onResponse(lane, asked, piece, response, found));
     }
 
-    private void answered(
+    private void onResponse(
             SourceConnection lane,
-            Asked asked,
-            ParallelFetchRanges.Piece piece,
+            PartitionFetch asked,
+            ParallelFetchRanges.Range piece,
             ClientResponse response,
-            Map<Asked, FetchResponseData.PartitionData> found) {
+            Map<PartitionFetch, FetchResponseData.PartitionData> found) {
         lane.failed();
         MirrorFetchState mirror = asked.mirror();
-        if (!mirror.pieces().has(piece)) {
+        if (!mirror.ranges().has(piece)) {
             return; // The partition's fetch has restarted in the meantime.
         }
         FetchResponseData.PartitionData data = found.get(asked);
@@ -112,19 +113,19 @@ final class ParallelFetcher {
                 || data == null
                 || data.errorCode() != Errors.NONE.code()
                 || FetchResponse.isDivergingEpoch(data)
-                || !mirror.pieces()
-                        .found(
+                || !mirror.ranges()
+                        .complete(
                                 piece,
                                 WholeBatches.in(
                                         SourceResponseHandler.records(data), piece.from(), FetchPoint.NO_EPOCH))) {
-            mirror.plainUntil(time.milliseconds() + SourceResponseHandler.TROUBLE_REST_MS);
+            mirror.sequentialUntil(time.milliseconds() + SourceResponseHandler.ERROR_BACKOFF_MS);
             return;
         }
-        mirror.partition().sourceHas(data.logStartOffset(), data.highWatermark());
+        mirror.partition().updateSourceOffsets(data.logStartOffset(), data.highWatermark());
         FetchPoint next = mirror.next();
         while (next != null) {
-            Optional<WholeBatches> batches = mirror.pieces().take(next.fetchOffset());
-            if (batches.isEmpty() || !answers.append(mirror, next, batches.get(), data)) {
+            Optional<WholeBatches> batches = mirror.ranges().take(next.fetchOffset());
+            if (batches.isEmpty() || !responseHandler.append(mirror, next, batches.get(), data)) {
                 return;
             }
             next = mirror.next();

@@ -1,10 +1,10 @@
 package io.millrace.feature.mirror.source;
 
-import io.millrace.security.quota.QuotaChange;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
 import io.millrace.security.access.ResourcePattern;
+import io.millrace.security.quota.QuotaChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,13 +33,14 @@ final class SourceAclConverter {
     }
 
     static QuotaChange quota(ClientQuotaEntity entity, Map<String, Double> limits) {
-        List<QuotaChange.Name> names = new ArrayList<>();
+        List<QuotaChange.EntityComponent> names = new ArrayList<>();
         entity.entries()
-                .forEach((subject, name) -> names.add(new QuotaChange.Name(subject, Optional.ofNullable(name))));
+                .forEach((subject, name) ->
+                        names.add(new QuotaChange.EntityComponent(subject, Optional.ofNullable(name))));
         return new QuotaChange(
                 names,
                 limits.entrySet().stream()
-                        .map(limit -> new QuotaChange.Wish(limit.getKey(), Optional.of(limit.getValue())))
+                        .map(limit -> new QuotaChange.Op(limit.getKey(), Optional.of(limit.getValue())))
                         .toList());
     }
 }

@@ -1,16 +1,16 @@
 package io.millrace.feature.mirror.source;
 
-import io.millrace.metadata.InternalTopics;
-import io.millrace.metadata.MirrorLink;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
-import io.millrace.feature.mirror.runtime.LogEndAndEpoch;
-import io.millrace.feature.mirror.runtime.MirrorSource.FoundTopic;
 import io.millrace.feature.mirror.compare.OffsetRange;
 import io.millrace.feature.mirror.compare.RecordChecksum;
 import io.millrace.feature.mirror.compare.SourceTopicIds;
-import io.millrace.security.quota.QuotaChange;
+import io.millrace.feature.mirror.runtime.LogEndAndEpoch;
+import io.millrace.feature.mirror.runtime.MirrorSource.RemoteTopic;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.MirrorLink;
 import io.millrace.security.access.AclEntry;
+import io.millrace.security.quota.QuotaChange;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -74,7 +74,7 @@ final class SourceAdmin {
      * Whether the source has ever responded, which proves that it speaks Kafka and that the address and credentials are
      * correct.
      */
-    private volatile boolean answered;
+    private volatile boolean hasResponded;
 
     SourceAdmin(Vertx vertx, SourceSettings settings) {
         this.vertx = vertx;
@@ -82,8 +82,8 @@ final class SourceAdmin {
         this.settings = settings;
     }
 
-    <T> Future<T> ask(Function<Admin, KafkaFuture<T>> question) {
-        return ask(question, "");
+    <T> Future<T> call(Function<Admin, KafkaFuture<T>> question) {
+        return call(question, "");
     }
 
     /**
@@ -91,27 +91,27 @@ final class SourceAdmin {
      *
      * @param right the permission that the link's user needs on the source; empty if the source's error names it
      */
-    private <T> Future<T> ask(Function<Admin, KafkaFuture<T>> question, String right) {
+    private <T> Future<T> call(Function<Admin, KafkaFuture<T>> question, String right) {
         Promise<T> answer = ((ContextInternal) vertx.getOrCreateContext()).promise();
         // Creating a client resolves host names and reads files.
         vertx.executeBlocking(
                         () -> question.apply(admin()).whenComplete((value, thrown) -> {
                             if (thrown == null) {
-                                answered = true;
+                                hasResponded = true;
                                 answer.tryComplete(value);
                             } else {
-                                answer.tryFail(SourceErrors.trouble(link.address(), thrown, right, answered));
+                                answer.tryFail(SourceErrors.toException(link.address(), thrown, right, hasResponded));
                             }
                         }),
                         false)
-                .onFailure(thrown -> answer.tryFail(SourceErrors.trouble(link.address(), thrown)));
+                .onFailure(thrown -> answer.tryFail(SourceErrors.toException(link.address(), thrown)));
         return answer.future();
     }
 
     /** Sends a request whose result has a future for each key, and waits for all of them. A failure of one key leaves the others intact. */
-    <T> Future<Map<String, Future<T>>> askEach(Function<Admin, Map<String, KafkaFuture<T>>> request) {
+    <T> Future<Map<String, Future<T>>> callEach(Function<Admin, Map<String, KafkaFuture<T>>> request) {
         Context context = vertx.getOrCreateContext();
-        return ask(admin -> KafkaFuture.completedFuture(request.apply(admin))).compose(pending -> {
+        return call(admin -> KafkaFuture.completedFuture(request.apply(admin))).compose(pending -> {
             Map<String, Future<T>> results = new HashMap<>();
             pending.forEach(
                     (key, result) -> results.put(key, Future.fromCompletionStage(result.toCompletionStage(), context)));
@@ -123,7 +123,7 @@ final class SourceAdmin {
     Future<Map<String, Future<Config>>> configs(ConfigResource.Type type, Collection<String> names) {
         List<ConfigResource> resources =
                 names.stream().map(name -> new ConfigResource(type, name)).toList();
-        return askEach(admin -> admin.describeConfigs(resources).values().entrySet().stream()
+        return callEach(admin -> admin.describeConfigs(resources).values().entrySet().stream()
                 .collect(Collectors.toMap(entry -> entry.getKey().name(), Map.Entry::getValue)));
     }
 
@@ -133,7 +133,7 @@ final class SourceAdmin {
             return known;
         }
         Map<String, Object> read = settings.read();
-        requireSomebody(read);
+        requireReachable(read);
         Admin made = Admin.create(read);
         if (closed || !client.compareAndSet(null, made)) {
             made.close(Duration.ZERO);
@@ -146,7 +146,7 @@ final class SourceAdmin {
     }
 
     /** Fails fast if nothing is listening. The client would otherwise retry until the request times out. */
-    private static void requireSomebody(Map<String, Object> settings) {
+    private static void requireReachable(Map<String, Object> settings) {
         AdminClientConfig config = new AdminClientConfig(settings);
         List<InetSocketAddress> addresses = ClientUtils.parseAndValidateAddresses(
                 config.getList(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG),
@@ -182,8 +182,8 @@ final class SourceAdmin {
 
     // ---- topics
 
-    Future<List<FoundTopic>> topics(Predicate<String> names) {
-        return ask(admin -> admin.listTopics(new ListTopicsOptions().listInternal(false))
+    Future<List<RemoteTopic>> topics(Predicate<String> names) {
+        return call(admin -> admin.listTopics(new ListTopicsOptions().listInternal(false))
                         .listings())
                 .compose(listings -> {
                     List<String> wanted = listings.stream()
@@ -195,8 +195,8 @@ final class SourceAdmin {
                 });
     }
 
-    private Future<List<FoundTopic>> describe(List<String> names) {
-        return ask(admin -> admin.describeTopics(names).allTopicNames())
+    private Future<List<RemoteTopic>> describe(List<String> names) {
+        return call(admin -> admin.describeTopics(names).allTopicNames())
                 .compose(topics -> clusterIdFor(topics.values())
                         .compose(clusterId -> configs(ConfigResource.Type.TOPIC, names)
                                 .map(configs -> topics.values().stream()
@@ -207,7 +207,7 @@ final class SourceAdmin {
     /** Only needed to derive IDs for topics that have none. */
     private Future<String> clusterIdFor(Collection<TopicDescription> topics) {
         return topics.stream().anyMatch(topic -> idOf(topic).equals(TopicId.ZERO))
-                ? ask(admin -> admin.describeCluster().clusterId())
+                ? call(admin -> admin.describeCluster().clusterId())
                 : Future.succeededFuture("");
     }
 
@@ -217,7 +217,7 @@ final class SourceAdmin {
     }
 
     /** Reading configs needs a separate permission, and records can be mirrored without them. */
-    private static FoundTopic found(TopicDescription topic, String clusterId, @Nullable Future<Config> config) {
+    private static RemoteTopic found(TopicDescription topic, String clusterId, @Nullable Future<Config> config) {
         Map<String, String> settings = new HashMap<>();
         Set<String> explicit = new HashSet<>();
         if (config != null && config.succeeded()) {
@@ -230,7 +230,7 @@ final class SourceAdmin {
                 }
             }
         }
-        return new FoundTopic(
+        return new RemoteTopic(
                 SourceTopicIds.of(idOf(topic), clusterId, topic.name()),
                 topic.name(),
                 topic.partitions().size(),
@@ -246,7 +246,7 @@ final class SourceAdmin {
         if (topics.isEmpty()) {
             return Future.succeededFuture(Set.of());
         }
-        return askEach(admin -> admin.describeTopics(topics).topicNameValues())
+        return callEach(admin -> admin.describeTopics(topics).topicNameValues())
                 .map(results -> results.entrySet().stream()
                         .filter(result -> result.getValue().failed()
                                 && SourceErrors.cause(result.getValue().cause())
@@ -258,8 +258,8 @@ final class SourceAdmin {
     /** Uses the largest replica of each partition, because one that is catching up is smaller. */
     Future<Map<String, Long>> sizes(List<String> topics) {
         Set<String> wanted = Set.copyOf(topics);
-        return ask(admin -> admin.describeCluster().nodes())
-                .compose(nodes -> ask(admin -> admin.describeLogDirs(
+        return call(admin -> admin.describeCluster().nodes())
+                .compose(nodes -> call(admin -> admin.describeLogDirs(
                                 nodes.stream().map(Node::id).toList())
                         .allDescriptions()))
                 .map(brokers -> {
@@ -288,7 +288,7 @@ final class SourceAdmin {
             Collection<TopicPartition> partitions, OffsetSpec spec, IsolationLevel isolation) {
         return listOffsets(partitions, spec, isolation).map(found -> {
             Map<TopicPartition, Long> offsets = new HashMap<>();
-            found.forEach((partition, listed) -> offsets.put(own(partition), listed.offset()));
+            found.forEach((partition, listed) -> offsets.put(fromKafka(partition), listed.offset()));
             return offsets;
         });
     }
@@ -296,10 +296,10 @@ final class SourceAdmin {
     private Future<Map<org.apache.kafka.common.TopicPartition, ListOffsetsResultInfo>> listOffsets(
             Collection<TopicPartition> partitions, OffsetSpec spec, IsolationLevel isolation) {
         Map<org.apache.kafka.common.TopicPartition, OffsetSpec> wanted = new HashMap<>();
-        partitions.forEach(partition -> wanted.put(theirs(partition), spec));
+        partitions.forEach(partition -> wanted.put(toKafka(partition), spec));
         return wanted.isEmpty()
                 ? Future.succeededFuture(Map.of())
-                : ask(admin -> admin.listOffsets(wanted, new ListOffsetsOptions(isolation))
+                : call(admin -> admin.listOffsets(wanted, new ListOffsetsOptions(isolation))
                         .all());
     }
 
@@ -308,7 +308,7 @@ final class SourceAdmin {
             return Future.succeededFuture(Map.of());
         }
         return vertx.executeBlocking(() -> SourceChecksums.read(settings.read(), ranges), false)
-                .recover(thrown -> Future.failedFuture(SourceErrors.trouble(link.address(), thrown)));
+                .recover(thrown -> Future.failedFuture(SourceErrors.toException(link.address(), thrown)));
     }
 
     Future<Map<TopicPartition, Long>> firstCommitted(Map<TopicPartition, OffsetRange> ranges) {
@@ -320,55 +320,55 @@ final class SourceAdmin {
             retained.replaceAll((partition, range) ->
                     new OffsetRange(Math.max(range.start(), starts.getOrDefault(partition, 0L)), range.endExclusive()));
             return vertx.executeBlocking(() -> SourceChecksums.firstCommitted(settings.read(), retained), false)
-                    .recover(thrown -> Future.failedFuture(SourceErrors.trouble(link.address(), thrown)));
+                    .recover(thrown -> Future.failedFuture(SourceErrors.toException(link.address(), thrown)));
         });
     }
 
-    Future<Map<TopicPartition, Long>> sharedEnds(Map<TopicPartition, LogEndAndEpoch> here) {
+    Future<Map<TopicPartition, Long>> divergenceOffsets(Map<TopicPartition, LogEndAndEpoch> here) {
         Map<org.apache.kafka.common.TopicPartition, LogEndAndEpoch> tips = new HashMap<>();
-        here.forEach((partition, tip) -> tips.put(theirs(partition), tip));
+        here.forEach((partition, tip) -> tips.put(toKafka(partition), tip));
         return listOffsets(here.keySet(), OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED)
                 .compose(there -> vertx.executeBlocking(
                                 () -> LogDivergenceFinder.find(settings.read(), tips, there), false)
-                        .recover(thrown -> Future.failedFuture(SourceErrors.trouble(link.address(), thrown))))
+                        .recover(thrown -> Future.failedFuture(SourceErrors.toException(link.address(), thrown))))
                 .map(found -> {
                     Map<TopicPartition, Long> shared = new HashMap<>();
-                    found.forEach((partition, end) -> shared.put(own(partition), end));
+                    found.forEach((partition, end) -> shared.put(fromKafka(partition), end));
                     return shared;
                 });
     }
 
-    static org.apache.kafka.common.TopicPartition theirs(TopicPartition partition) {
+    static org.apache.kafka.common.TopicPartition toKafka(TopicPartition partition) {
         return new org.apache.kafka.common.TopicPartition(partition.topic(), partition.partition());
     }
 
-    static TopicPartition own(org.apache.kafka.common.TopicPartition partition) {
+    static TopicPartition fromKafka(org.apache.kafka.common.TopicPartition partition) {
         return new TopicPartition(partition.topic(), partition.partition());
     }
 
     // ---- users, ACLs and quotas
 
     Future<List<String>> users() {
-        return ask(admin -> admin.describeUserScramCredentials().users())
+        return call(admin -> admin.describeUserScramCredentials().users())
                 .map(users -> users.stream().sorted().toList())
                 .otherwise(List.of()); // Needs an additional permission, and Kafka 2.7.
     }
 
-    Future<List<AclEntry>> rules() {
-        return ask(admin -> admin.describeAcls(AclBindingFilter.ANY).values(), "DESCRIBE on the cluster")
+    Future<List<AclEntry>> acls() {
+        return call(admin -> admin.describeAcls(AclBindingFilter.ANY).values(), "DESCRIBE on the cluster")
                 .map(bindings -> bindings.stream()
                         .flatMap(binding -> SourceAclConverter.of(binding).stream())
                         .toList());
     }
 
     Future<List<QuotaChange>> quotas() {
-        return ask(
+        return call(
                         admin -> admin.describeClientQuotas(ClientQuotaFilter.all())
                                 .entities(),
                         "DESCRIBE_CONFIGS on the cluster")
                 .map(found -> found.entrySet().stream()
                         .map(quota -> SourceAclConverter.quota(quota.getKey(), quota.getValue()))
-                        .filter(change -> change.complaint().isEmpty())
+                        .filter(change -> change.validate().isEmpty())
                         .toList());
     }
 }

@@ -64,10 +64,10 @@ final class SourceChecksums {
             IsolationLevel isolation,
             int enough) {
         Map<TopicPartition, OffsetRange> ranges = new HashMap<>();
-        wanted.forEach((partition, range) -> ranges.put(SourceAdmin.theirs(partition), range));
+        wanted.forEach((partition, range) -> ranges.put(SourceAdmin.toKafka(partition), range));
         Map<io.millrace.common.TopicPartition, List<RecordChecksum>> read = new HashMap<>();
         consume(client, ranges, isolation, enough)
-                .forEach((partition, records) -> read.put(SourceAdmin.own(partition), records));
+                .forEach((partition, records) -> read.put(SourceAdmin.fromKafka(partition), records));
         return read;
     }
 

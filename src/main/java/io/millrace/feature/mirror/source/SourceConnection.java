@@ -14,7 +14,7 @@ final class SourceConnection {
     private final int broker;
     private final Node node;
     private int wantedBytes = FIRST_BYTES;
-    private int askedBytes;
+    private int requestedBytes;
 
     SourceConnection(int broker, Node node) {
         this.broker = broker;
@@ -31,32 +31,32 @@ final class SourceConnection {
     }
 
     boolean isBusy() {
-        return askedBytes > 0;
+        return requestedBytes > 0;
     }
 
     /** Returns the maximum size of the pending response. */
-    int askedBytes() {
-        return askedBytes;
+    int requestedBytes() {
+        return requestedBytes;
     }
 
     int wantedBytes() {
         return wantedBytes;
     }
 
-    void asked(int maxBytes) {
-        askedBytes = maxBytes;
+    void onRequest(int maxBytes) {
+        requestedBytes = maxBytes;
     }
 
-    void answered(int sizeBytes) {
-        if (sizeBytes > askedBytes / 2) {
+    void onResponse(int sizeBytes) {
+        if (sizeBytes > requestedBytes / 2) {
             wantedBytes = Math.min(MAX_BYTES, wantedBytes * 2);
-        } else if (sizeBytes < askedBytes / 8) {
+        } else if (sizeBytes < requestedBytes / 8) {
             wantedBytes = Math.max(FIRST_BYTES, wantedBytes / 2);
         }
-        askedBytes = 0;
+        requestedBytes = 0;
     }
 
     void failed() {
-        askedBytes = 0;
+        requestedBytes = 0;
     }
 }

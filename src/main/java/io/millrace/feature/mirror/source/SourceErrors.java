@@ -22,12 +22,12 @@ final class SourceErrors {
      * Appears in all of the Kafka client's JAAS parse errors. They quote the offending token, which may be part of the
      * password.
      */
-    private static final String UNREADABLE_LOGIN = "JAAS config";
+    private static final String JAAS_PARSE_ERROR = "JAAS config";
 
     private SourceErrors() {}
 
     /** Explains why a partition receives no records. */
-    static String sentence(Errors error, String address, String topic) {
+    static String message(Errors error, String address, String topic) {
         return switch (error) {
             case TOPIC_AUTHORIZATION_FAILED ->
                 "The source at %s denied access to %s. The link's user needs READ and DESCRIBE on the topic."
@@ -53,8 +53,8 @@ final class SourceErrors {
         return cause;
     }
 
-    static MirrorSourceException trouble(String address, Throwable thrown) {
-        return new MirrorSourceException(sentence(address, cause(thrown)), thrown);
+    static MirrorSourceException toException(String address, Throwable thrown) {
+        return new MirrorSourceException(message(address, cause(thrown)), thrown);
     }
 
     /**
@@ -63,7 +63,7 @@ final class SourceErrors {
      * @param right the permission that the link's user needs; empty if the source's error names it
      * @param answered whether the source has ever responded
      */
-    static MirrorSourceException trouble(String address, Throwable thrown, String right, boolean answered) {
+    static MirrorSourceException toException(String address, Throwable thrown, String right, boolean answered) {
         Throwable cause = cause(thrown);
         if (cause instanceof ClusterAuthorizationException && !right.isEmpty()) {
             return new MirrorSourceException(
@@ -76,22 +76,22 @@ final class SourceErrors {
                             .formatted(address),
                     thrown);
         }
-        return trouble(address, thrown);
+        return toException(address, thrown);
     }
 
-    static String sentence(String address, Throwable cause) {
+    static String message(String address, Throwable cause) {
         if (cause instanceof SslAuthenticationException) {
             return "TLS handshake with the source at %s failed: %s Check the link's ssl.truststore.* settings."
-                    .formatted(address, EmbeddedMessage.ended(cause.getMessage()));
+                    .formatted(address, EmbeddedMessage.asSentence(cause.getMessage()));
         }
         if (cause instanceof AuthenticationException) {
             return ("Authentication with the source at %s failed: %s Check the credentials in the link's"
                             + " sasl.jaas.config.")
-                    .formatted(address, EmbeddedMessage.ended(cause.getMessage()));
+                    .formatted(address, EmbeddedMessage.asSentence(cause.getMessage()));
         }
         if (cause instanceof AuthorizationException) {
             return "The source at %s denied the request: %s"
-                    .formatted(address, EmbeddedMessage.ended(cause.getMessage()));
+                    .formatted(address, EmbeddedMessage.asSentence(cause.getMessage()));
         }
         if (cause instanceof SecurityDisabledException) {
             return "The source at %s has no authorizer, so it has no ACLs. Disable ACL mirroring for this link."
@@ -99,21 +99,22 @@ final class SourceErrors {
         }
         if (cause instanceof UnsupportedVersionException) {
             return "The source at %s runs an unsupported version: %s"
-                    .formatted(address, EmbeddedMessage.ended(cause.getMessage()));
+                    .formatted(address, EmbeddedMessage.asSentence(cause.getMessage()));
         }
-        if (String.valueOf(cause.getMessage()).contains(UNREADABLE_LOGIN)) {
+        if (String.valueOf(cause.getMessage()).contains(JAAS_PARSE_ERROR)) {
             return "The link's sasl.jaas.config cannot be parsed. Expected:"
                     + " org.apache.kafka.common.security.scram.ScramLoginModule required username=\"ann\""
                     + " password=\"…\"; Escape each quote and backslash in the password with a backslash.";
         }
         if (cause instanceof ConfigException) {
-            return "Invalid link configuration: " + EmbeddedMessage.ended(cause.getMessage());
+            return "Invalid link configuration: " + EmbeddedMessage.asSentence(cause.getMessage());
         }
         if (cause instanceof TimeoutException || cause instanceof DisconnectException) {
             return ("No Kafka broker responded at %s. Check that the source is running and reachable from this"
                             + " broker, and whether its listener requires TLS or SASL.")
                     .formatted(address);
         }
-        return "A request to the source at %s failed: %s".formatted(address, EmbeddedMessage.ended(cause.getMessage()));
+        return "A request to the source at %s failed: %s"
+                .formatted(address, EmbeddedMessage.asSentence(cause.getMessage()));
     }
 }

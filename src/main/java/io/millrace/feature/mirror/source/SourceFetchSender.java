@@ -29,12 +29,12 @@ final class SourceFetchSender {
     private final SourceLeaders leaders;
 
     /** The fetch position requested for one partition. Immutable. */
-    record Asked(MirrorFetchState mirror, FetchPoint point) {}
+    record PartitionFetch(MirrorFetchState mirror, FetchPoint point) {}
 
     /** Receives the result of a fetch. */
-    interface Answer {
+    interface Callback {
         /** Handles the result. {@code found} is empty if there is no response. */
-        void take(ClientResponse response, Map<Asked, FetchResponseData.PartitionData> found);
+        void onResponse(ClientResponse response, Map<PartitionFetch, FetchResponseData.PartitionData> found);
     }
 
     SourceFetchSender(ApiVersions versions, SourceLeaders leaders) {
@@ -43,15 +43,20 @@ final class SourceFetchSender {
     }
 
     /** Sends a fetch on a connection that is ready and idle. */
-    void ask(
-            NetworkClient network, SourceConnection lane, List<Asked> wanted, int maxBytes, long nowMs, Answer answer) {
+    void send(
+            NetworkClient network,
+            SourceConnection lane,
+            List<PartitionFetch> wanted,
+            int maxBytes,
+            long nowMs,
+            Callback answer) {
         NodeApiVersions known = versions.get(lane.node().idString());
         boolean saysWhereLogsPart =
                 known != null && known.latestUsableVersion(ApiKeys.FETCH) >= VERSION_WITH_LAST_EPOCH;
         Map<TopicPartition, FetchRequest.PartitionData> partitions = new LinkedHashMap<>();
-        Map<TopicPartition, Asked> asked = new HashMap<>();
+        Map<TopicPartition, PartitionFetch> asked = new HashMap<>();
         Map<Uuid, String> names = new HashMap<>();
-        for (Asked one : wanted) {
+        for (PartitionFetch one : wanted) {
             MirrorFetchState mirror = one.mirror();
             FetchPoint point = one.point();
             TopicPartition partition = new TopicPartition(
@@ -76,7 +81,7 @@ final class SourceFetchSender {
         short newest = leaders.hasIds() ? ApiKeys.FETCH.latestVersion() : VERSION_WITH_LAST_EPOCH;
         FetchRequest.Builder request = FetchRequest.Builder.forConsumer(newest, MAX_WAIT_MS, 1, partitions)
                 .setMaxBytes(maxBytes);
-        lane.asked(maxBytes);
+        lane.onRequest(maxBytes);
         network.send(
                 network.newClientRequest(
                         lane.node().idString(),
@@ -84,18 +89,18 @@ final class SourceFetchSender {
                         nowMs,
                         true,
                         TIMEOUT_MS,
-                        response -> answer.take(response, found(response, asked, names))),
+                        response -> answer.onResponse(response, found(response, asked, names))),
                 nowMs);
     }
 
-    private static Map<Asked, FetchResponseData.PartitionData> found(
-            ClientResponse response, Map<TopicPartition, Asked> asked, Map<Uuid, String> names) {
-        Map<Asked, FetchResponseData.PartitionData> found = new LinkedHashMap<>();
+    private static Map<PartitionFetch, FetchResponseData.PartitionData> found(
+            ClientResponse response, Map<TopicPartition, PartitionFetch> asked, Map<Uuid, String> names) {
+        Map<PartitionFetch, FetchResponseData.PartitionData> found = new LinkedHashMap<>();
         if (response.hasResponse()) {
             ((FetchResponse) response.responseBody())
                     .responseData(names, response.requestHeader().apiVersion())
                     .forEach((partition, data) -> {
-                        Asked question = asked.get(partition);
+                        PartitionFetch question = asked.get(partition);
                         if (question != null) {
                             found.put(question, data);
                         }

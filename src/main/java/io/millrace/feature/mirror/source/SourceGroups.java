@@ -1,10 +1,10 @@
 package io.millrace.feature.mirror.source;
 
 import io.millrace.common.TopicPartition;
-import io.millrace.feature.mirror.runtime.MirrorSource.FoundGroup;
-import io.millrace.feature.mirror.runtime.MirrorSource.FoundPosition;
-import io.millrace.feature.mirror.runtime.MirrorSource.PerGroup;
 import io.millrace.feature.mirror.compare.FailbackProgressGroup;
+import io.millrace.feature.mirror.runtime.MirrorSource.PerGroup;
+import io.millrace.feature.mirror.runtime.MirrorSource.RemoteGroup;
+import io.millrace.feature.mirror.runtime.MirrorSource.RemoteOffset;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
@@ -47,16 +47,16 @@ final class SourceGroups {
     }
 
     private Future<List<GroupListing>> listings() {
-        return admin.ask(client -> client.listGroups().all())
+        return admin.call(client -> client.listGroups().all())
                 .map(groups -> groups.stream()
                         .filter(group -> !group.groupId().equals(FailbackProgressGroup.ID))
                         .toList());
     }
 
-    Future<List<FoundGroup>> list() {
+    Future<List<RemoteGroup>> list() {
         return listings()
                 .map(groups -> groups.stream()
-                        .map(group -> new FoundGroup(
+                        .map(group -> new RemoteGroup(
                                 group.groupId(),
                                 group.type()
                                         .map(type -> type.toString().toLowerCase(Locale.ROOT))
@@ -67,13 +67,13 @@ final class SourceGroups {
                         .toList());
     }
 
-    Future<PerGroup<Map<TopicPartition, FoundPosition>>> offsets(List<FoundGroup> groups) {
-        PerGroup<Map<TopicPartition, FoundPosition>> all = empty();
+    Future<PerGroup<Map<TopicPartition, RemoteOffset>>> offsets(List<RemoteGroup> groups) {
+        PerGroup<Map<TopicPartition, RemoteOffset>> all = empty();
         return collect(ids(groups, group -> !group.isShare()), "DESCRIBE", some -> committed(some, false), all)
-                .compose(done -> collect(ids(groups, FoundGroup::isShare), "DESCRIBE", this::shareStarts, all));
+                .compose(done -> collect(ids(groups, RemoteGroup::isShare), "DESCRIBE", this::shareStarts, all));
     }
 
-    Future<Map<TopicPartition, FoundPosition>> wayBackProgress() {
+    Future<Map<TopicPartition, RemoteOffset>> failbackProgress() {
         return committed(List.of(FailbackProgressGroup.ID), true)
                 .compose(results -> Objects.requireNonNull(results.get(FailbackProgressGroup.ID))
                         .recover(failure -> {
@@ -81,59 +81,59 @@ final class SourceGroups {
                             return cause instanceof GroupAuthorizationException
                                             || cause instanceof GroupIdNotFoundException
                                     ? Future.succeededFuture(Map.of())
-                                    : Future.failedFuture(SourceErrors.trouble(address, cause));
+                                    : Future.failedFuture(SourceErrors.toException(address, cause));
                         }));
     }
 
-    private Future<Map<String, Future<Map<TopicPartition, FoundPosition>>>> committed(
+    private Future<Map<String, Future<Map<TopicPartition, RemoteOffset>>>> committed(
             List<String> groups, boolean stable) {
-        return admin.askEach(client -> {
+        return admin.callEach(client -> {
             ListConsumerGroupOffsetsResult result = client.listConsumerGroupOffsets(
                     each(groups, group -> new ListConsumerGroupOffsetsSpec()),
                     new ListConsumerGroupOffsetsOptions().requireStable(stable));
             return each(
                     groups,
                     group -> result.partitionsToOffsetAndMetadata(group)
-                            .thenApply(offsets -> positions(
+                            .thenApply(offsets -> toOffsets(
                                     offsets,
-                                    offset -> new FoundPosition(
+                                    offset -> new RemoteOffset(
                                             offset.offset(),
                                             offset.leaderEpoch().orElse(-1),
                                             offset.metadata()))));
         });
     }
 
-    private Future<Map<String, Future<Map<TopicPartition, FoundPosition>>>> shareStarts(List<String> groups) {
-        return admin.askEach(client -> {
+    private Future<Map<String, Future<Map<TopicPartition, RemoteOffset>>>> shareStarts(List<String> groups) {
+        return admin.callEach(client -> {
             ListShareGroupOffsetsResult result =
                     client.listShareGroupOffsets(each(groups, group -> new ListShareGroupOffsetsSpec()));
             return each(
                     groups,
                     group -> result.partitionsToOffsetInfo(group)
                             .thenApply(offsets ->
-                                    positions(offsets, offset -> new FoundPosition(offset.startOffset(), -1, ""))));
+                                    toOffsets(offsets, offset -> new RemoteOffset(offset.startOffset(), -1, ""))));
         });
     }
 
-    private static <T> Map<TopicPartition, FoundPosition> positions(
-            Map<org.apache.kafka.common.TopicPartition, T> offsets, Function<T, FoundPosition> convert) {
-        Map<TopicPartition, FoundPosition> positions = new HashMap<>();
+    private static <T> Map<TopicPartition, RemoteOffset> toOffsets(
+            Map<org.apache.kafka.common.TopicPartition, T> offsets, Function<T, RemoteOffset> convert) {
+        Map<TopicPartition, RemoteOffset> positions = new HashMap<>();
         offsets.forEach((partition, offset) -> {
             if (offset != null) {
-                positions.put(SourceAdmin.own(partition), convert.apply(offset));
+                positions.put(SourceAdmin.fromKafka(partition), convert.apply(offset));
             }
         });
         positions.values().removeIf(position -> position.offset() < 0);
         return positions;
     }
 
-    Future<PerGroup<Boolean>> active(List<FoundGroup> groups) {
+    Future<PerGroup<Boolean>> active(List<RemoteGroup> groups) {
         PerGroup<Boolean> all = empty();
         groups.forEach(group -> group.active().ifPresent(active -> all.found().put(group.id(), active)));
         return collect(
                 ids(groups, group -> group.active().isEmpty()),
                 "DESCRIBE",
-                some -> admin.askEach(client ->
+                some -> admin.callEach(client ->
                         client.describeConsumerGroups(some).describedGroups().entrySet().stream()
                                 .collect(Collectors.toMap(
                                         Map.Entry::getKey,
@@ -161,7 +161,7 @@ final class SourceGroups {
 
     /** Finds groups that have configs and do not exist yet. It needs Kafka 4.1 and DESCRIBE_CONFIGS on the cluster. */
     private Future<List<String>> configured() {
-        return admin.ask(client -> client.listConfigResources(
+        return admin.call(client -> client.listConfigResources(
                                 Set.of(ConfigResource.Type.GROUP), new ListConfigResourcesOptions())
                         .all())
                 .map(resources -> resources.stream().map(ConfigResource::name).toList())
@@ -228,7 +228,7 @@ final class SourceGroups {
         if (cause instanceof GroupAuthorizationException) {
             all.failed().put(group, "The link's user needs %s on the group at the source.".formatted(permission));
         } else if (!(cause instanceof GroupIdNotFoundException)) {
-            all.failed().put(group, SourceErrors.sentence(address, cause));
+            all.failed().put(group, SourceErrors.message(address, cause));
         }
     }
 
@@ -236,8 +236,8 @@ final class SourceGroups {
         return new PerGroup<>(new HashMap<>(), new TreeMap<>());
     }
 
-    private static List<String> ids(List<FoundGroup> groups, Predicate<FoundGroup> filter) {
-        return groups.stream().filter(filter).map(FoundGroup::id).toList();
+    private static List<String> ids(List<RemoteGroup> groups, Predicate<RemoteGroup> filter) {
+        return groups.stream().filter(filter).map(RemoteGroup::id).toList();
     }
 
     private static <T> Map<String, T> each(List<String> groups, Function<String, T> value) {

@@ -1,7 +1,7 @@
 package io.millrace.feature.mirror.source;
 
-import io.millrace.metadata.MirrorLink;
 import io.millrace.common.TopicId;
+import io.millrace.metadata.MirrorLink;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,18 +29,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class SourceLeaders {
     private static final long INTERVAL_MS = 10_000;
-    private static final long LEAST_INTERVAL_MS = 100;
+    private static final long MIN_INTERVAL_MS = 100;
     private static final int TIMEOUT_MS = 10_000;
     private static final int FIRST_ASKED_NODE = -1;
 
     private final MirrorLink link;
-    private final Runnable onNews;
+    private final Runnable onChange;
     private final Consumer<String> onUnreachable;
-    private final List<Node> first = new ArrayList<>();
+    private final List<Node> bootstrap = new ArrayList<>();
     private Map<Integer, Node> brokers = Map.of();
     private boolean ids = true;
-    private boolean underWay;
-    private long askedMs = Long.MIN_VALUE / 2;
+    private boolean inFlight;
+    private long lastRequestMs = Long.MIN_VALUE / 2;
     private boolean wanted = true;
     private int turn;
     private long roundTripMs = Long.MAX_VALUE;
@@ -48,30 +48,30 @@ final class SourceLeaders {
     /**
      * Starts without any metadata.
      *
-     * @param onNews called when broker metadata arrives
+     * @param onChange called when broker metadata arrives
      * @param onUnreachable called with a user-facing reason when no broker responds
      */
-    SourceLeaders(MirrorLink link, Runnable onNews, Consumer<String> onUnreachable) {
+    SourceLeaders(MirrorLink link, Runnable onChange, Consumer<String> onUnreachable) {
         this.link = link;
-        this.onNews = onNews;
+        this.onChange = onChange;
         this.onUnreachable = onUnreachable;
     }
 
     /** Returns the link's bootstrap brokers. */
-    List<Node> firstNodes(AdminClientConfig config) {
-        first.clear();
-        underWay = false;
+    List<Node> bootstrapNodes(AdminClientConfig config) {
+        bootstrap.clear();
+        inFlight = false;
         List<InetSocketAddress> addresses = ClientUtils.parseAndValidateAddresses(
                 config.getList(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG),
                 config.getString(CommonClientConfigs.CLIENT_DNS_LOOKUP_CONFIG));
         for (InetSocketAddress address : addresses) {
-            first.add(new Node(FIRST_ASKED_NODE - first.size(), address.getHostString(), address.getPort()));
+            bootstrap.add(new Node(FIRST_ASKED_NODE - bootstrap.size(), address.getHostString(), address.getPort()));
         }
-        return List.copyOf(first);
+        return List.copyOf(bootstrap);
     }
 
     /** Requests a metadata refresh soon. */
-    void look() {
+    void requestUpdate() {
         wanted = true;
     }
 
@@ -91,34 +91,34 @@ final class SourceLeaders {
     }
 
     /** Sends a metadata request to one of the brokers if a refresh is due. */
-    void ask(NetworkClient network, Collection<MirrorFetchState> mirrors, long nowMs) {
-        long sinceMs = nowMs - askedMs;
-        if (underWay || mirrors.isEmpty() || sinceMs < (wanted ? LEAST_INTERVAL_MS : INTERVAL_MS)) {
+    void maybeUpdate(NetworkClient network, Collection<MirrorFetchState> mirrors, long nowMs) {
+        long sinceMs = nowMs - lastRequestMs;
+        if (inFlight || mirrors.isEmpty() || sinceMs < (wanted ? MIN_INTERVAL_MS : INTERVAL_MS)) {
             return;
         }
         List<Node> known = new ArrayList<>(brokers.values());
-        known.addAll(first);
+        known.addAll(bootstrap);
         Node node = known.get(Math.floorMod(turn, known.size()));
         if (!network.ready(node, nowMs)) {
             if (network.connectionFailed(node)) {
                 AuthenticationException refused = network.authenticationException(node);
                 if (refused != null) {
-                    onUnreachable.accept(SourceErrors.sentence(link.address(), refused));
+                    onUnreachable.accept(SourceErrors.message(link.address(), refused));
                 } else if (turn >= known.size()) {
                     onUnreachable.accept("No broker of the source at " + link.address()
                             + " is reachable from this broker. The last address tried was " + node.host() + ":"
                             + node.port() + ".");
                 }
                 turn++;
-                askedMs = nowMs;
+                lastRequestMs = nowMs;
             }
             return;
         }
         List<String> topics =
                 mirrors.stream().map(MirrorFetchState::topic).distinct().toList();
-        underWay = true;
+        inFlight = true;
         wanted = false;
-        askedMs = nowMs;
+        lastRequestMs = nowMs;
         network.send(
                 network.newClientRequest(
                         node.idString(),
@@ -126,12 +126,12 @@ final class SourceLeaders {
                         nowMs,
                         true,
                         TIMEOUT_MS,
-                        response -> answered(mirrors, response)),
+                        response -> onResponse(mirrors, response)),
                 nowMs);
     }
 
-    private void answered(Collection<MirrorFetchState> mirrors, ClientResponse response) {
-        underWay = false;
+    private void onResponse(Collection<MirrorFetchState> mirrors, ClientResponse response) {
+        inFlight = false;
         if (!response.hasResponse()) {
             turn++;
             wanted = true;
@@ -148,13 +148,13 @@ final class SourceLeaders {
         for (MirrorFetchState mirror : mirrors) {
             MetadataResponseData.MetadataResponseTopic topic = topics.get(mirror.topic());
             if (topic != null) {
-                take(mirror, topic);
+                updateLeader(mirror, topic);
             }
         }
-        onNews.run();
+        onChange.run();
     }
 
-    private void take(MirrorFetchState mirror, MetadataResponseData.MetadataResponseTopic topic) {
+    private void updateLeader(MirrorFetchState mirror, MetadataResponseData.MetadataResponseTopic topic) {
         Errors error = Errors.forCode(topic.errorCode());
         TopicId id = new TopicId(
                 topic.topicId().getMostSignificantBits(), topic.topicId().getLeastSignificantBits());
@@ -163,7 +163,7 @@ final class SourceLeaders {
         }
         if (error != Errors.NONE) {
             mirror.lostLeader();
-            mirror.partition().stalls(SourceErrors.sentence(error, link.address(), mirror.topic()));
+            mirror.partition().markStalled(SourceErrors.message(error, link.address(), mirror.topic()));
             return;
         }
         int number = mirror.partition().topicPartition().partition();
@@ -174,11 +174,11 @@ final class SourceLeaders {
                     if (partition.leaderId() < 0) {
                         mirror.lostLeader();
                         mirror.partition()
-                                .stalls(mirror.partition().topicPartition()
+                                .markStalled(mirror.partition().topicPartition()
                                         + " currently has no leader at the source at " + link.address() + ".");
                         wanted = true;
                     } else if (partition.leaderEpoch() >= mirror.sourceEpoch()) {
-                        mirror.ledBy(partition.leaderId(), partition.leaderEpoch());
+                        mirror.setLeader(partition.leaderId(), partition.leaderEpoch());
                     } else {
                         wanted = true; // Stale metadata from a broker that has not seen the latest election.
                     }

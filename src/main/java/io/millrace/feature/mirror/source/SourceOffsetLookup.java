@@ -22,43 +22,44 @@ final class SourceOffsetLookup {
     private static final int TIMEOUT_MS = 10_000;
 
     /** Receives the offsets. */
-    interface Answer {
-        void bounds(MirrorFetchState mirror, FetchPoint point, long start, long end);
+    interface Callback {
+        void onOffsets(MirrorFetchState mirror, FetchPoint point, long start, long end);
     }
 
     private final NetworkClient network;
-    private final SourceConnection lane;
+    private final SourceConnection connection;
     private final MirrorFetchState mirror;
     private final FetchPoint point;
     private final MirrorLink link;
     private final Time time;
-    private final Answer answer;
+    private final Callback callback;
 
     SourceOffsetLookup(
             NetworkClient network,
-            SourceConnection lane,
+            SourceConnection connection,
             MirrorFetchState mirror,
             FetchPoint point,
             MirrorLink link,
             Time time,
-            Answer answer) {
+            Callback callback) {
         this.network = network;
-        this.lane = lane;
+        this.connection = connection;
         this.mirror = mirror;
         this.point = point;
         this.link = link;
         this.time = time;
-        this.answer = answer;
+        this.callback = callback;
     }
 
-    void ask() {
-        ask(
+    void send() {
+        send(
                 ListOffsetsRequest.EARLIEST_TIMESTAMP,
-                start -> ask(ListOffsetsRequest.LATEST_TIMESTAMP, end -> answer.bounds(mirror, point, start, end)));
+                start -> send(
+                        ListOffsetsRequest.LATEST_TIMESTAMP, end -> callback.onOffsets(mirror, point, start, end)));
     }
 
     /** Sends the request on the partition's fetch connection as soon as that is idle. */
-    private void ask(long timestamp, LongConsumer found) {
+    private void send(long timestamp, LongConsumer found) {
         ListOffsetsRequestData.ListOffsetsPartition partition = new ListOffsetsRequestData.ListOffsetsPartition()
                 .setPartitionIndex(mirror.partition().topicPartition().partition())
                 .setTimestamp(timestamp);
@@ -69,17 +70,22 @@ final class SourceOffsetLookup {
                         false, IsolationLevel.READ_UNCOMMITTED)
                 .setTargetTimes(List.of(topic));
         long nowMs = time.milliseconds();
-        if (!network.isReady(lane.node(), nowMs)) {
+        if (!network.isReady(connection.node(), nowMs)) {
             giveUp();
             return;
         }
         network.send(
                 network.newClientRequest(
-                        lane.node().idString(), request, nowMs, true, TIMEOUT_MS, response -> take(response, found)),
+                        connection.node().idString(),
+                        request,
+                        nowMs,
+                        true,
+                        TIMEOUT_MS,
+                        response -> onResponse(response, found)),
                 nowMs);
     }
 
-    private void take(ClientResponse response, LongConsumer found) {
+    private void onResponse(ClientResponse response, LongConsumer found) {
         if (response.hasResponse() && response.responseBody() instanceof ListOffsetsResponse offsets) {
             ListOffsetsResponseData.ListOffsetsPartitionResponse first =
                     offsets.topics().get(0).partitions().get(0);
@@ -88,14 +94,14 @@ final class SourceOffsetLookup {
                 found.accept(first.offset());
                 return;
             }
-            mirror.partition().stalls(SourceErrors.sentence(error, link.address(), mirror.topic()));
+            mirror.partition().markStalled(SourceErrors.message(error, link.address(), mirror.topic()));
         }
         giveUp();
     }
 
     /** Restarts the partition's fetch, which may lead to another lookup. */
     private void giveUp() {
-        mirror.asked(false);
-        mirror.restUntil(time.milliseconds() + 1_000);
+        mirror.logEndRequested(false);
+        mirror.backOffUntil(time.milliseconds() + 1_000);
     }
 }

@@ -1,11 +1,11 @@
 package io.millrace.feature.mirror.source;
 
-import io.millrace.metadata.MirrorLink;
-import io.millrace.metadata.controller.MirrorDecisions;
 import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.Outcome;
-import io.millrace.partition.role.LeaderFetchResult;
+import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.controller.MirrorDecisions;
 import io.millrace.partition.replica.FetchPoint;
+import io.millrace.partition.role.LeaderFetchResult;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.NetworkClient;
@@ -20,7 +20,7 @@ import org.apache.kafka.common.utils.Time;
  * refreshes its leader. Confined to the stream's thread, which also receives the partitions' replies.
  */
 final class SourceResponseHandler {
-    static final long TROUBLE_REST_MS = 5_000;
+    static final long ERROR_BACKOFF_MS = 5_000;
 
     private final MirrorLink link;
     private final SourceLeaders leaders;
@@ -28,7 +28,7 @@ final class SourceResponseHandler {
     /** Runs a task on the stream's thread. */
     private final Consumer<Runnable> stream;
 
-    private long turn;
+    private long round;
 
     SourceResponseHandler(MirrorLink link, SourceLeaders leaders, Time time, Consumer<Runnable> stream) {
         this.link = link;
@@ -38,7 +38,7 @@ final class SourceResponseHandler {
     }
 
     /** Handles the response for one partition and returns its size. */
-    int take(
+    int handle(
             NetworkClient network,
             SourceConnection lane,
             MirrorFetchState mirror,
@@ -56,8 +56,8 @@ final class SourceResponseHandler {
             }
             case OFFSET_OUT_OF_RANGE -> {
                 mirror.next(null);
-                mirror.asked(true);
-                new SourceOffsetLookup(network, lane, mirror, point, link, time, this::outOfRange).ask();
+                mirror.logEndRequested(true);
+                new SourceOffsetLookup(network, lane, mirror, point, link, time, this::outOfRange).send();
             }
             case NOT_LEADER_OR_FOLLOWER,
                     FENCED_LEADER_EPOCH,
@@ -66,13 +66,13 @@ final class SourceResponseHandler {
                     REPLICA_NOT_AVAILABLE,
                     OFFSET_NOT_AVAILABLE -> {
                 mirror.lostLeader();
-                leaders.look();
+                leaders.requestUpdate();
             }
             default -> {
-                mirror.partition().stalls(SourceErrors.sentence(error, link.address(), mirror.topic()));
+                mirror.partition().markStalled(SourceErrors.message(error, link.address(), mirror.topic()));
                 mirror.lostLeader();
-                mirror.restUntil(time.milliseconds() + TROUBLE_REST_MS);
-                leaders.look();
+                mirror.backOffUntil(time.milliseconds() + ERROR_BACKOFF_MS);
+                leaders.requestUpdate();
             }
         }
         return 0;
@@ -84,16 +84,16 @@ final class SourceResponseHandler {
     }
 
     private int append(MirrorFetchState mirror, FetchPoint point, FetchResponseData.PartitionData data) {
-        mirror.partition().sourceHas(data.logStartOffset(), data.highWatermark());
+        mirror.partition().updateSourceOffsets(data.logStartOffset(), data.highWatermark());
         ByteBuffer sent = records(data);
         WholeBatches whole = WholeBatches.in(sent, point.fetchOffset(), point.lastFetchedEpoch());
         int sizeBytes = whole.records().remaining();
         if (sizeBytes == 0 && sent.hasRemaining()) {
             mirror.partition()
-                    .stalls("The source at " + link.address() + " returned " + sent.remaining() + " bytes for "
+                    .markStalled("The source at " + link.address() + " returned " + sent.remaining() + " bytes for "
                             + mirror.partition().topicPartition() + " at offset " + point.fetchOffset()
                             + " that contain no complete record batch.");
-            mirror.restUntil(time.milliseconds() + TROUBLE_REST_MS);
+            mirror.backOffUntil(time.milliseconds() + ERROR_BACKOFF_MS);
             return 0;
         }
         boolean cutAtStart = data.logStartOffset() > mirror.partition().logStart();
@@ -101,7 +101,7 @@ final class SourceResponseHandler {
             return 0;
         }
         if (sizeBytes > 0) {
-            mirror.pieces().learn(whole.nextOffset() - point.fetchOffset(), sizeBytes);
+            mirror.ranges().updateEstimate(whole.nextOffset() - point.fetchOffset(), sizeBytes);
         }
         return append(mirror, point, whole, data) ? sizeBytes : 0;
     }
@@ -113,13 +113,13 @@ final class SourceResponseHandler {
     boolean append(
             MirrorFetchState mirror, FetchPoint point, WholeBatches whole, FetchResponseData.PartitionData data) {
         if (whole.lastEpoch() > point.leaderEpoch()) {
-            mirror.ledBy(mirror.broker(), whole.lastEpoch()); // A leader election that has not been reported yet.
+            mirror.setLeader(mirror.broker(), whole.lastEpoch()); // A leader election that has not been reported yet.
             return false;
         }
         int sizeBytes = whole.records().remaining();
         if (sizeBytes > 0) {
             mirror.next(new FetchPoint(point.leaderEpoch(), whole.nextOffset(), whole.lastEpoch()));
-            mirror.served(++turn);
+            mirror.lastServedRound(++round);
         } else {
             mirror.next(null);
         }
@@ -136,9 +136,9 @@ final class SourceResponseHandler {
      * lost records is reported instead.
      */
     private int diverge(MirrorFetchState mirror, FetchPoint point, FetchResponseData.EpochEndOffset parting) {
-        if (mirror.sourceEpoch() - point.lastFetchedEpoch() < MirrorDecisions.TERMS_APART / 2) {
-            mirror.partition().stalls(lost(mirror, parting.endOffset(), point));
-            mirror.restUntil(time.milliseconds() + TROUBLE_REST_MS);
+        if (mirror.sourceEpoch() - point.lastFetchedEpoch() < MirrorDecisions.PROMOTION_EPOCH_GAP / 2) {
+            mirror.partition().markStalled(lost(mirror, parting.endOffset(), point));
+            mirror.backOffUntil(time.milliseconds() + ERROR_BACKOFF_MS);
             return 0;
         }
         mirror.next(null);
@@ -148,13 +148,13 @@ final class SourceResponseHandler {
 
     /** Handles an out-of-range offset: the source has either deleted the next records or lost some. */
     private void outOfRange(MirrorFetchState mirror, FetchPoint point, long start, long end) {
-        mirror.asked(false);
+        mirror.logEndRequested(false);
         if (start > point.fetchOffset()) {
             apply(mirror, new LeaderFetchResult.OutOfRange(point, start, end), 1);
             return;
         }
         mirror.partition()
-                .stalls(
+                .markStalled(
                         end < point.fetchOffset()
                                 ? lost(mirror, end, point)
                                 : ("%s has leader epoch %d here, which is unknown to the source at %s, so the logs have"
@@ -164,7 +164,7 @@ final class SourceResponseHandler {
                                                 mirror.partition().topicPartition(),
                                                 point.lastFetchedEpoch(),
                                                 link.address()));
-        mirror.restUntil(time.milliseconds() + TROUBLE_REST_MS);
+        mirror.backOffUntil(time.milliseconds() + ERROR_BACKOFF_MS);
     }
 
     private String lost(MirrorFetchState mirror, long end, FetchPoint point) {
@@ -174,15 +174,15 @@ final class SourceResponseHandler {
     }
 
     private void apply(MirrorFetchState mirror, LeaderFetchResult answer, int sizeBytes) {
-        mirror.unapplied(sizeBytes);
+        mirror.addUnappliedBytes(sizeBytes);
         mirror.partition()
                 .apply(
                         answer,
                         outcome -> stream.accept(() -> {
-                            mirror.unapplied(-sizeBytes);
+                            mirror.addUnappliedBytes(-sizeBytes);
                             if (outcome instanceof Outcome.Refused<Boolean> refused) {
                                 mirror.partition()
-                                        .stalls(
+                                        .markStalled(
                                                 ("Failed to append the records that the source at %s returned for %s at offset %d. They will"
                                                                 + " be fetched again: %s")
                                                         .formatted(
@@ -190,11 +190,11 @@ final class SourceResponseHandler {
                                                                 mirror.partition()
                                                                         .topicPartition(),
                                                                 answer.point().fetchOffset(),
-                                                                EmbeddedMessage.ended(refused.refusal()
+                                                                EmbeddedMessage.asSentence(refused.error()
                                                                         .message())));
-                                mirror.restUntil(time.milliseconds() + TROUBLE_REST_MS);
+                                mirror.backOffUntil(time.milliseconds() + ERROR_BACKOFF_MS);
                             } else if (!((Outcome.Done<Boolean>) outcome).value()) {
-                                mirror.restUntil(0);
+                                mirror.backOffUntil(0);
                             }
                         }));
     }

@@ -1,10 +1,10 @@
 package io.millrace.feature.mirror.source;
 
+import io.millrace.feature.mirror.runtime.MirroredPartition;
+import io.millrace.feature.mirror.source.SourceFetchSender.PartitionFetch;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.MirrorOptions;
 import io.millrace.metadata.controller.SourceLeaderEpoch;
-import io.millrace.feature.mirror.runtime.MirroredPartition;
-import io.millrace.feature.mirror.source.SourceFetchSender.Asked;
 import io.millrace.partition.replica.FetchPoint;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -46,33 +46,33 @@ final class SourceStream implements Runnable {
     private static final Logger log = LoggerFactory.getLogger(SourceStream.class);
 
     /** The connections per broker for regular, multi-partition fetches. */
-    private static final int LANES = 2;
+    private static final int CONNECTIONS = 2;
     /** The additional connections per broker for fetching a lagging partition in parallel. Opened on demand. */
-    private static final int SIDE_LANES = 6;
+    private static final int PARALLEL_CONNECTIONS = 6;
 
     private static final long POLL_MS = 100;
-    private static final long SHORT_REST_MS = 100;
-    private static final int LEAST_BYTES = 64 << 10;
+    private static final long SHORT_BACKOFF_MS = 100;
+    private static final int MIN_BYTES = 64 << 10;
     /** The budget is this fraction of the heap, where records wait until they are appended. */
     private static final int PART_OF_HEAP = 8;
 
-    private static final int LEAST_BUDGET_BYTES = 16 << 20;
+    private static final int MIN_BUDGET_BYTES = 16 << 20;
 
     private final MirrorLink link;
     private final SourceSettings settings;
-    private final Consumer<SourceLeaderEpoch> terms;
+    private final Consumer<SourceLeaderEpoch> epochListener;
     private final Time time = Time.SYSTEM;
     private final Queue<Runnable> events = new ConcurrentLinkedQueue<>();
     private final Map<MirroredPartition, MirrorFetchState> followed = new LinkedHashMap<>();
-    private final Map<Integer, List<SourceConnection>> lanes = new HashMap<>();
+    private final Map<Integer, List<SourceConnection>> connections = new HashMap<>();
     private final ApiVersions versions = new ApiVersions();
     private final long budgetBytes =
-            Math.max(LEAST_BUDGET_BYTES, Runtime.getRuntime().maxMemory() / PART_OF_HEAP);
+            Math.max(MIN_BUDGET_BYTES, Runtime.getRuntime().maxMemory() / PART_OF_HEAP);
     private final FetchThrottle throttle = new FetchThrottle();
     private final SourceLeaders leaders;
-    private final SourceResponseHandler answers;
-    private final SourceFetchSender questions;
-    private final ParallelFetcher aside;
+    private final SourceResponseHandler responseHandler;
+    private final SourceFetchSender sender;
+    private final ParallelFetcher parallelFetcher;
 
     private volatile @Nullable NetworkClient client;
     private volatile boolean closed;
@@ -81,18 +81,18 @@ final class SourceStream implements Runnable {
 
     private record Limit(boolean paused, long maxBytesPerSecond) {}
 
-    SourceStream(SourceSettings settings, Consumer<SourceLeaderEpoch> terms) {
+    SourceStream(SourceSettings settings, Consumer<SourceLeaderEpoch> epochListener) {
         this.link = settings.link();
         this.settings = settings;
-        this.terms = terms;
+        this.epochListener = epochListener;
         this.leaders = new SourceLeaders(link, this::onLeaders, this::onUnreachable);
-        this.answers = new SourceResponseHandler(link, leaders, time, this::tell);
-        this.questions = new SourceFetchSender(versions, leaders);
-        this.aside = new ParallelFetcher(questions, answers, leaders, this::leftBytes, time);
+        this.responseHandler = new SourceResponseHandler(link, leaders, time, this::execute);
+        this.sender = new SourceFetchSender(versions, leaders);
+        this.parallelFetcher = new ParallelFetcher(sender, responseHandler, leaders, this::leftBytes, time);
     }
 
     /** Runs a task on the stream's thread. Can be called from any thread. */
-    void tell(Runnable event) {
+    void execute(Runnable event) {
         events.add(event);
         NetworkClient known = client;
         if (known != null) {
@@ -100,15 +100,15 @@ final class SourceStream implements Runnable {
         }
     }
 
-    void follow(MirroredPartition partition) {
-        tell(() -> {
+    void startFetching(MirroredPartition partition) {
+        execute(() -> {
             followed.put(partition, new MirrorFetchState(partition));
-            leaders.look();
+            leaders.requestUpdate();
         });
     }
 
-    void leave(MirroredPartition partition) {
-        tell(() -> {
+    void stopFetching(MirroredPartition partition) {
+        execute(() -> {
             MirrorFetchState left = followed.remove(partition);
             if (left != null) {
                 left.next(null);
@@ -117,13 +117,13 @@ final class SourceStream implements Runnable {
     }
 
     /** Sets the throttle, which takes effect before the next request. Can be called from any thread. */
-    void limit(boolean paused, long maxBytesPerSecond) {
+    void setThrottle(boolean paused, long maxBytesPerSecond) {
         wantedLimit = new Limit(paused, maxBytesPerSecond);
     }
 
     void close() {
         closed = true;
-        tell(() -> {});
+        execute(() -> {});
     }
 
     @Override
@@ -132,12 +132,12 @@ final class SourceStream implements Runnable {
             try (Metrics metrics = new Metrics();
                     NetworkClient opened = open(metrics)) {
                 client = opened;
-                lanes.clear();
+                connections.clear();
                 while (!closed) {
-                    turn(opened);
+                    runOnce(opened);
                 }
             } catch (KafkaException unusable) {
-                onUnreachable(SourceErrors.trouble(link.address(), unusable).sentence());
+                onUnreachable(SourceErrors.toException(link.address(), unusable).errorMessage());
                 pause();
             } catch (RuntimeException broken) {
                 log.error("Restarting link {} after an internal error", link.name(), broken);
@@ -151,19 +151,19 @@ final class SourceStream implements Runnable {
     /** Without a network client there is nothing to poll, but events are still processed. */
     private void pause() {
         followed.values().forEach(mirror -> {
-            mirror.asked(false);
-            mirror.restUntil(0);
+            mirror.logEndRequested(false);
+            mirror.backOffUntil(0);
         });
-        long until = time.milliseconds() + SourceResponseHandler.TROUBLE_REST_MS;
+        long until = time.milliseconds() + SourceResponseHandler.ERROR_BACKOFF_MS;
         while (!closed && time.milliseconds() < until) {
-            happen();
+            processEvents();
             time.sleep(POLL_MS);
         }
     }
 
     private NetworkClient open(Metrics metrics) {
         AdminClientConfig config = new AdminClientConfig(settings.read());
-        ManualMetadataUpdater nodes = new ManualMetadataUpdater(leaders.firstNodes(config));
+        ManualMetadataUpdater nodes = new ManualMetadataUpdater(leaders.bootstrapNodes(config));
         return ClientUtils.createNetworkClient(
                 config,
                 config.getList(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG),
@@ -182,22 +182,22 @@ final class SourceStream implements Runnable {
                 null);
     }
 
-    private void happen() {
+    private void processEvents() {
         for (Runnable event = events.poll(); event != null; event = events.poll()) {
             event.run();
         }
     }
 
-    private void turn(NetworkClient network) {
-        happen();
+    private void runOnce(NetworkClient network) {
+        processEvents();
         long nowMs = time.milliseconds();
         Limit limit = wantedLimit;
         throttle.set(limit.paused(), limit.maxBytesPerSecond());
-        leaders.ask(network, followed.values(), nowMs);
-        followed.values().stream().filter(mirror -> mirror.isLost(nowMs)).forEach(this::locate);
+        leaders.maybeUpdate(network, followed.values(), nowMs);
+        followed.values().stream().filter(mirror -> mirror.needsLogEnd(nowMs)).forEach(this::locate);
         Map<Integer, List<MirrorFetchState>> ready = new HashMap<>();
         for (MirrorFetchState mirror : followed.values()) {
-            if (throttle.allowsRequest(nowMs) && mirror.isReady(nowMs) && isInTerm(mirror, nowMs)) {
+            if (throttle.allowsRequest(nowMs) && mirror.isReady(nowMs) && hasReachedEpoch(mirror, nowMs)) {
                 ready.computeIfAbsent(mirror.broker(), broker -> new ArrayList<>())
                         .add(mirror);
             }
@@ -207,50 +207,51 @@ final class SourceStream implements Runnable {
     }
 
     private void locate(MirrorFetchState mirror) {
-        mirror.asked(true);
+        mirror.logEndRequested(true);
         mirror.partition()
-                .locate(point -> tell(() -> {
-                    mirror.asked(false);
+                .findLogEnd(point -> execute(() -> {
+                    mirror.logEndRequested(false);
                     mirror.next(point.orElse(null));
                     if (point.isEmpty()) {
-                        mirror.restUntil(time.milliseconds() + SHORT_REST_MS);
+                        mirror.backOffUntil(time.milliseconds() + SHORT_BACKOFF_MS);
                     }
                 }));
     }
 
     /** Records of a leader epoch are fetched only once the local partition has reached that epoch. */
-    private boolean isInTerm(MirrorFetchState mirror, long nowMs) {
+    private boolean hasReachedEpoch(MirrorFetchState mirror, long nowMs) {
         FetchPoint next = mirror.next();
         if (next == null || next.leaderEpoch() >= mirror.sourceEpoch()) {
             return next != null;
         }
-        terms.accept(new SourceLeaderEpoch(
+        epochListener.accept(new SourceLeaderEpoch(
                 mirror.partition().topicId(),
                 mirror.partition().topicPartition().partition(),
                 mirror.sourceEpoch()));
-        mirror.restUntil(nowMs + SHORT_REST_MS);
+        mirror.backOffUntil(nowMs + SHORT_BACKOFF_MS);
         return false;
     }
 
     // ---- fetching
 
     private void fetch(NetworkClient network, int broker, List<MirrorFetchState> mirrors, long nowMs) {
-        List<SourceConnection> ofBroker = lanes.computeIfAbsent(broker, this::lanesTo);
+        List<SourceConnection> ofBroker = connections.computeIfAbsent(broker, this::connectionsTo);
         if (ofBroker.isEmpty()) {
-            lanes.remove(broker);
-            leaders.look();
+            connections.remove(broker);
+            leaders.requestUpdate();
             return;
         }
         Map<SourceConnection, List<MirrorFetchState>> byLane = new LinkedHashMap<>();
-        mirrors.sort(Comparator.comparingLong(MirrorFetchState::served));
+        mirrors.sort(Comparator.comparingLong(MirrorFetchState::lastServedRound));
         for (MirrorFetchState mirror : mirrors) {
             SourceConnection lane = ofBroker.get(
-                    Math.floorMod(mirror.partition().topicPartition().hashCode(), LANES));
+                    Math.floorMod(mirror.partition().topicPartition().hashCode(), CONNECTIONS));
             if (throttle.isThrottled()) {
-                mirror.plainUntil(nowMs + POLL_MS); // Parallel fetches would only exceed the throttle.
+                mirror.sequentialUntil(nowMs + POLL_MS); // Parallel fetches would only exceed the throttle.
             }
-            boolean free = !lane.isBusy() || !mirror.pieces().isEmpty();
-            if (free && !aside.fetch(network, ofBroker.subList(LANES, ofBroker.size()), mirror, nowMs)) {
+            boolean free = !lane.isBusy() || !mirror.ranges().isEmpty();
+            if (free
+                    && !parallelFetcher.fetch(network, ofBroker.subList(CONNECTIONS, ofBroker.size()), mirror, nowMs)) {
                 byLane.computeIfAbsent(lane, first -> new ArrayList<>()).add(mirror);
             }
         }
@@ -270,17 +271,17 @@ final class SourceStream implements Runnable {
                                                 link.address(),
                                                 lane.node().host(),
                                                 lane.node().port())
-                                : SourceErrors.sentence(link.address(), refused),
+                                : SourceErrors.message(link.address(), refused),
                         some);
-                leaders.look();
+                leaders.requestUpdate();
             }
         });
     }
 
-    private List<SourceConnection> lanesTo(int broker) {
+    private List<SourceConnection> connectionsTo(int broker) {
         Node node = leaders.node(broker);
-        List<SourceConnection> made = new ArrayList<>(LANES + SIDE_LANES);
-        for (int lane = 0; node != null && lane < LANES + SIDE_LANES; lane++) {
+        List<SourceConnection> made = new ArrayList<>(CONNECTIONS + PARALLEL_CONNECTIONS);
+        for (int lane = 0; node != null && lane < CONNECTIONS + PARALLEL_CONNECTIONS; lane++) {
             made.add(new SourceConnection(broker, new Node(nextNode++, node.host(), node.port())));
         }
         return made;
@@ -289,72 +290,73 @@ final class SourceStream implements Runnable {
     /** Returns the remaining fetch budget. */
     private long leftBytes() {
         long here = followed.values().stream()
-                .mapToLong(mirror -> mirror.unappliedBytes() + mirror.pieces().heldBytes())
+                .mapToLong(mirror -> mirror.unappliedBytes() + mirror.ranges().bufferedBytes())
                 .sum();
         return budgetBytes
                 - here
-                - lanes.values().stream()
+                - connections.values().stream()
                         .flatMap(List::stream)
-                        .mapToLong(SourceConnection::askedBytes)
+                        .mapToLong(SourceConnection::requestedBytes)
                         .sum();
     }
 
     private void send(NetworkClient network, SourceConnection lane, List<MirrorFetchState> mirrors, long nowMs) {
         int maxBytes = (int) Math.min(lane.wantedBytes(), leftBytes());
-        if (maxBytes < LEAST_BYTES) {
+        if (maxBytes < MIN_BYTES) {
             return; // Wait until some records have been appended.
         }
-        List<Asked> wanted = new ArrayList<>(mirrors.size());
+        List<PartitionFetch> wanted = new ArrayList<>(mirrors.size());
         for (MirrorFetchState mirror : mirrors) {
             FetchPoint point = mirror.next();
             if (point != null) {
-                wanted.add(new Asked(mirror, point));
+                wanted.add(new PartitionFetch(mirror, point));
             }
         }
-        questions.ask(
+        sender.send(
                 network,
                 lane,
                 wanted,
                 throttle.maxRequestBytes(maxBytes),
                 nowMs,
-                (response, found) -> answered(network, lane, wanted, response, found));
+                (response, found) -> onResponse(network, lane, wanted, response, found));
     }
 
-    private void answered(
+    private void onResponse(
             NetworkClient network,
             SourceConnection lane,
-            List<Asked> wanted,
+            List<PartitionFetch> wanted,
             ClientResponse response,
-            Map<Asked, FetchResponseData.PartitionData> found) {
+            Map<PartitionFetch, FetchResponseData.PartitionData> found) {
         if (!response.hasResponse()) {
             lane.failed();
-            leaders.look();
+            leaders.requestUpdate();
             if (response.versionMismatch() != null) {
-                onUnreachable(SourceErrors.sentence(link.address(), response.versionMismatch()));
+                onUnreachable(SourceErrors.message(link.address(), response.versionMismatch()));
             }
             return;
         }
         int sizeBytes = 0;
-        for (Map.Entry<Asked, FetchResponseData.PartitionData> entry : found.entrySet()) {
-            Asked question = entry.getKey();
+        for (Map.Entry<PartitionFetch, FetchResponseData.PartitionData> entry : found.entrySet()) {
+            PartitionFetch question = entry.getKey();
             if (!throttle.isPaused() && followed.get(question.mirror().partition()) == question.mirror()) {
-                sizeBytes += answers.take(network, lane, question.mirror(), question.point(), entry.getValue());
+                sizeBytes +=
+                        responseHandler.handle(network, lane, question.mirror(), question.point(), entry.getValue());
             }
         }
-        lane.answered(sizeBytes);
+        lane.onResponse(sizeBytes);
         throttle.received(sizeBytes, time.milliseconds());
         Errors error = ((FetchResponse) response.responseBody()).error();
         if (error != Errors.NONE) {
             onUnreachable(
-                    SourceErrors.sentence(link.address(), error.exception()),
-                    wanted.stream().map(Asked::mirror).toList());
+                    SourceErrors.message(link.address(), error.exception()),
+                    wanted.stream().map(PartitionFetch::mirror).toList());
         }
     }
 
     // ---- source cluster state
 
     private void onLeaders() {
-        lanes.entrySet().removeIf(entry -> {
+        connections.entrySet().removeIf(entry -> {
             Node now = leaders.node(entry.getKey());
             return entry.getValue().stream()
                     .noneMatch(lane -> now != null
@@ -368,6 +370,6 @@ final class SourceStream implements Runnable {
     }
 
     private void onUnreachable(String why, List<MirrorFetchState> mirrors) {
-        mirrors.forEach(mirror -> mirror.partition().stalls(why));
+        mirrors.forEach(mirror -> mirror.partition().markStalled(why));
     }
 }

@@ -30,7 +30,7 @@ final class DeadLetterCancelCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         JsonObject task = http.node().delete(HttpOption.path(topic, "/redrive"));
         String state = task.getString("state");
-        console.say(
+        console.printlnAndFlush(
                 state.equals("none")
                         ? "No redrive has been started for " + topic + "."
                         : "The redrive of " + topic + " is " + state + ", with "

@@ -46,11 +46,11 @@ final class DeadLetterDiscardCommand implements Callable<Integer> {
             count += done.getLong("letters");
         }
         if (count == 0) {
-            console.say(selection.noneOpen());
+            console.printlnAndFlush(selection.noneOpen());
             return ExitCode.OK;
         }
         String letters = (done.getBoolean("complete", true) ? "" : "More than ") + DisplayFormat.count(count, "record");
-        console.say(
+        console.printlnAndFlush(
                 execute
                         ? "Discarded " + letters + "."
                         : letters + " would be discarded. Add --execute to discard them.");

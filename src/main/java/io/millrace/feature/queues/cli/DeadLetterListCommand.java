@@ -24,7 +24,7 @@ final class DeadLetterListCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Table table = new Table("topic", "unresolved", "groups");
-        http.node().ask("/admin/dead-letters").getJsonArray("topics").stream()
+        http.node().get("/admin/dead-letters").getJsonArray("topics").stream()
                 .map(JsonObject.class::cast)
                 .forEach(topic -> table.row(
                         topic.getString("topic"),

@@ -49,7 +49,7 @@ final class DeadLetterOptions {
         }
         JsonObject json = new JsonObject();
         if (!letters.isEmpty()) {
-            json.put("letters", places(letters));
+            json.put("letters", recordLocations(letters));
         }
         if (all) {
             json.put("all", true);
@@ -59,7 +59,7 @@ final class DeadLetterOptions {
         return json;
     }
 
-    private static JsonArray places(List<String> letters) {
+    private static JsonArray recordLocations(List<String> letters) {
         JsonArray places = new JsonArray();
         for (String letter : letters) {
             if (!letter.matches("\\d{1,9}:\\d{1,18}")) {

@@ -68,21 +68,21 @@ final class DeadLetterRedriveCommand implements Callable<Integer> {
         String path = HttpOption.path(selection.topic(), "/redrive");
         JsonObject plan = http.node().post(path + "?dry_run=true", wish);
         if (plan.getLong("letters") == 0) {
-            console.say(selection.noneOpen());
+            console.printlnAndFlush(selection.noneOpen());
             return ExitCode.OK;
         }
         show(plan);
         if (!execute) {
-            console.say("Nothing was changed. Add --execute to apply this plan.");
+            console.printlnAndFlush("Nothing was changed. Add --execute to apply this plan.");
             return ExitCode.OK;
         }
         JsonObject done = http.node().post(path, wish);
         if (done.containsKey("state")) {
-            console.say(
+            console.printlnAndFlush(
                     "Started the redrive. To cancel it, run 'millrace dead-letter cancel " + selection.topic() + "'.");
         } else {
-            console.say("Redrove " + DisplayFormat.count(done.getLong("redriven"), "record") + ".");
-            done.getJsonArray("failures").forEach(failure -> console.note(String.valueOf(failure)));
+            console.printlnAndFlush("Redrove " + DisplayFormat.count(done.getLong("redriven"), "record") + ".");
+            done.getJsonArray("failures").forEach(failure -> console.printErr(String.valueOf(failure)));
         }
         return ExitCode.OK;
     }

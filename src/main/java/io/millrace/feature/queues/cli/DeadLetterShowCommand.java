@@ -44,14 +44,14 @@ final class DeadLetterShowCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        String filtered =
-                filter.map(text -> "&filter=" + BrokerHttpClient.escaped(text)).orElse("");
+        String filtered = filter.map(text -> "&filter=" + BrokerHttpClient.urlEncode(text))
+                .orElse("");
         int left = limit;
         JsonObject next = new JsonObject().put("partition", 0).put("offset", 0);
         while (left > 0
                 && next != null) { // Each request has a time limit, so it may return fewer records than requested.
             JsonObject found = http.node()
-                    .ask(HttpOption.path(
+                    .get(HttpOption.path(
                             topic,
                             "/letters?limit=" + Math.min(left, MAX_PAGE) + "&partition=" + next.getInteger("partition")
                                     + "&offset=" + next.getLong("offset") + filtered));
@@ -60,7 +60,7 @@ final class DeadLetterShowCommand implements Callable<Integer> {
             next = found.getJsonObject("next");
         }
         if (next != null) {
-            console.say("There may be more records. Increase --limit to see them.");
+            console.printlnAndFlush("There may be more records. Increase --limit to see them.");
         }
         return ExitCode.OK;
     }
@@ -68,11 +68,11 @@ final class DeadLetterShowCommand implements Callable<Integer> {
     private void print(JsonObject letter) {
         JsonObject source = letter.getJsonObject("source");
         String error = letter.getString("error");
-        console.line(letter.getInteger("partition") + ":" + letter.getLong("offset") + "  group "
+        console.println(letter.getInteger("partition") + ":" + letter.getLong("offset") + "  group "
                 + letter.getString("group") + ", " + source.getString("topic") + "-"
                 + source.getInteger("partition") + " at offset " + source.getLong("offset"));
-        console.line("    " + letter.getString("message") + (error.isEmpty() ? "" : " " + error));
-        console.line("    " + text(letter.getJsonObject("key")) + " = " + text(letter.getJsonObject("value")));
+        console.println("    " + letter.getString("message") + (error.isEmpty() ? "" : " " + error));
+        console.println("    " + text(letter.getJsonObject("key")) + " = " + text(letter.getJsonObject("value")));
     }
 
     private static String text(@Nullable JsonObject payload) {

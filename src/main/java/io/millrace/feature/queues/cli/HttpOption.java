@@ -13,10 +13,10 @@ final class HttpOption {
     private NodeOptions options = new NodeOptions();
 
     BrokerHttpClient node() {
-        return options.node();
+        return options.httpClient();
     }
 
     static String path(String topic, String rest) {
-        return "/admin/dead-letters/" + BrokerHttpClient.escaped(topic) + rest;
+        return "/admin/dead-letters/" + BrokerHttpClient.urlEncode(topic) + rest;
     }
 }

@@ -4,20 +4,20 @@ package io.millrace.feature.queues.coordinator;
  * A consumer's acknowledgment of a range of acquired records. Immutable.
  *
  * @param last the last offset, inclusive
- * @param restMs the backoff before released records are redelivered; {@link #AS_CONFIGURED} for the group's backoff
+ * @param backoffMs the backoff before released records are redelivered; {@link #AS_CONFIGURED} for the group's backoff
  * @param error a human-readable reason for a rejection, or empty if the consumer gave none
  */
-public record Acknowledgement(long first, long last, Verdict verdict, long restMs, String error) {
+public record Acknowledgement(long first, long last, AcknowledgeType type, long backoffMs, String error) {
     /** Selects the group's configured backoff. */
     public static final long AS_CONFIGURED = -1;
 
     /** Creates an acknowledgment with only the fields that Kafka's protocol has. */
-    public Acknowledgement(long first, long last, Verdict verdict) {
-        this(first, last, verdict, AS_CONFIGURED, "");
+    public Acknowledgement(long first, long last, AcknowledgeType type) {
+        this(first, last, type, AS_CONFIGURED, "");
     }
 
     /** The acknowledgment type. */
-    public enum Verdict {
+    public enum AcknowledgeType {
         /** There is no record at this offset. */
         GAP,
         /** The record was processed successfully. */

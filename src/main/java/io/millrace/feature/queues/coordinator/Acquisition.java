@@ -14,7 +14,7 @@ final class Acquisition {
     private static final int NOT_ISOLATED = -1;
 
     private final SharePartition partition;
-    private final AcquireRequest claim;
+    private final AcquireRequest request;
     private final long nowMs;
     private final List<AcquiredRun> acquired = new ArrayList<>();
 
@@ -31,24 +31,24 @@ final class Acquisition {
     private boolean mayExtend;
     private boolean over;
 
-    Acquisition(SharePartition partition, AcquireRequest claim, long nowMs) {
+    Acquisition(SharePartition partition, AcquireRequest request, long nowMs) {
         this.partition = partition;
-        this.claim = claim;
+        this.request = request;
         this.nowMs = nowMs;
     }
 
     List<AcquiredRun> run() {
-        for (Batch batch : claim.batches()) {
-            if (over || room(1) <= 0) {
+        for (Batch batch : request.batches()) {
+            if (over || remainingCapacity(1) <= 0) {
                 break;
             }
-            for (Run<Delivery> free : partition.free(batch.first(), batch.last())) {
+            for (Run<Delivery> free : partition.availableRuns(batch.first(), batch.last())) {
                 if (over) {
                     break;
                 }
                 int deliveries = free.value().count();
                 if (batch.hidden() || (batch.marker() && deliveries > 0)) {
-                    partition.hide(free.first(), free.last());
+                    partition.archiveGap(free.first(), free.last());
                 } else if (batch.marker()) {
                     pass(free);
                 } else {
@@ -64,8 +64,8 @@ final class Acquisition {
     /**
      * Returns how many more records may be acquired. The limit is not enforced within a batch that is acquired whole.
      */
-    private long room(long wanted) {
-        long byCount = claim.maxRecords() - count;
+    private long remainingCapacity(long wanted) {
+        long byCount = request.maxRecords() - count;
         long byLocks = partition.limits().maxLocks() - partition.lockCount();
         return Math.min(wanted, Math.min(byCount, byLocks));
     }
@@ -75,7 +75,7 @@ final class Acquisition {
      * them.
      */
     private void pass(Run<Delivery> marker) {
-        partition.lock(marker, 1, claim.memberId(), nowMs);
+        partition.lock(marker, 1, request.memberId(), nowMs);
         AcquiredRun previous = acquired.isEmpty() ? null : acquired.get(acquired.size() - 1);
         if (previous != null && previous.last() == marker.first() - 1) {
             extend(previous, marker.last(), previous.deliveries());
@@ -92,16 +92,16 @@ final class Acquisition {
             isolated = isolatedAs;
             left = isolated == NOT_ISOLATED
                     ? Long.MAX_VALUE
-                    : limits.partOf(free.value().together(), deliveries);
+                    : limits.redeliverySize(free.value().rangeSize(), deliveries);
         }
         long size = Math.min(free.count(), left);
-        size = claim.exact() ? room(size) : size;
+        size = request.exact() ? remainingCapacity(size) : size;
         if (isolated != isolatedAs || size <= 0) {
             over = true;
             return;
         }
         long last = free.first() + size - 1;
-        partition.lock(new Run<>(free.first(), last, free.value()), deliveries + 1, claim.memberId(), nowMs);
+        partition.lock(new Run<>(free.first(), last, free.value()), deliveries + 1, request.memberId(), nowMs);
         add(new AcquiredRun(free.first(), last, deliveries + 1));
         count += size;
         left -= size;
@@ -130,7 +130,7 @@ final class Acquisition {
     private void endOfBatch() {
         if (!acquired.isEmpty()) {
             AcquiredRun last = acquired.get(acquired.size() - 1);
-            mayExtend = last.last() - last.first() + 1 < claim.batchSize();
+            mayExtend = last.last() - last.first() + 1 < request.batchSize();
         }
     }
 }

@@ -7,4 +7,4 @@ package io.millrace.feature.queues.coordinator;
  * @param deliveries the delivery count
  * @param redrives how many times they have been redriven before
  */
-public record ArchivingRun(long first, long last, int deliveries, DeliveryFailure why, int redrives) {}
+public record ArchivingRun(long first, long last, int deliveries, DeliveryFailure failure, int redrives) {}

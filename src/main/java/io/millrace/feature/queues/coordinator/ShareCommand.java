@@ -12,7 +12,7 @@ public sealed interface ShareCommand extends Command<ShareState> {
 
     /** A leader that starts from stale state would redeliver completed records. */
     @Override
-    default boolean needsLatest() {
+    default boolean needsLeadershipCheck() {
         return true;
     }
 
@@ -27,7 +27,12 @@ public sealed interface ShareCommand extends Command<ShareState> {
 
     /** Persists state changes, in the order in which they happened. */
     record Write(
-            ShareKey key, int stateEpoch, int leaderEpoch, long startOffset, long settledCount, List<StoredRun> changes)
+            ShareKey key,
+            int stateEpoch,
+            int leaderEpoch,
+            long startOffset,
+            long completedCount,
+            List<StoredRun> changes)
             implements ShareCommand {
         public Write {
             changes = List.copyOf(changes);

@@ -65,24 +65,24 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
         } else if (command instanceof ShareCommand.Delete delete) {
             delete(delete, to, decisionBuilder);
         }
-        return decisionBuilder.decision();
+        return decisionBuilder.build();
     }
 
     private void initialize(
             ShareCommand.Initialize command, ReplyToken<ShareState> to, DecisionBuilder<ShareEvent> decisionBuilder) {
         Optional<StoredShare> known = find(command.key());
         if (known.isPresent() && isOlder(command.stateEpoch(), known.get().stateEpoch())) {
-            decisionBuilder.refuse(
+            decisionBuilder.reject(
                     to, Reason.FENCED_STATE_EPOCH, fenced(command.key(), command.stateEpoch(), known.get()));
             return;
         }
         if (known.isPresent() && command.startOffset() == ShareState.UNSET) {
-            decisionBuilder.answer(
+            decisionBuilder.respond(
                     to, known.get().state().withoutRuns()); // A duplicate request; keep the progress made since.
             return;
         }
         if (known.isEmpty() && !heap.admits(CoordinatorHeap.Growth.NEW, heapBytes(command.key(), 0))) {
-            decisionBuilder.refuse(
+            decisionBuilder.reject(
                     to,
                     heap.reject(
                             Reason.POLICY_VIOLATION,
@@ -94,7 +94,7 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
         int number = known.map(share -> share.snapshotNumber() + 1).orElse(0);
         decisionBuilder.emit(new ShareEvent.Snapshot(
                 command.key(), number, state, decisionBuilder.nowMs(), decisionBuilder.nowMs()));
-        decisionBuilder.answer(to, state);
+        decisionBuilder.respond(to, state);
     }
 
     private void read(
@@ -112,7 +112,7 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
                         state.settledCount(),
                         List.of()));
             }
-            decisionBuilder.answer(to, state);
+            decisionBuilder.respond(to, state);
         });
     }
 
@@ -125,12 +125,12 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
                             share.snapshotNumber(),
                             command.leaderEpoch(),
                             command.startOffset(),
-                            command.settledCount(),
+                            command.completedCount(),
                             command.changes()));
                     if (share.updatesSinceSnapshot() >= updatesPerSnapshot) {
                         snapshot(command.key(), decisionBuilder);
                     }
-                    decisionBuilder.answer(to, share.state().withoutRuns());
+                    decisionBuilder.respond(to, share.state().withoutRuns());
                 });
     }
 
@@ -148,8 +148,8 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
             written.writtenIn(checkpoint.round());
             shares.put(key, written);
         });
-        decisionBuilder.answer(to, new Checkpoint.Reply(due.size() > checkpoint.limit()));
-        return decisionBuilder.decision();
+        decisionBuilder.respond(to, new Checkpoint.Reply(due.size() > checkpoint.limit()));
+        return decisionBuilder.build();
     }
 
     /** Writes the full state of a partition, so that its earlier records are no longer needed. */
@@ -164,7 +164,7 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
         if (find(command.key()).isPresent()) {
             decisionBuilder.emit(new ShareEvent.Forgotten(command.key()));
         }
-        decisionBuilder.answer(to, new ShareState(0, ShareCommand.ANY_EPOCH, ShareState.UNSET, 0, List.of()));
+        decisionBuilder.respond(to, new ShareState(0, ShareCommand.ANY_EPOCH, ShareState.UNSET, 0, List.of()));
     }
 
     /** Returns the state if the sender may read or change it. Otherwise fails the command. */
@@ -176,9 +176,9 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
             DecisionBuilder<ShareEvent> decisionBuilder) {
         Optional<StoredShare> share = find(key);
         if (share.isEmpty()) {
-            decisionBuilder.refuse(to, Reason.INVALID_REQUEST, "Share partition " + key + " is not initialized.");
+            decisionBuilder.reject(to, Reason.INVALID_REQUEST, "Share partition " + key + " is not initialized.");
         } else if (isOlder(leaderEpoch, share.get().leaderEpoch())) {
-            decisionBuilder.refuse(
+            decisionBuilder.reject(
                     to,
                     Reason.FENCED_LEADER_EPOCH,
                     "Leader epoch " + leaderEpoch + " for share partition " + key
@@ -186,7 +186,7 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
                             + share.get().leaderEpoch() + ".");
             return Optional.empty();
         } else if (isOlder(stateEpoch, share.get().stateEpoch())) {
-            decisionBuilder.refuse(to, Reason.FENCED_STATE_EPOCH, fenced(key, stateEpoch, share.get()));
+            decisionBuilder.reject(to, Reason.FENCED_STATE_EPOCH, fenced(key, stateEpoch, share.get()));
             return Optional.empty();
         }
         return share;
@@ -206,7 +206,7 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
     }
 
     @Override
-    public Decision<ShareEvent> fire(TimerKey timer, long nowMs) {
+    public Decision<ShareEvent> onTimer(TimerKey timer, long nowMs) {
         throw new IllegalStateException("unexpected timer in the share coordinator: " + timer);
     }
 
@@ -235,13 +235,13 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
     }
 
     @Override
-    public void unloaded() {
+    public void onUnloaded() {
         heap.release();
     }
 
     @Override
-    public Decision<ShareEvent> loaded(long nowMs) {
-        heap.loaded();
-        return new DecisionBuilder<>(nowMs, this::apply).decision();
+    public Decision<ShareEvent> onLoaded(long nowMs) {
+        heap.onLoaded();
+        return new DecisionBuilder<>(nowMs, this::apply).build();
     }
 }

@@ -53,13 +53,13 @@ public final class ShareEventCodec implements EventCodec<ShareEvent> {
     private static ByteBuffer key(int kind, ShareKey key) {
         return new RecordWriter(kind, false)
                 .writeString(key.groupId())
-                .writeId(key.topicId())
+                .writeTopicId(key.topicId())
                 .writeInt(key.partition())
                 .finish();
     }
 
     private static ByteBuffer end(RecordWriter value, List<StoredRun> runs, long settledCount) {
-        value.writeAll(
+        value.writeArray(
                 runs,
                 (out, run) -> out.writeLong(run.first())
                         .writeLong(run.last())
@@ -79,7 +79,7 @@ public final class ShareEventCodec implements EventCodec<ShareEvent> {
         if (kind != SNAPSHOT && kind != UPDATE) {
             return Optional.empty();
         }
-        ShareKey of = new ShareKey(reader.readString(), reader.readId(), reader.readInt());
+        ShareKey of = new ShareKey(reader.readString(), reader.readTopicId(), reader.readInt());
         if (value == null) {
             return Optional.of(new ShareEvent.Forgotten(of));
         }
@@ -97,7 +97,7 @@ public final class ShareEventCodec implements EventCodec<ShareEvent> {
         long startOffset = body.readLong();
         long createdMs = body.readLong();
         long writtenMs = body.readLong();
-        List<StoredRun> runs = body.readAll(ShareEventCodec::run);
+        List<StoredRun> runs = body.readArray(ShareEventCodec::run);
         ShareState state = new ShareState(stateEpoch, leaderEpoch, startOffset, settled(body), runs);
         return new ShareEvent.Snapshot(key, number, state, createdMs, writtenMs);
     }
@@ -106,7 +106,7 @@ public final class ShareEventCodec implements EventCodec<ShareEvent> {
         int number = body.readInt();
         int leaderEpoch = body.readInt();
         long startOffset = body.readLong();
-        List<StoredRun> changes = body.readAll(ShareEventCodec::run);
+        List<StoredRun> changes = body.readArray(ShareEventCodec::run);
         return new ShareEvent.Update(key, number, leaderEpoch, startOffset, settled(body), changes);
     }
 

@@ -24,7 +24,7 @@ public record ShareLimits(int lockMs, int maxDeliveries, int maxLocks, ShareBack
      * Returns how many records of a range are redelivered together at this delivery count: half, then a quarter, and so
      * on.
      */
-    long partOf(long together, int deliveries) {
+    long redeliverySize(long together, int deliveries) {
         if (maxDeliveries > 2 && deliveries == maxDeliveries - 1) {
             return 1; // On its last attempt, each record is delivered alone.
         }

@@ -42,7 +42,7 @@ public final class SharePartition {
     }
 
     /** Sets new limits, which apply to subsequent deliveries. */
-    public void limit(ShareLimits changed) {
+    public void setLimits(ShareLimits changed) {
         limits = changed;
     }
 
@@ -62,7 +62,7 @@ public final class SharePartition {
             return OptionalLong.empty();
         }
         for (Run<Delivery> run : records.runs().inOrder()) {
-            if (run.value().isFree()) {
+            if (run.value().isAvailable()) {
                 return OptionalLong.of(run.first());
             }
         }
@@ -83,10 +83,10 @@ public final class SharePartition {
     }
 
     /** Returns the available runs in a range, in order. Offsets from the end offset on form a separate run. */
-    List<Run<Delivery>> free(long first, long last) {
+    List<Run<Delivery>> availableRuns(long first, long last) {
         List<Run<Delivery>> free = new ArrayList<>();
         for (Run<Delivery> run : records.within(first, last)) {
-            if (run.value().isFree()) {
+            if (run.value().isAvailable()) {
                 free.add(run);
             }
         }
@@ -97,8 +97,8 @@ public final class SharePartition {
     }
 
     /** Locks an available run for a member. */
-    void lock(Run<Delivery> free, int deliveries, String memberId, long nowMs) {
-        records.lock(free, deliveries, memberId, nowMs + limits.lockMs());
+    void lock(Run<Delivery> availableRuns, int deliveries, String memberId, long nowMs) {
+        records.lock(availableRuns, deliveries, memberId, nowMs + limits.lockMs());
     }
 
     /** Records that these offsets were delivered as one range. */
@@ -107,8 +107,8 @@ public final class SharePartition {
     }
 
     /** Archives available offsets that hold nothing to deliver. */
-    void hide(long first, long last) {
-        records.settle(first, last, RecordState.ARCHIVED, 0);
+    void archiveGap(long first, long last) {
+        records.setState(first, last, RecordState.ARCHIVED, 0);
         records.advance();
     }
 
@@ -122,7 +122,7 @@ public final class SharePartition {
         }
         for (Acknowledgement each : said) {
             for (Run<Delivery> run : records.within(each.first(), each.last())) {
-                judge(run, each, nowMs);
+                applyAcknowledgement(run, each, nowMs);
             }
         }
         records.advance();
@@ -150,59 +150,59 @@ public final class SharePartition {
         return Optional.empty();
     }
 
-    private void judge(Run<Delivery> run, Acknowledgement said, long nowMs) {
+    private void applyAcknowledgement(Run<Delivery> run, Acknowledgement said, long nowMs) {
         Delivery delivery = run.value();
         records.unlock(run);
-        switch (said.verdict()) {
+        switch (said.type()) {
             case RENEW -> lock(run, delivery.count(), delivery.memberId(), nowMs);
-            case ACCEPT -> records.settle(run.first(), run.last(), RecordState.ACKNOWLEDGED, delivery.count());
-            case GAP -> records.settle(run.first(), run.last(), RecordState.ARCHIVED, delivery.count());
-            case REJECT -> giveUp(run, new DeliveryFailure(true, delivery.memberId(), said.error()));
+            case ACCEPT -> records.setState(run.first(), run.last(), RecordState.ACKNOWLEDGED, delivery.count());
+            case GAP -> records.setState(run.first(), run.last(), RecordState.ARCHIVED, delivery.count());
+            case REJECT -> markArchiving(run, new DeliveryFailure(true, delivery.memberId(), said.error()));
             case RELEASE -> {
-                boolean asConfigured = said.restMs() == Acknowledgement.AS_CONFIGURED;
-                long restMs = asConfigured ? limits.backoff().afterMs(delivery.count()) : said.restMs();
-                giveBack(run, nowMs + restMs, nowMs);
+                boolean asConfigured = said.backoffMs() == Acknowledgement.AS_CONFIGURED;
+                long restMs = asConfigured ? limits.backoff().afterMs(delivery.count()) : said.backoffMs();
+                releaseRun(run, nowMs + restMs, nowMs);
             }
         }
     }
 
     /** Makes a run available again at {@code dueMs}, unless it has reached the delivery limit. */
-    private void giveBack(Run<Delivery> run, long dueMs, long nowMs) {
+    private void releaseRun(Run<Delivery> run, long dueMs, long nowMs) {
         Delivery delivery = run.value();
         if (delivery.count() >= limits.maxDeliveries()) {
-            giveUp(run, new DeliveryFailure(false, delivery.memberId(), ""));
+            markArchiving(run, new DeliveryFailure(false, delivery.memberId(), ""));
             return;
         }
-        records.giveBack(run, delivery.count(), dueMs > nowMs ? dueMs : 0);
+        records.release(run, delivery.count(), dueMs > nowMs ? dueMs : 0);
     }
 
-    private void giveUp(Run<Delivery> run, DeliveryFailure why) {
+    private void markArchiving(Run<Delivery> run, DeliveryFailure why) {
         if (limits.deadLetters()) {
-            records.giveUp(run, why);
+            records.markArchiving(run, why);
         } else {
-            records.settle(
+            records.setState(
                     run.first(), run.last(), RecordState.ARCHIVED, run.value().count());
         }
     }
 
     /** Returns the first range that is waiting to be written to the DLQ. Its records share one failure reason. */
-    public Optional<ArchivingRun> givenUp() {
-        return records.givenUp();
+    public Optional<ArchivingRun> firstArchiving() {
+        return records.firstArchiving();
     }
 
     /** Archives records that have been written to the DLQ or have nothing to write. */
     public void archive(long first, long last) {
-        for (Run<Delivery> run : records.takeGivenUp(first, last)) {
-            records.settle(
+        for (Run<Delivery> run : records.takeArchiving(first, last)) {
+            records.setState(
                     run.first(), run.last(), RecordState.ARCHIVED, run.value().count());
         }
         records.advance();
     }
 
     /** Gives records one more delivery attempt at {@code dueMs}, instead of writing them to the DLQ. */
-    public void spare(long first, long last, long dueMs) {
-        for (Run<Delivery> run : records.takeGivenUp(first, last)) {
-            records.giveBack(run, Math.min(run.value().count(), limits.maxDeliveries() - 1), dueMs);
+    public void deferDeadLetter(long first, long last, long dueMs) {
+        for (Run<Delivery> run : records.takeArchiving(first, last)) {
+            records.release(run, Math.min(run.value().count(), limits.maxDeliveries() - 1), dueMs);
         }
     }
 
@@ -212,12 +212,12 @@ public final class SharePartition {
      * @param times the number of redrives, including this one
      * @return false if the record is not completed and therefore still pending
      */
-    public boolean reopen(long offset, int times) {
+    public boolean redrive(long offset, int times) {
         boolean settled = offset < startOffset()
                 || records.within(offset, offset).stream()
                         .anyMatch(run -> run.value().state().isTerminal());
         if (settled) {
-            records.reopen(offset, offset, times);
+            records.redrive(offset, offset, times);
         }
         return settled;
     }
@@ -233,13 +233,13 @@ public final class SharePartition {
     }
 
     /** Completes an available record without a consumer. Returns false if the record is not available. */
-    public boolean settle(long offset, boolean accepted) {
+    public boolean complete(long offset, boolean accepted) {
         records.extendTo(offset + 1);
         boolean free = records.within(offset, offset).stream()
-                .anyMatch(run -> run.value().isFree());
+                .anyMatch(run -> run.value().isAvailable());
         if (free) {
             RecordState state = accepted ? RecordState.ACKNOWLEDGED : RecordState.ARCHIVED;
-            records.settle(offset, offset, state, 0);
+            records.setState(offset, offset, state, 0);
             records.advance();
         }
         return free;
@@ -247,27 +247,27 @@ public final class SharePartition {
 
     /** Releases all records of a member that has left. */
     public void release(String memberId) {
-        giveBackWhere(delivery -> delivery.belongsTo(memberId));
+        releaseWhere(delivery -> delivery.belongsTo(memberId));
     }
 
     /** Releases all acquired records and ends all backoffs. Returns the number of records affected. */
     public long releaseAll() {
         long released = 0;
         for (Run<Delivery> run : records.runs().all()) {
-            if (run.value().isResting()) {
-                records.rested(run);
+            if (run.value().isInBackoff()) {
+                records.endBackoff(run);
                 released += run.count();
             }
         }
         released += records.lockCount();
-        giveBackWhere(delivery -> delivery.state() == RecordState.ACQUIRED);
+        releaseWhere(delivery -> delivery.state() == RecordState.ACQUIRED);
         return released;
     }
 
     /** Returns when the next lock or backoff expires, or empty if there is none. */
     public OptionalLong nextTimeoutMs() {
         OptionalLong lock = records.firstLockMs();
-        OptionalLong rest = records.firstRestMs();
+        OptionalLong rest = records.firstBackoffEndMs();
         return lock.isPresent() && rest.isPresent()
                 ? OptionalLong.of(Math.min(lock.getAsLong(), rest.getAsLong()))
                 : lock.isPresent() ? lock : rest;
@@ -276,12 +276,12 @@ public final class SharePartition {
     /** Releases the records whose lock or backoff has expired. */
     public void expire(long nowMs) {
         if (isOver(records.firstLockMs(), nowMs)) {
-            giveBackWhere(delivery -> delivery.state() == RecordState.ACQUIRED && delivery.untilMs() <= nowMs);
+            releaseWhere(delivery -> delivery.state() == RecordState.ACQUIRED && delivery.untilMs() <= nowMs);
         }
-        if (isOver(records.firstRestMs(), nowMs)) {
+        if (isOver(records.firstBackoffEndMs(), nowMs)) {
             for (Run<Delivery> run : records.runs().all()) {
-                if (run.value().isResting() && run.value().untilMs() <= nowMs) {
-                    records.rested(run);
+                if (run.value().isInBackoff() && run.value().untilMs() <= nowMs) {
+                    records.endBackoff(run);
                 }
             }
         }
@@ -291,20 +291,20 @@ public final class SharePartition {
         return time.isPresent() && time.getAsLong() <= nowMs;
     }
 
-    private void giveBackWhere(Predicate<Delivery> which) {
+    private void releaseWhere(Predicate<Delivery> which) {
         for (Run<Delivery> run : records.runs().all()) {
             if (which.test(run.value())) {
                 records.unlock(run);
-                giveBack(run, 0, 0);
+                releaseRun(run, 0, 0);
             }
         }
         records.advance();
     }
 
     /** Advances to the log start offset after retention has deleted records. */
-    public void logStartsAt(long offset) {
+    public void advanceToLogStart(long offset) {
         if (offset > startOffset()) {
-            records.cutBelow(offset);
+            records.removeBelow(offset);
         }
     }
 
@@ -312,9 +312,9 @@ public final class SharePartition {
      * Truncates to the log end offset. Records beyond it were lost with the previous leader, and their offsets will be
      * reused.
      */
-    public void logEndsAt(long offset) {
+    public void truncateTo(long offset) {
         if (offset < endOffset()) {
-            records.cutFrom(offset);
+            records.truncateFrom(offset);
         }
     }
 
@@ -332,12 +332,12 @@ public final class SharePartition {
     }
 
     /** Returns the number of completed records after the start offset. */
-    public long settledCount() {
-        return records.settledCount();
+    public long completedCount() {
+        return records.completedCount();
     }
 
     /** Returns the current statistics. */
-    public SharePartitionStats census() {
+    public SharePartitionStats stats() {
         return SharePartitionStats.of(records);
     }
 

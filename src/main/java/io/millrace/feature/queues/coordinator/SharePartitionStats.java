@@ -10,9 +10,9 @@ import java.util.TreeMap;
  *
  * @param startOffset the first offset that is not completed
  * @param endOffset the first offset that has never been delivered
- * @param free the available records below the end offset
- * @param resting the released records that are in backoff
- * @param givenUp the records waiting to be written to the DLQ
+ * @param available the available records below the end offset
+ * @param inBackoff the released records that are in backoff
+ * @param archiving the records waiting to be written to the DLQ
  * @param firstLockEndMs the monotonic time at which the first acquisition lock expires; empty if no record is acquired
  * @param inFlight the number of acquired records by member
  * @param attempts the number of uncompleted records by delivery count
@@ -20,9 +20,9 @@ import java.util.TreeMap;
 public record SharePartitionStats(
         long startOffset,
         long endOffset,
-        long free,
-        long resting,
-        long givenUp,
+        long available,
+        long inBackoff,
+        long archiving,
         OptionalLong firstLockEndMs,
         Map<String, Long> inFlight,
         Map<Integer, Long> attempts) {
@@ -34,8 +34,8 @@ public record SharePartitionStats(
         long givenUp = 0;
         for (Run<Delivery> run : records.runs().inOrder()) {
             Delivery delivery = run.value();
-            free += delivery.isFree() ? run.count() : 0;
-            resting += delivery.isResting() ? run.count() : 0;
+            free += delivery.isAvailable() ? run.count() : 0;
+            resting += delivery.isInBackoff() ? run.count() : 0;
             givenUp += delivery.state() == RecordState.ARCHIVING ? run.count() : 0;
             if (delivery.state() == RecordState.ACQUIRED) {
                 inFlight.merge(delivery.memberId(), run.count(), Long::sum);

@@ -21,7 +21,7 @@ import java.util.OptionalLong;
 final class ShareRecords {
     private final OffsetRuns<Delivery> runs = new OffsetRuns<>();
     private final ShareLocks locks = new ShareLocks();
-    private final ShareLocks rests = new ShareLocks();
+    private final ShareLocks backoffs = new ShareLocks();
     private final DeliveryFailures deliveryFailures = new DeliveryFailures();
     /** The redrive counts of records. Not persisted. */
     private final OffsetRuns<Integer> redrives = new OffsetRuns<>();
@@ -57,8 +57,8 @@ final class ShareRecords {
      */
     private static Delivery asStored(StoredRun run) {
         return run.state() == RecordState.AVAILABLE && run.deliveries() > 0
-                ? Delivery.returned(run.deliveries(), 0, run.last() - run.first() + 1)
-                : Delivery.settled(run.state(), run.deliveries());
+                ? Delivery.released(run.deliveries(), 0, run.last() - run.first() + 1)
+                : Delivery.completed(run.state(), run.deliveries());
     }
 
     /** Records that were acquired when the previous leader stopped have no persisted state. */
@@ -106,14 +106,14 @@ final class ShareRecords {
 
     /** Locks a run for a member. */
     void lock(Run<Delivery> run, int deliveries, String memberId, long untilMs) {
-        put(run.first(), run.last(), run.value().to(memberId, deliveries, untilMs));
+        put(run.first(), run.last(), run.value().acquiredBy(memberId, deliveries, untilMs));
         locks.add(untilMs, run.count());
     }
 
     /** Records that these offsets were delivered as one range, for those that are delivered for the first time. */
     void delivered(long first, long last) {
         for (Run<Delivery> run : runs.within(first, last)) {
-            if (run.value().together() == 0) {
+            if (run.value().rangeSize() == 0) {
                 runs.put(run.first(), run.last(), run.value().with(last - first + 1));
             }
         }
@@ -125,37 +125,37 @@ final class ShareRecords {
     }
 
     /** Sets the state of a range and queues the change for persistence. */
-    void settle(long first, long last, RecordState state, int deliveries) {
-        put(first, last, Delivery.settled(state, deliveries));
+    void setState(long first, long last, RecordState state, int deliveries) {
+        put(first, last, Delivery.completed(state, deliveries));
         changes.add(new StoredRun(first, last, state, deliveries));
     }
 
     /** Makes a run available again, immediately or at {@code dueMs}. The due time is not persisted. */
-    void giveBack(Run<Delivery> run, int deliveries, long dueMs) {
+    void release(Run<Delivery> run, int deliveries, long dueMs) {
         put(
                 run.first(),
                 run.last(),
-                Delivery.returned(deliveries, dueMs, run.value().together()));
+                Delivery.released(deliveries, dueMs, run.value().rangeSize()));
         changes.add(new StoredRun(run.first(), run.last(), RecordState.AVAILABLE, deliveries));
         if (dueMs > 0) {
-            rests.add(dueMs, run.count());
+            backoffs.add(dueMs, run.count());
         }
     }
 
-    void rested(Run<Delivery> run) {
-        rests.remove(run.value().untilMs(), run.count());
+    void endBackoff(Run<Delivery> run) {
+        backoffs.remove(run.value().untilMs(), run.count());
         Delivery delivery = run.value();
-        put(run.first(), run.last(), Delivery.returned(delivery.count(), 0, delivery.together()));
+        put(run.first(), run.last(), Delivery.released(delivery.count(), 0, delivery.rangeSize()));
     }
 
     /** Marks a run to be archived once it has been written to the DLQ. */
-    void giveUp(Run<Delivery> run, DeliveryFailure why) {
-        settle(run.first(), run.last(), RecordState.ARCHIVING, run.value().count());
+    void markArchiving(Run<Delivery> run, DeliveryFailure why) {
+        setState(run.first(), run.last(), RecordState.ARCHIVING, run.value().count());
         deliveryFailures.put(run.first(), run.last(), why);
     }
 
     /** Returns the first range that is waiting to be written to the DLQ. Its records share one failure reason. */
-    Optional<ArchivingRun> givenUp() {
+    Optional<ArchivingRun> firstArchiving() {
         return deliveryFailures.first().map(why -> {
             Run<Delivery> run = runs.within(why.first(), why.last()).get(0);
             long last = run.last();
@@ -171,12 +171,12 @@ final class ShareRecords {
     }
 
     /** Resets a range to never delivered, even below the start offset, and records its redrive count. */
-    void reopen(long first, long last, int times) {
+    void redrive(long first, long last, int times) {
         if (first < startOffset) {
-            settle(first, startOffset - 1, RecordState.ACKNOWLEDGED, 0);
+            setState(first, startOffset - 1, RecordState.ACKNOWLEDGED, 0);
             startOffset = first;
         }
-        settle(first, last, RecordState.AVAILABLE, 0);
+        setState(first, last, RecordState.AVAILABLE, 0);
         redrives.put(first, last, times);
     }
 
@@ -188,7 +188,7 @@ final class ShareRecords {
     }
 
     /** Takes the runs in a range that are waiting for the DLQ. The caller must set their new state immediately. */
-    List<Run<Delivery>> takeGivenUp(long first, long last) {
+    List<Run<Delivery>> takeArchiving(long first, long last) {
         deliveryFailures.remove(first, last);
         return within(first, last).stream()
                 .filter(run -> run.value().state() == RecordState.ARCHIVING)
@@ -201,8 +201,8 @@ final class ShareRecords {
     }
 
     /** Returns when the first backoff expires. */
-    OptionalLong firstRestMs() {
-        return rests.firstMs();
+    OptionalLong firstBackoffEndMs() {
+        return backoffs.firstMs();
     }
 
     /** Advances the start offset past completed records. */
@@ -216,19 +216,19 @@ final class ShareRecords {
         redrives.removeBelow(startOffset);
     }
 
-    private void stopClocks(long first, long last) {
+    private void cancelTimeouts(long first, long last) {
         for (Run<Delivery> run : runs.within(first, last)) {
             if (run.value().state() == RecordState.ACQUIRED) {
                 unlock(run);
-            } else if (run.value().isResting()) {
-                rests.remove(run.value().untilMs(), run.count());
+            } else if (run.value().isInBackoff()) {
+                backoffs.remove(run.value().untilMs(), run.count());
             }
         }
     }
 
     /** Drops the state from an offset on, because those offsets will be reused. */
-    void cutFrom(long offset) {
-        stopClocks(offset, endOffset - 1);
+    void truncateFrom(long offset) {
+        cancelTimeouts(offset, endOffset - 1);
         runs.remove(offset, endOffset - 1);
         deliveryFailures.remove(offset, endOffset - 1);
         changes.removeIf(change -> change.first() >= offset);
@@ -238,8 +238,8 @@ final class ShareRecords {
     }
 
     /** Drops the state below an offset. */
-    void cutBelow(long offset) {
-        stopClocks(startOffset, offset - 1);
+    void removeBelow(long offset) {
+        cancelTimeouts(startOffset, offset - 1);
         runs.removeBelow(offset);
         deliveryFailures.removeBelow(offset);
         startOffset = offset;
@@ -259,7 +259,7 @@ final class ShareRecords {
         return taken;
     }
 
-    long settledCount() {
+    long completedCount() {
         long count = 0;
         for (Run<Delivery> run : runs.inOrder()) {
             count += run.value().state().isTerminal() ? run.count() : 0;

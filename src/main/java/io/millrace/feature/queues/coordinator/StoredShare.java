@@ -4,7 +4,7 @@ import java.util.List;
 
 /** The state of one share partition as built from its snapshot and update records. Owned by {@link ShareCoordinator}. */
 final class StoredShare {
-    private final OffsetRuns<Settled> runs = new OffsetRuns<>();
+    private final OffsetRuns<PersistedState> runs = new OffsetRuns<>();
     private int snapshotNumber;
     private int updatesSinceSnapshot;
     private int stateEpoch;
@@ -15,7 +15,7 @@ final class StoredShare {
     private long checkpoint = -1;
 
     /** The persisted state of a record. */
-    private record Settled(RecordState state, int deliveries) {}
+    private record PersistedState(RecordState state, int deliveries) {}
 
     StoredShare(ShareEvent.Snapshot snapshot) {
         ShareState state = snapshot.state();
@@ -40,7 +40,7 @@ final class StoredShare {
 
     private void put(StoredRun run) {
         if (run.last() >= startOffset) {
-            runs.put(Math.max(run.first(), startOffset), run.last(), new Settled(run.state(), run.deliveries()));
+            runs.put(Math.max(run.first(), startOffset), run.last(), new PersistedState(run.state(), run.deliveries()));
         }
     }
 

@@ -66,12 +66,12 @@ public final class DeadLetterHeaders {
     /**
      * The parsed headers of a DLQ record written by Millrace or Kafka. Immutable.
      *
-     * @param own the headers of the source record
+     * @param originalHeaders the headers of the source record
      * @param timestampMs the source record's timestamp; -1 if absent
      * @param reason empty in DLQ records written by Kafka
      */
-    public record Letter(
-            List<RecordHeader> own,
+    public record Parsed(
+            List<RecordHeader> originalHeaders,
             TopicPartition source,
             long offset,
             String groupId,
@@ -87,7 +87,7 @@ public final class DeadLetterHeaders {
      * Parses the headers, or returns empty if they are not those of a DLQ record. If the record was sent to a DLQ more
      * than once, the latest headers apply.
      */
-    public static Optional<Letter> read(List<RecordHeader> headers) {
+    public static Optional<Parsed> read(List<RecordHeader> headers) {
         int begin = headers.size() - 1;
         while (begin >= 0 && !headers.get(begin).key().equals(TOPIC)) {
             begin--;
@@ -109,7 +109,7 @@ public final class DeadLetterHeaders {
         if (partition < 0 || offset < 0) {
             return Optional.empty();
         }
-        return Optional.of(new Letter(
+        return Optional.of(new Parsed(
                 List.copyOf(headers.subList(0, begin)),
                 new TopicPartition(said.getOrDefault(TOPIC, ""), (int) partition),
                 offset,

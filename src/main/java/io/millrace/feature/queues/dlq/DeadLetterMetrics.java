@@ -15,13 +15,13 @@ public final class DeadLetterMetrics implements MetricsSource {
 
     /** The counters of one group. Thread-safe. */
     static final class Meter {
-        private final LongAdder letters = new LongAdder();
+        private final LongAdder records = new LongAdder();
         private final LongAdder requests = new LongAdder();
         private final LongAdder failed = new LongAdder();
 
         void produced(boolean written, int count) {
             requests.increment();
-            (written ? letters : failed).add(written ? count : 1);
+            (written ? records : failed).add(written ? count : 1);
         }
     }
 
@@ -36,7 +36,7 @@ public final class DeadLetterMetrics implements MetricsSource {
         out.counter(
                 "kafka_server_sharegroupmetrics_deadletterqueuerecordcount_total",
                 "DLQ records written by this broker, by group");
-        groups.forEach((group, meter) -> out.sample(meter.letters.sum(), "group", group));
+        groups.forEach((group, meter) -> out.sample(meter.records.sum(), "group", group));
         out.counter(
                 "kafka_server_sharegroupmetrics_deadletterqueuetotalproducerequests_total",
                 "DLQ produce requests, including failed requests, by group");

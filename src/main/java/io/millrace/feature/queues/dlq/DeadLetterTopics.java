@@ -1,14 +1,14 @@
 package io.millrace.feature.queues.dlq;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.TopicRegistration;
-import io.millrace.metadata.controller.ConfigOperation;
-import io.millrace.metadata.controller.CreateTopic;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.DeadLetterConfig;
 import io.millrace.common.config.GroupOverrides;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.controller.ConfigOperation;
+import io.millrace.metadata.controller.CreateTopic;
 import io.millrace.metadata.service.ConfigService;
 import io.millrace.metadata.service.TopicService;
 import io.vertx.core.Future;
@@ -33,7 +33,7 @@ public final class DeadLetterTopics {
     /** Returns the group's DLQ topic, creating it if that is allowed. An error message says what to change. */
     public Future<Outcome<TopicRegistration>> find(String groupId, DeadLetterConfig config) {
         String name = config.topic();
-        if (!config.wanted()) {
+        if (!config.isEnabled()) {
             return refused("Group " + groupId + " has no DLQ topic. Set errors.deadletterqueue.topic.name.");
         }
         if (!name.startsWith(config.namePrefix())) {
@@ -50,11 +50,11 @@ public final class DeadLetterTopics {
         }
         CreateTopic creation = new CreateTopic(
                 name, CreateTopic.DEFAULT, CreateTopic.DEFAULT, Map.of(), List.of(ConfigOperation.set(ENABLE, "true")));
-        return topics.create(List.of(creation), false).map(outcomes -> made(name, outcomes.get(0)));
+        return topics.create(List.of(creation), false).map(outcomes -> onCreated(name, outcomes.get(0)));
     }
 
     private Outcome<TopicRegistration> admit(TopicRegistration topic) {
-        return takesLetters(topic)
+        return isDlqEnabled(topic)
                 ? Outcome.done(topic)
                 : Outcome.refused(
                         Reason.TOPIC_NOT_ALLOWED,
@@ -69,14 +69,14 @@ public final class DeadLetterTopics {
     }
 
     /** Returns whether the topic is enabled as a DLQ. */
-    public boolean takesLetters(TopicRegistration topic) {
-        return configs.effective(topic).takesDeadLetters();
+    public boolean isDlqEnabled(TopicRegistration topic) {
+        return configs.effective(topic).isDeadLetterTopic();
     }
 
     /** Handles the creation result. Another request may have created the topic first. */
-    private Outcome<TopicRegistration> made(String name, Outcome<TopicRegistration> outcome) {
+    private Outcome<TopicRegistration> onCreated(String name, Outcome<TopicRegistration> outcome) {
         boolean faster = outcome instanceof Outcome.Refused<TopicRegistration> refused
-                && refused.refusal().reason() == Reason.TOPIC_ALREADY_EXISTS;
+                && refused.error().reason() == Reason.TOPIC_ALREADY_EXISTS;
         Optional<TopicRegistration> known = cluster.image().topic(name);
         return faster && known.isPresent() ? admit(known.get()) : outcome;
     }

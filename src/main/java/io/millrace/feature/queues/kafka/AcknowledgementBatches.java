@@ -3,7 +3,7 @@ package io.millrace.feature.queues.kafka;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.feature.queues.coordinator.Acknowledgement;
-import io.millrace.feature.queues.coordinator.Acknowledgement.Verdict;
+import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,37 +13,41 @@ import java.util.List;
  */
 final class AcknowledgementBatches {
     /** Indexed by wire code. */
-    private static final List<Verdict> TYPES =
-            List.of(Verdict.GAP, Verdict.ACCEPT, Verdict.RELEASE, Verdict.REJECT, Verdict.RENEW);
+    private static final List<AcknowledgeType> TYPES = List.of(
+            AcknowledgeType.GAP,
+            AcknowledgeType.ACCEPT,
+            AcknowledgeType.RELEASE,
+            AcknowledgeType.REJECT,
+            AcknowledgeType.RENEW);
 
-    private final boolean knowsRenew;
-    private final boolean saysRenew;
-    private final List<Acknowledgement> said = new ArrayList<>();
+    private final boolean supportsRenew;
+    private final boolean isRenewAck;
+    private final List<Acknowledgement> acknowledgements = new ArrayList<>();
     private long next = Long.MIN_VALUE;
-    private String wrong = "";
+    private String error = "";
 
     /**
      * Creates an empty collection.
      *
-     * @param knowsRenew whether the request version supports renewals
-     * @param saysRenew whether the request sets the flag that renewals require
+     * @param supportsRenew whether the request version supports renewals
+     * @param isRenewAck whether the request sets the flag that renewals require
      */
-    AcknowledgementBatches(boolean knowsRenew, boolean saysRenew) {
-        this.knowsRenew = knowsRenew;
-        this.saysRenew = saysRenew;
+    AcknowledgementBatches(boolean supportsRenew, boolean isRenewAck) {
+        this.supportsRenew = supportsRenew;
+        this.isRenewAck = isRenewAck;
     }
 
     void add(long first, long last, List<Byte> types) {
         if (first > last) {
-            wrong = "The first offset " + first + " of an acknowledgement batch is greater than its last offset " + last
+            error = "The first offset " + first + " of an acknowledgement batch is greater than its last offset " + last
                     + ".";
         } else if (first < next) {
-            wrong = "Acknowledgement batches must be in ascending order, but offset " + first + " follows offset "
+            error = "Acknowledgement batches must be in ascending order, but offset " + first + " follows offset "
                     + (next - 1) + ".";
         } else if (types.isEmpty()) {
-            wrong = "Offsets " + first + " to " + last + " have no acknowledge type.";
+            error = "Offsets " + first + " to " + last + " have no acknowledge type.";
         } else if (types.size() > 1 && types.size() != last - first + 1) {
-            wrong = "Offsets " + first + " to " + last + " have " + types.size() + " acknowledge types.";
+            error = "Offsets " + first + " to " + last + " have " + types.size() + " acknowledge types.";
         } else {
             next = last + 1;
             split(first, last, types);
@@ -66,18 +70,20 @@ final class AcknowledgementBatches {
 
     private void add(long first, long last, byte type) {
         boolean known = type >= 0 && type < TYPES.size();
-        boolean renew = known && TYPES.get(type) == Verdict.RENEW;
-        if (!known || (renew && !knowsRenew)) {
-            wrong = "Unknown acknowledge type " + type + ".";
-        } else if (renew && !saysRenew) {
-            wrong = "A RENEW acknowledgement requires IsRenewAck to be set.";
+        boolean renew = known && TYPES.get(type) == AcknowledgeType.RENEW;
+        if (!known || (renew && !supportsRenew)) {
+            error = "Unknown acknowledge type " + type + ".";
+        } else if (renew && !isRenewAck) {
+            error = "A RENEW acknowledgement requires IsRenewAck to be set.";
         } else {
-            said.add(new Acknowledgement(first, last, TYPES.get(type)));
+            acknowledgements.add(new Acknowledgement(first, last, TYPES.get(type)));
         }
     }
 
     /** Returns all acknowledgements, or the error of an invalid one. */
     Outcome<List<Acknowledgement>> all() {
-        return wrong.isEmpty() ? Outcome.done(List.copyOf(said)) : Outcome.refused(Reason.INVALID_REQUEST, wrong);
+        return error.isEmpty()
+                ? Outcome.done(List.copyOf(acknowledgements))
+                : Outcome.refused(Reason.INVALID_REQUEST, error);
     }
 }

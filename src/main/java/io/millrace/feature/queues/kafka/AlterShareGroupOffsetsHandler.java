@@ -3,15 +3,15 @@ package io.millrace.feature.queues.kafka;
 import static io.millrace.security.access.Operation.READ;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicPartition;
+import io.millrace.feature.queues.partition.ShareOffsets;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.kafka.api.RequestTopicResolver;
 import io.millrace.metadata.ClusterView;
-import io.millrace.common.OperationError;
-import io.millrace.common.Outcome;
-import io.millrace.common.TopicPartition;
-import io.millrace.feature.queues.partition.ShareOffsets;
 import io.vertx.core.Future;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -43,7 +43,7 @@ final class AlterShareGroupOffsetsHandler
         Map<TopicPartition, Long> wanted = new LinkedHashMap<>();
         Map<TopicPartition, Optional<OperationError>> refused = new LinkedHashMap<>();
         for (AlterShareGroupOffsetsRequestTopic topic : request.topics()) {
-            boolean allowed = context.may(READ, TOPIC, topic.topicName());
+            boolean allowed = context.isAuthorized(READ, TOPIC, topic.topicName());
             for (AlterShareGroupOffsetsRequestPartition partition : topic.partitions()) {
                 TopicPartition place = new TopicPartition(topic.topicName(), partition.partitionIndex());
                 if (allowed) {
@@ -56,17 +56,17 @@ final class AlterShareGroupOffsetsHandler
         return offsets.alter(request.groupId(), wanted).map(outcome -> {
             if (outcome instanceof Outcome.Refused<Map<TopicPartition, Optional<OperationError>>> whole) {
                 return new AlterShareGroupOffsetsResponseData()
-                        .setErrorCode(ErrorCodes.of(whole.refusal().reason()).code())
-                        .setErrorMessage(whole.refusal().message());
+                        .setErrorCode(ErrorCodes.of(whole.error().reason()).code())
+                        .setErrorMessage(whole.error().message());
             }
             Map<TopicPartition, Optional<OperationError>> answers = new LinkedHashMap<>(
                     ((Outcome.Done<Map<TopicPartition, Optional<OperationError>>>) outcome).value());
             answers.putAll(refused);
-            return answer(context, answers);
+            return toResponse(context, answers);
         });
     }
 
-    private AlterShareGroupOffsetsResponseData answer(
+    private AlterShareGroupOffsetsResponseData toResponse(
             RequestContext context, Map<TopicPartition, Optional<OperationError>> answers) {
         AlterShareGroupOffsetsResponseData response = new AlterShareGroupOffsetsResponseData();
         answers.forEach((partition, refusal) -> {

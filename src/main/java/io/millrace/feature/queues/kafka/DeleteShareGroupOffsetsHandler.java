@@ -3,14 +3,14 @@ package io.millrace.feature.queues.kafka;
 import static io.millrace.security.access.Operation.READ;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.feature.queues.partition.ShareOffsets;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.kafka.api.TopicIds;
 import io.millrace.metadata.ClusterView;
-import io.millrace.common.OperationError;
-import io.millrace.common.Outcome;
-import io.millrace.feature.queues.partition.ShareOffsets;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,7 @@ final class DeleteShareGroupOffsetsHandler
         List<String> wanted = new ArrayList<>();
         List<DeleteShareGroupOffsetsResponseTopic> hidden = new ArrayList<>();
         for (DeleteShareGroupOffsetsRequestTopic topic : request.topics()) {
-            if (context.may(READ, TOPIC, topic.topicName())) {
+            if (context.isAuthorized(READ, TOPIC, topic.topicName())) {
                 wanted.add(topic.topicName());
             } else {
                 hidden.add(new DeleteShareGroupOffsetsResponseTopic()
@@ -49,17 +49,17 @@ final class DeleteShareGroupOffsetsHandler
         }
         return offsets.delete(request.groupId(), wanted)
                 .map(outcome -> outcome instanceof Outcome.Done<Map<String, Optional<OperationError>>> done
-                        ? answer(done.value(), hidden)
-                        : refused(((Outcome.Refused<Map<String, Optional<OperationError>>>) outcome).refusal()));
+                        ? toResponse(done.value(), hidden)
+                        : errorResponse(((Outcome.Refused<Map<String, Optional<OperationError>>>) outcome).error()));
     }
 
-    private static DeleteShareGroupOffsetsResponseData refused(OperationError operationError) {
+    private static DeleteShareGroupOffsetsResponseData errorResponse(OperationError operationError) {
         return new DeleteShareGroupOffsetsResponseData()
                 .setErrorCode(ErrorCodes.of(operationError.reason()).code())
                 .setErrorMessage(operationError.message());
     }
 
-    private DeleteShareGroupOffsetsResponseData answer(
+    private DeleteShareGroupOffsetsResponseData toResponse(
             Map<String, Optional<OperationError>> answers, List<DeleteShareGroupOffsetsResponseTopic> hidden) {
         List<DeleteShareGroupOffsetsResponseTopic> all = new ArrayList<>();
         answers.forEach((name, refusal) -> all.add(topic(name, refusal)));
@@ -72,7 +72,7 @@ final class DeleteShareGroupOffsetsHandler
                 .setTopicName(name)
                 .setErrorCode(ErrorCodes.of(refusal).code())
                 .setErrorMessage(refusal.map(OperationError::message).orElse(null));
-        cluster.image().topic(name).ifPresent(known -> topic.setTopicId(TopicIds.wire(known.id())));
+        cluster.image().topic(name).ifPresent(known -> topic.setTopicId(TopicIds.toUuid(known.id())));
         return topic;
     }
 }

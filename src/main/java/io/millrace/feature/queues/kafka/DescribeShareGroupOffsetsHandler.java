@@ -4,15 +4,15 @@ import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.ResourceKind.GROUP;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
-import io.millrace.kafka.api.ApiHandler;
-import io.millrace.kafka.api.ErrorCodes;
-import io.millrace.kafka.api.RequestContext;
-import io.millrace.kafka.api.TopicIds;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
 import io.millrace.feature.queues.partition.ShareOffsets;
-import io.millrace.feature.queues.partition.ShareOffsets.Position;
+import io.millrace.feature.queues.partition.ShareOffsets.PartitionOffset;
+import io.millrace.kafka.api.ApiHandler;
+import io.millrace.kafka.api.ErrorCodes;
+import io.millrace.kafka.api.RequestContext;
+import io.millrace.kafka.api.TopicIds;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -46,33 +46,34 @@ final class DescribeShareGroupOffsetsHandler
 
     private Future<DescribeShareGroupOffsetsResponseGroup> describe(
             RequestContext context, DescribeShareGroupOffsetsRequestGroup group) {
-        if (!context.may(DESCRIBE, GROUP, group.groupId())) {
+        if (!context.isAuthorized(DESCRIBE, GROUP, group.groupId())) {
             return Future.succeededFuture(new DescribeShareGroupOffsetsResponseGroup()
                     .setGroupId(group.groupId())
                     .setErrorCode(Errors.GROUP_AUTHORIZATION_FAILED.code()));
         }
         if (group.topics() == null) {
             return offsets.all(group.groupId())
-                    .map(outcome -> outcome instanceof Outcome.Done<List<Position>> done
-                            ? answer(group.groupId(), visible(context, done.value()), List.of())
-                            : refused(group.groupId(), ((Outcome.Refused<List<Position>>) outcome).refusal()));
+                    .map(outcome -> outcome instanceof Outcome.Done<List<PartitionOffset>> done
+                            ? toResponse(group.groupId(), visible(context, done.value()), List.of())
+                            : errorResponse(
+                                    group.groupId(), ((Outcome.Refused<List<PartitionOffset>>) outcome).error()));
         }
         List<TopicPartition> wanted = new ArrayList<>();
         List<DescribeShareGroupOffsetsResponseTopic> hidden = new ArrayList<>();
         for (DescribeShareGroupOffsetsRequestTopic topic : group.topics()) {
-            if (context.may(DESCRIBE, TOPIC, topic.topicName())) {
+            if (context.isAuthorized(DESCRIBE, TOPIC, topic.topicName())) {
                 topic.partitions().forEach(partition -> wanted.add(new TopicPartition(topic.topicName(), partition)));
             } else {
                 hidden.add(hidden(topic));
             }
         }
-        return offsets.of(group.groupId(), wanted).map(positions -> answer(group.groupId(), positions, hidden));
+        return offsets.of(group.groupId(), wanted).map(positions -> toResponse(group.groupId(), positions, hidden));
     }
 
-    private static List<Position> visible(RequestContext context, List<Position> positions) {
+    private static List<PartitionOffset> visible(RequestContext context, List<PartitionOffset> positions) {
         return positions.stream()
-                .filter(position ->
-                        context.may(DESCRIBE, TOPIC, position.partition().topic()))
+                .filter(position -> context.isAuthorized(
+                        DESCRIBE, TOPIC, position.partition().topic()))
                 .toList();
     }
 
@@ -87,9 +88,9 @@ final class DescribeShareGroupOffsetsHandler
     }
 
     /** As in Kafka, a group that does not exist has no offsets. */
-    private static DescribeShareGroupOffsetsResponseGroup refused(String groupId, OperationError operationError) {
+    private static DescribeShareGroupOffsetsResponseGroup errorResponse(String groupId, OperationError operationError) {
         if (operationError.reason() == OperationError.Reason.GROUP_ID_NOT_FOUND) {
-            return answer(groupId, List.of(), List.of());
+            return toResponse(groupId, List.of(), List.of());
         }
         return new DescribeShareGroupOffsetsResponseGroup()
                 .setGroupId(groupId)
@@ -97,15 +98,15 @@ final class DescribeShareGroupOffsetsHandler
                 .setErrorMessage(operationError.message());
     }
 
-    private static DescribeShareGroupOffsetsResponseGroup answer(
-            String groupId, List<Position> positions, List<DescribeShareGroupOffsetsResponseTopic> hidden) {
+    private static DescribeShareGroupOffsetsResponseGroup toResponse(
+            String groupId, List<PartitionOffset> positions, List<DescribeShareGroupOffsetsResponseTopic> hidden) {
         Map<String, DescribeShareGroupOffsetsResponseTopic> topics = new LinkedHashMap<>();
-        for (Position position : positions) {
+        for (PartitionOffset position : positions) {
             topics.computeIfAbsent(
                             position.partition().topic(),
                             name -> new DescribeShareGroupOffsetsResponseTopic()
                                     .setTopicName(name)
-                                    .setTopicId(TopicIds.wire(position.topicId())))
+                                    .setTopicId(TopicIds.toUuid(position.topicId())))
                     .partitions()
                     .add(new DescribeShareGroupOffsetsResponsePartition()
                             .setPartitionIndex(position.partition().partition())

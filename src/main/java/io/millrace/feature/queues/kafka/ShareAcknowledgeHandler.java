@@ -1,19 +1,18 @@
 package io.millrace.feature.queues.kafka;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
-
+import io.millrace.feature.queues.coordinator.Acknowledgement;
+import io.millrace.feature.queues.partition.ShareReply;
+import io.millrace.feature.queues.partition.ShareRequest;
+import io.millrace.feature.queues.partition.ShareService;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.kafka.api.TopicIds;
 import io.millrace.kafka.api.data.CurrentLeaders;
 import io.millrace.metadata.ClusterView;
-import io.millrace.common.OperationError;
-import io.millrace.common.Outcome;
-import io.millrace.feature.queues.coordinator.Acknowledgement;
-import io.millrace.feature.queues.partition.ShareReply;
-import io.millrace.feature.queues.partition.ShareRequest;
-import io.millrace.feature.queues.partition.ShareService;
 import io.vertx.core.Future;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,18 +46,18 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
                 || request.groupId().isEmpty()
                 || request.memberId() == null
                 || request.memberId().isEmpty()) {
-            return Future.succeededFuture(refused(new OperationError(
+            return Future.succeededFuture(errorResponse(new OperationError(
                     OperationError.Reason.INVALID_REQUEST, "The group ID and the member ID must not be empty.")));
         }
         Map<PartitionId, Optional<OperationError>> answers = new LinkedHashMap<>();
         ShareRequest command = command(context, request, answers);
         return shares.acknowledge(command).map(outcome -> {
             if (outcome instanceof Outcome.Refused<ShareReply> refused) {
-                return refused(refused.refusal());
+                return errorResponse(refused.error());
             }
             ShareReply reply = ((Outcome.Done<ShareReply>) outcome).value();
             answers.putAll(reply.acknowledged());
-            return answer(context, reply.lockMs(), answers);
+            return toResponse(context, reply.lockMs(), answers);
         });
     }
 
@@ -79,7 +78,7 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
                 if (batches.all() instanceof Outcome.Done<List<Acknowledgement>> said) {
                     acknowledgements.put(place, said.value());
                 } else if (batches.all() instanceof Outcome.Refused<List<Acknowledgement>> refused) {
-                    malformed.put(place, Optional.of(refused.refusal()));
+                    malformed.put(place, Optional.of(refused.error()));
                 }
             }
         }
@@ -95,18 +94,18 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
                 acknowledgements);
     }
 
-    private static ShareAcknowledgeResponseData refused(OperationError operationError) {
+    private static ShareAcknowledgeResponseData errorResponse(OperationError operationError) {
         return new ShareAcknowledgeResponseData()
                 .setErrorCode(ErrorCodes.of(operationError.reason()).code())
                 .setErrorMessage(operationError.message());
     }
 
-    private ShareAcknowledgeResponseData answer(
+    private ShareAcknowledgeResponseData toResponse(
             RequestContext context, int lockMs, Map<PartitionId, Optional<OperationError>> answers) {
         ShareAcknowledgeResponseData response = new ShareAcknowledgeResponseData().setAcquisitionLockTimeoutMs(lockMs);
         CurrentLeaders leaders = new CurrentLeaders(cluster.newestImage(), context);
         answers.forEach((place, refusal) -> {
-            Uuid topicId = TopicIds.wire(place.topicId());
+            Uuid topicId = TopicIds.toUuid(place.topicId());
             PartitionData partition = new PartitionData().setPartitionIndex(place.partition());
             refusal.ifPresent(why ->
                     partition.setErrorCode(ErrorCodes.of(why.reason()).code()).setErrorMessage(why.message()));

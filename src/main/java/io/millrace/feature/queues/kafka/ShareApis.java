@@ -6,12 +6,12 @@ import static io.millrace.security.access.Operation.READ;
 import static io.millrace.security.access.ResourceKind.GROUP;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
-import io.millrace.kafka.api.ApiTable;
-import io.millrace.kafka.api.RequiredPermission;
-import io.millrace.metadata.ClusterView;
 import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.feature.queues.partition.ShareOffsets;
 import io.millrace.feature.queues.partition.ShareService;
+import io.millrace.kafka.api.ApiTable;
+import io.millrace.kafka.api.RequiredPermission;
+import io.millrace.metadata.ClusterView;
 import java.util.Optional;
 import java.util.function.Function;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
@@ -51,7 +51,7 @@ public final class ShareApis {
                         ApiKeys.SHARE_GROUP_DESCRIBE,
                         1,
                         1,
-                        RequiredPermission.nothing(),
+                        RequiredPermission.none(),
                         new ShareGroupDescribeHandler(groups, cluster))
                 .add(
                         ApiKeys.SHARE_FETCH,
@@ -69,7 +69,7 @@ public final class ShareApis {
                         ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS,
                         0,
                         1,
-                        RequiredPermission.nothing(),
+                        RequiredPermission.none(),
                         new DescribeShareGroupOffsetsHandler(offsets))
                 .add(
                         ApiKeys.ALTER_SHARE_GROUP_OFFSETS,
@@ -92,7 +92,7 @@ public final class ShareApis {
     private static <Q extends ApiMessage> RequiredPermission<Q> ofGroup(Function<Q, @Nullable String> groupId) {
         return (context, request) -> {
             String group = groupId.apply(request);
-            return group == null ? Optional.empty() : context.missing(READ, GROUP, group);
+            return group == null ? Optional.empty() : context.authorizationError(READ, GROUP, group);
         };
     }
 }

@@ -1,22 +1,21 @@
 package io.millrace.feature.queues.kafka;
 
-import io.millrace.common.PartitionId;
-
-import io.millrace.kafka.api.ApiHandler;
-import io.millrace.kafka.api.ErrorCodes;
-import io.millrace.kafka.api.RequestContext;
-import io.millrace.kafka.api.TopicIds;
-import io.millrace.kafka.api.data.CurrentLeaders;
-import io.millrace.metadata.ClusterView;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
+import io.millrace.common.PartitionId;
 import io.millrace.feature.queues.coordinator.Acknowledgement;
-import io.millrace.kafka.protocol.SliceRecords;
 import io.millrace.feature.queues.partition.ShareFetchParams;
 import io.millrace.feature.queues.partition.ShareFetchResult;
 import io.millrace.feature.queues.partition.ShareReply;
 import io.millrace.feature.queues.partition.ShareRequest;
 import io.millrace.feature.queues.partition.ShareService;
+import io.millrace.kafka.api.ApiHandler;
+import io.millrace.kafka.api.ErrorCodes;
+import io.millrace.kafka.api.RequestContext;
+import io.millrace.kafka.api.TopicIds;
+import io.millrace.kafka.api.data.CurrentLeaders;
+import io.millrace.kafka.protocol.SliceRecords;
+import io.millrace.metadata.ClusterView;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -57,10 +56,10 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, Share
 
     @Override
     public Future<ShareFetchResponseData> handle(RequestContext context, ShareFetchRequestData request) {
-        Optional<String> wrong = contradiction(request);
+        Optional<String> wrong = validate(request);
         if (wrong.isPresent()) {
             return Future.succeededFuture(
-                    refused(new OperationError(OperationError.Reason.INVALID_REQUEST, wrong.get())));
+                    errorResponse(new OperationError(OperationError.Reason.INVALID_REQUEST, wrong.get())));
         }
         Map<PartitionId, Optional<OperationError>> malformed = new LinkedHashMap<>();
         ShareRequest command = command(context, request, malformed);
@@ -76,21 +75,21 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, Share
         Future<Outcome<ShareReply>> fetched = shares.fetch(command, wishes);
         if (command.sessionEpoch() == ShareRequest.INITIAL) {
             // Registered after the request, so that the session also ends if its connection closed before it began.
-            context.whenClosed(List.of(command.groupId(), command.memberId()), () -> shares.left(command));
+            context.onClose(List.of(command.groupId(), command.memberId()), () -> shares.onDisconnect(command));
         }
         return fetched.map(outcome -> {
             if (outcome instanceof Outcome.Refused<ShareReply> refused) {
-                return refused(refused.refusal());
+                return errorResponse(refused.error());
             }
             ShareReply reply = ((Outcome.Done<ShareReply>) outcome).value();
             malformed.putAll(reply.acknowledged());
             // A session's first response lists every requested partition, as in Kafka.
             List<PartitionId> named = command.sessionEpoch() == ShareRequest.INITIAL ? command.added() : List.of();
-            return answer(context, reply, malformed, named);
+            return toResponse(context, reply, malformed, named);
         });
     }
 
-    private static Optional<String> contradiction(ShareFetchRequestData request) {
+    private static Optional<String> validate(ShareFetchRequestData request) {
         if (request.groupId() == null || request.groupId().isEmpty()) {
             return Optional.of("The group ID must not be empty.");
         }
@@ -128,7 +127,7 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, Share
                     if (batches.all() instanceof Outcome.Done<List<Acknowledgement>> said) {
                         acknowledgements.put(place, said.value());
                     } else if (batches.all() instanceof Outcome.Refused<List<Acknowledgement>> refused) {
-                        malformed.put(place, Optional.of(refused.refusal()));
+                        malformed.put(place, Optional.of(refused.error()));
                     }
                 }
             }
@@ -149,19 +148,19 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, Share
                 acknowledgements);
     }
 
-    private static ShareFetchResponseData refused(OperationError operationError) {
+    private static ShareFetchResponseData errorResponse(OperationError operationError) {
         return new ShareFetchResponseData()
                 .setErrorCode(ErrorCodes.of(operationError.reason()).code())
                 .setErrorMessage(operationError.message());
     }
 
-    private ShareFetchResponseData answer(
+    private ShareFetchResponseData toResponse(
             RequestContext context,
             ShareReply reply,
             Map<PartitionId, Optional<OperationError>> acknowledged,
             List<PartitionId> named) {
         Map<PartitionId, PartitionData> partitions = new LinkedHashMap<>();
-        reply.records().forEach(records -> partitions.put(records.place(), partition(records)));
+        reply.records().forEach(records -> partitions.put(records.partitionId(), partition(records)));
         named.forEach(place -> partitions.computeIfAbsent(place, ShareFetchHandler::nothing));
         acknowledged.forEach((place, refusal) -> {
             PartitionData partition = partitions.computeIfAbsent(place, ShareFetchHandler::nothing);
@@ -172,14 +171,14 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, Share
         ShareFetchResponseData response = new ShareFetchResponseData().setAcquisitionLockTimeoutMs(reply.lockMs());
         CurrentLeaders leaders = new CurrentLeaders(cluster.newestImage(), context);
         partitions.forEach((place, partition) -> {
-            Uuid topicId = TopicIds.wire(place.topicId());
+            Uuid topicId = TopicIds.toUuid(place.topicId());
             ShareFetchableTopicResponse topic = response.responses().find(topicId);
             if (topic == null) {
                 topic = new ShareFetchableTopicResponse().setTopicId(topicId);
                 response.responses().add(topic);
             }
             topic.partitions().add(partition);
-            if (isAboutLeaders(partition.errorCode()) || isAboutLeaders(partition.acknowledgeErrorCode())) {
+            if (isLeaderError(partition.errorCode()) || isLeaderError(partition.acknowledgeErrorCode())) {
                 leaders.of(topicId, "", place.partition())
                         .ifPresent(known -> partition
                                 .currentLeader()
@@ -201,15 +200,15 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, Share
         return new PartitionData().setPartitionIndex(place.partition()).setRecords(MemoryRecords.EMPTY);
     }
 
-    private static boolean isAboutLeaders(short errorCode) {
+    private static boolean isLeaderError(short errorCode) {
         return errorCode == Errors.NOT_LEADER_OR_FOLLOWER.code() || errorCode == Errors.FENCED_LEADER_EPOCH.code();
     }
 
     private static PartitionData partition(ShareFetchResult records) {
         PartitionData partition =
-                new PartitionData().setPartitionIndex(records.place().partition());
-        if (records.refusal().isPresent()) {
-            OperationError operationError = records.refusal().get();
+                new PartitionData().setPartitionIndex(records.partitionId().partition());
+        if (records.error().isPresent()) {
+            OperationError operationError = records.error().get();
             return partition
                     .setErrorCode(ErrorCodes.of(operationError.reason()).code())
                     .setErrorMessage(operationError.message())

@@ -4,6 +4,11 @@ import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.ResourceKind.GROUP;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.coordinator.group.command.ShareGroupDescribe;
+import io.millrace.coordinator.group.event.TopicPartitions;
+import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.AuthorizedOperations;
 import io.millrace.kafka.api.ErrorCodes;
@@ -12,11 +17,6 @@ import io.millrace.kafka.api.RequestDeniedException;
 import io.millrace.kafka.api.TopicIds;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
-import io.millrace.common.OperationError;
-import io.millrace.common.Outcome;
-import io.millrace.coordinator.group.command.ShareGroupDescribe;
-import io.millrace.coordinator.group.event.TopicPartitions;
-import io.millrace.coordinator.group.service.GroupService;
 import io.vertx.core.Future;
 import java.util.List;
 import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
@@ -52,29 +52,29 @@ final class ShareGroupDescribeHandler
 
     private Future<DescribedGroup> describe(
             RequestContext context, ClusterImage image, String groupId, boolean withOperations) {
-        if (!context.may(DESCRIBE, GROUP, groupId)) {
+        if (!context.isAuthorized(DESCRIBE, GROUP, groupId)) {
             return Future.succeededFuture(new DescribedGroup()
                     .setGroupId(groupId)
                     .setErrorCode(Errors.GROUP_AUTHORIZATION_FAILED.code())
-                    .setErrorMessage(RequestDeniedException.complaint(context, DESCRIBE, GROUP, groupId)));
+                    .setErrorMessage(RequestDeniedException.denialMessage(context, DESCRIBE, GROUP, groupId)));
         }
         if (groupId.isEmpty()) {
             return Future.succeededFuture(failed(groupId, NO_GROUP_ID));
         }
         int operations = withOperations
                 ? AuthorizedOperations.of(context.access(), GROUP, groupId)
-                : AuthorizedOperations.NOT_ASKED;
+                : AuthorizedOperations.OMITTED;
         return groups.submit(groupId, new ShareGroupDescribe(groupId))
                 .map(outcome -> outcome instanceof Outcome.Done<ShareGroupDescribe.Reply> done
                         ? visible(context, found(done.value(), image).setAuthorizedOperations(operations))
-                        : failed(groupId, ((Outcome.Refused<ShareGroupDescribe.Reply>) outcome).refusal()));
+                        : failed(groupId, ((Outcome.Refused<ShareGroupDescribe.Reply>) outcome).error()));
     }
 
     /** Hides the whole group if its members have topics that the caller may not describe. */
     private static DescribedGroup visible(RequestContext context, DescribedGroup group) {
         boolean seen = group.members().stream()
                 .flatMap(member -> member.assignment().topicPartitions().stream())
-                .allMatch(topic -> context.may(DESCRIBE, TOPIC, topic.topicName()));
+                .allMatch(topic -> context.isAuthorized(DESCRIBE, TOPIC, topic.topicName()));
         return seen
                 ? group
                 : group.setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code())
@@ -112,7 +112,7 @@ final class ShareGroupDescribeHandler
 
     private static ShareGroupDescribeResponseData.TopicPartitions named(TopicPartitions topic, String name) {
         return new ShareGroupDescribeResponseData.TopicPartitions()
-                .setTopicId(TopicIds.wire(topic.topicId()))
+                .setTopicId(TopicIds.toUuid(topic.topicId()))
                 .setTopicName(name)
                 .setPartitions(topic.partitions());
     }

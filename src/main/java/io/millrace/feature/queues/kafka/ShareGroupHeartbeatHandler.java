@@ -1,14 +1,14 @@
 package io.millrace.feature.queues.kafka;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.coordinator.group.command.ShareGroupHeartbeat;
+import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.kafka.api.TopicIds;
 import io.millrace.kafka.api.group.ClientIdentities;
-import io.millrace.common.OperationError;
-import io.millrace.common.Outcome;
-import io.millrace.coordinator.group.command.ShareGroupHeartbeat;
-import io.millrace.coordinator.group.service.GroupService;
 import io.vertx.core.Future;
 import java.util.Optional;
 import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
@@ -40,11 +40,11 @@ final class ShareGroupHeartbeatHandler
                 Optional.ofNullable(request.subscribedTopicNames()));
         return groups.submit(request.groupId(), command)
                 .map(outcome -> outcome instanceof Outcome.Done<ShareGroupHeartbeat.Reply> done
-                        ? granted(done.value())
-                        : refused(((Outcome.Refused<ShareGroupHeartbeat.Reply>) outcome).refusal()));
+                        ? toResponse(done.value())
+                        : errorResponse(((Outcome.Refused<ShareGroupHeartbeat.Reply>) outcome).error()));
     }
 
-    private static ShareGroupHeartbeatResponseData granted(ShareGroupHeartbeat.Reply reply) {
+    private static ShareGroupHeartbeatResponseData toResponse(ShareGroupHeartbeat.Reply reply) {
         ShareGroupHeartbeatResponseData response = new ShareGroupHeartbeatResponseData()
                 .setMemberId(reply.memberId())
                 .setMemberEpoch(reply.memberEpoch())
@@ -53,13 +53,13 @@ final class ShareGroupHeartbeatHandler
                 .ifPresent(topics -> response.setAssignment(new Assignment()
                         .setTopicPartitions(topics.stream()
                                 .map(topic -> new TopicPartitions()
-                                        .setTopicId(TopicIds.wire(topic.topicId()))
+                                        .setTopicId(TopicIds.toUuid(topic.topicId()))
                                         .setPartitions(topic.partitions()))
                                 .toList())));
         return response;
     }
 
-    private static ShareGroupHeartbeatResponseData refused(OperationError operationError) {
+    private static ShareGroupHeartbeatResponseData errorResponse(OperationError operationError) {
         return new ShareGroupHeartbeatResponseData()
                 .setErrorCode(ErrorCodes.of(operationError.reason()).code())
                 .setErrorMessage(operationError.message());

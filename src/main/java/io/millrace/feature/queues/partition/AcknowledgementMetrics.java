@@ -1,9 +1,9 @@
 package io.millrace.feature.queues.partition;
 
-import io.millrace.feature.queues.coordinator.Acknowledgement;
-import io.millrace.feature.queues.coordinator.Acknowledgement.Verdict;
 import io.millrace.common.metrics.Exposition;
 import io.millrace.common.metrics.MetricsSource;
+import io.millrace.feature.queues.coordinator.Acknowledgement;
+import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Locale;
@@ -15,14 +15,14 @@ import java.util.concurrent.atomic.LongAdder;
  * verticles of all groups.
  */
 public final class AcknowledgementMetrics implements MetricsSource {
-    private final Map<Verdict, LongAdder> records = new EnumMap<>(Verdict.class);
+    private final Map<AcknowledgeType, LongAdder> records = new EnumMap<>(AcknowledgeType.class);
 
     public AcknowledgementMetrics() {
-        EnumSet.complementOf(EnumSet.of(Verdict.GAP)).forEach(verdict -> records.put(verdict, new LongAdder()));
+        EnumSet.complementOf(EnumSet.of(AcknowledgeType.GAP)).forEach(verdict -> records.put(verdict, new LongAdder()));
     }
 
     void count(Acknowledgement said) {
-        LongAdder known = records.get(said.verdict());
+        LongAdder known = records.get(said.type());
         if (known != null) {
             known.add(said.last() - said.first() + 1);
         }
@@ -37,7 +37,7 @@ public final class AcknowledgementMetrics implements MetricsSource {
     }
 
     /** Returns the acknowledgement type as Kafka spells it. */
-    private static String nameOf(Verdict verdict) {
+    private static String nameOf(AcknowledgeType verdict) {
         String name = verdict.name();
         return name.charAt(0) + name.substring(1).toLowerCase(Locale.ROOT);
     }

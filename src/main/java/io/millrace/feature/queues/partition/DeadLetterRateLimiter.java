@@ -9,7 +9,7 @@ final class DeadLetterRateLimiter {
     private static final long NEVER = Long.MIN_VALUE / 2;
 
     private long beganMs = NEVER;
-    private long heldMs = NEVER;
+    private long lastThrottledMs = NEVER;
     private long count;
 
     /**
@@ -22,7 +22,7 @@ final class DeadLetterRateLimiter {
             count = 0;
         }
         if (count >= maxPerMinute) {
-            heldMs = nowMs;
+            lastThrottledMs = nowMs;
             return false;
         }
         count += records;
@@ -30,7 +30,7 @@ final class DeadLetterRateLimiter {
     }
 
     /** Returns whether any records were throttled since the given time. */
-    boolean heldSince(long sinceMs) {
-        return heldMs >= sinceMs;
+    boolean throttledSince(long sinceMs) {
+        return lastThrottledMs >= sinceMs;
     }
 }

@@ -1,8 +1,7 @@
 package io.millrace.feature.queues.partition;
 
-import io.millrace.common.PartitionId;
-
 import io.millrace.common.Outcome;
+import io.millrace.common.PartitionId;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.FetchIsolation;
@@ -23,19 +22,19 @@ import java.util.stream.Collectors;
 final class DelayedShareFetch {
     private final HostedShareGroup host;
     private final String memberId;
-    private final ShareReadAuthorizer right;
-    private final List<PartitionId> places;
-    private final ShareFetchParams wishes;
+    private final ShareReadAuthorizer authorizer;
+    private final List<PartitionId> partitions;
+    private final ShareFetchParams params;
     private final Promise<List<ShareFetchResult>> promise = Promise.promise();
     private final List<ShareFetchResult> found = new ArrayList<>();
-    private boolean looking;
-    private boolean lookAgain;
+    private boolean attempting;
+    private boolean retryRequested;
     private boolean timeIsUp;
     /**
      * Whether the consumer has left or reopened its session on another connection, so that it would not receive the
      * records.
      */
-    private boolean dismissed;
+    private boolean cancelled;
     /** Whether the consumer's minimum bytes were available at the last check. */
     private boolean enough;
 
@@ -45,37 +44,37 @@ final class DelayedShareFetch {
     DelayedShareFetch(
             HostedShareGroup host,
             String memberId,
-            ShareReadAuthorizer right,
-            List<PartitionId> places,
-            ShareFetchParams wishes) {
+            ShareReadAuthorizer authorizer,
+            List<PartitionId> partitions,
+            ShareFetchParams params) {
         this.host = host;
         this.memberId = memberId;
-        this.right = right;
-        this.places = places;
-        this.wishes = wishes;
-        this.enough = wishes.minBytes() <= 1;
+        this.authorizer = authorizer;
+        this.partitions = partitions;
+        this.params = params;
+        this.enough = params.minBytes() <= 1;
     }
 
     Future<List<ShareFetchResult>> begin() {
-        if (places.isEmpty() || !wishes.any()) {
+        if (partitions.isEmpty() || !params.any()) {
             return Future.succeededFuture(List.of());
         }
-        if (places.stream().noneMatch(this::mayRead)) {
+        if (partitions.stream().noneMatch(this::mayRead)) {
             return Future.succeededFuture(refused());
         }
         host.park(this);
-        timer = host.services().vertx().setTimer(Math.max(1, wishes.maxWaitMs()), due -> end());
-        look();
+        timer = host.services().vertx().setTimer(Math.max(1, params.maxWaitMs()), due -> end());
+        tryComplete();
         return promise.future();
     }
 
     private boolean mayRead(PartitionId place) {
-        return right.complaint(place).isEmpty();
+        return authorizer.authorize(place).isEmpty();
     }
 
     private List<ShareFetchResult> refused() {
-        return places.stream()
-                .flatMap(place -> right.complaint(place).stream()
+        return partitions.stream()
+                .flatMap(place -> authorizer.authorize(place).stream()
                         .map(operationError -> ShareFetchResult.refused(place, operationError)))
                 .toList();
     }
@@ -85,8 +84,8 @@ final class DelayedShareFetch {
     }
 
     /** Cancels the fetch because its consumer is no longer waiting. */
-    void dismiss() {
-        dismissed = true;
+    void cancel() {
+        cancelled = true;
         end();
     }
 
@@ -94,17 +93,17 @@ final class DelayedShareFetch {
     void end() {
         timeIsUp = true;
         enough = true;
-        look();
+        tryComplete();
     }
 
-    void look() {
-        if (looking) {
-            lookAgain = true;
+    void tryComplete() {
+        if (attempting) {
+            retryRequested = true;
         } else if (!enough) {
-            await(wishes.minBytes(), wishes.maxBytes());
+            await(params.minBytes(), params.maxBytes());
         } else if (!promise.future().isComplete()) {
-            looking = true;
-            lookAgain = false;
+            attempting = true;
+            retryRequested = false;
             next(0);
         }
     }
@@ -115,8 +114,8 @@ final class DelayedShareFetch {
      */
     private void next(int index) {
         int at = index;
-        while (at < places.size() && room().any() && !dismissed) {
-            Future<Optional<ShareFetchResult>> taken = take(places.get(at++));
+        while (at < partitions.size() && remainingLimits().any() && !cancelled) {
+            Future<Optional<ShareFetchResult>> taken = acquire(partitions.get(at++));
             if (!taken.isComplete()) {
                 int following = at;
                 taken.onComplete(done -> {
@@ -127,58 +126,58 @@ final class DelayedShareFetch {
             }
             done(taken.succeeded() ? taken.result() : Optional.empty());
         }
-        looked();
+        onAttemptDone();
     }
 
     private void done(Optional<ShareFetchResult> records) {
         records.ifPresent(found::add);
     }
 
-    private ShareFetchParams room() {
+    private ShareFetchParams remainingLimits() {
         long count = found.stream().mapToLong(ShareFetchResult::count).sum();
         long bytes = found.stream()
                 .mapToLong(records -> records.records().sizeBytes())
                 .sum();
         return new ShareFetchParams(
-                wishes.maxWaitMs(),
-                wishes.minBytes(),
-                (int) Math.max(0, wishes.maxBytes() - bytes),
-                (int) Math.max(0, wishes.maxRecords() - count),
-                wishes.batchSize(),
-                wishes.exact());
+                params.maxWaitMs(),
+                params.minBytes(),
+                (int) Math.max(0, params.maxBytes() - bytes),
+                (int) Math.max(0, params.maxRecords() - count),
+                params.batchSize(),
+                params.exact());
     }
 
-    private Future<Optional<ShareFetchResult>> take(PartitionId place) {
+    private Future<Optional<ShareFetchResult>> acquire(PartitionId place) {
         if (!mayRead(place)) {
             return Future.succeededFuture(Optional.empty());
         }
         Outcome<Optional<HostedSharePartition>> share = host.find(place);
         if (share instanceof Outcome.Refused<Optional<HostedSharePartition>> refused) {
-            return Future.succeededFuture(Optional.of(ShareFetchResult.refused(place, refused.refusal())));
+            return Future.succeededFuture(Optional.of(ShareFetchResult.refused(place, refused.error())));
         }
         return ((Outcome.Done<Optional<HostedSharePartition>>) share)
                 .value()
-                .map(known -> known.take(memberId, room(), host.config()))
+                .map(known -> known.fetch(memberId, remainingLimits(), host.config()))
                 .orElseGet(() -> Future.succeededFuture(Optional.empty()));
     }
 
-    private void looked() {
-        looking = false;
+    private void onAttemptDone() {
+        attempting = false;
         boolean any = !found.isEmpty();
-        if (dismissed) {
-            found.forEach(this::giveBack);
+        if (cancelled) {
+            found.forEach(this::release);
             found.clear();
         }
-        host.arm();
+        host.scheduleExpiry();
         if (any || timeIsUp) {
             host.services().vertx().cancelTimer(timer);
             host.unpark(this);
-            promise.complete(answer());
+            promise.complete(results());
             if (any) {
                 host.wake(); // Other fetches may have skipped partitions during this read.
             }
-        } else if (lookAgain) {
-            look();
+        } else if (retryRequested) {
+            tryComplete();
         } else {
             await(1, 1);
         }
@@ -188,17 +187,20 @@ final class DelayedShareFetch {
      * Returns the acquired records and the authorization errors. Records acquired before a permission was revoked are
      * still returned.
      */
-    private List<ShareFetchResult> answer() {
+    private List<ShareFetchResult> results() {
         List<ShareFetchResult> answer = new ArrayList<>(found);
-        Set<PartitionId> told = found.stream().map(ShareFetchResult::place).collect(Collectors.toSet());
-        refused().stream().filter(refusal -> !told.contains(refusal.place())).forEach(answer::add);
+        Set<PartitionId> told =
+                found.stream().map(ShareFetchResult::partitionId).collect(Collectors.toSet());
+        refused().stream()
+                .filter(refusal -> !told.contains(refusal.partitionId()))
+                .forEach(answer::add);
         return answer;
     }
 
-    private void giveBack(ShareFetchResult records) {
+    private void release(ShareFetchResult records) {
         records.records().close();
-        if (host.find(records.place()) instanceof Outcome.Done<Optional<HostedSharePartition>> done) {
-            done.value().ifPresent(share -> share.giveBack(memberId, records.acquired()));
+        if (host.find(records.partitionId()) instanceof Outcome.Done<Optional<HostedSharePartition>> done) {
+            done.value().ifPresent(share -> share.releaseUnsent(memberId, records.acquired()));
         }
     }
 
@@ -208,7 +210,7 @@ final class DelayedShareFetch {
             return;
         }
         List<PartitionRead> reads = new ArrayList<>();
-        for (PartitionId place : places) {
+        for (PartitionId place : partitions) {
             if (mayRead(place)
                     && host.find(place) instanceof Outcome.Done<Optional<HostedSharePartition>> done
                     && done.value().isPresent()) {
@@ -225,14 +227,14 @@ final class DelayedShareFetch {
                 host.config().readCommitted() ? FetchIsolation.LAST_STABLE_OFFSET : FetchIsolation.HIGH_WATERMARK;
         host.services()
                 .fetches()
-                .fetch(new FetchCommand(isolation, minBytes, maxBytes, wishes.maxWaitMs(), reads))
+                .fetch(new FetchCommand(isolation, minBytes, maxBytes, params.maxWaitMs(), reads))
                 .onComplete(done -> {
                     watching = false;
                     enough = true;
                     if (done.succeeded()) {
                         done.result().forEach(DelayedShareFetch::close);
                     }
-                    look();
+                    tryComplete();
                 });
     }
 

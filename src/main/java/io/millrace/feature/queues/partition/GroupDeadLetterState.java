@@ -1,9 +1,8 @@
 package io.millrace.feature.queues.partition;
 
 import io.millrace.common.PartitionId;
-
-import io.millrace.common.text.Amounts;
 import io.millrace.common.config.ShareConfig;
+import io.millrace.common.text.Amounts;
 import io.millrace.coordinator.HeapSizes;
 import io.millrace.coordinator.group.monitor.GroupAlert.Kind;
 import java.util.HashSet;
@@ -20,7 +19,7 @@ final class GroupDeadLetterState {
 
     private final String groupId;
     private final ShareServices services;
-    private final DeadLetterRateLimiter brake = new DeadLetterRateLimiter();
+    private final DeadLetterRateLimiter rateLimiter = new DeadLetterRateLimiter();
     private final Set<PartitionId> waiting = new HashSet<>();
     private boolean flooded;
 
@@ -62,8 +61,9 @@ final class GroupDeadLetterState {
     }
 
     /** Returns whether this many records may be sent to the DLQ now. Raises an alert if the rate limit is exceeded. */
-    boolean mayGiveUp(long records, ShareConfig config) {
-        if (brake.admit(records, config.maxLettersPerMinute(), services.clock().monotonicMs())) {
+    boolean mayDeadLetter(long records, ShareConfig config) {
+        if (rateLimiter.admit(
+                records, config.maxDeadLettersPerMinute(), services.clock().monotonicMs())) {
             return true;
         }
         services.alerts()
@@ -71,21 +71,22 @@ final class GroupDeadLetterState {
                         Kind.DEAD_LETTER_FLOOD,
                         groupId,
                         "Group " + groupId + " is sending more than "
-                                + Amounts.count(config.maxLettersPerMinute(), "record")
+                                + Amounts.count(config.maxDeadLettersPerMinute(), "record")
                                 + " per minute to the DLQ (share.deadletter.max.per.minute). A downstream dependency of its"
                                 + " consumers may be down. Further records back off for "
                                 + Amounts.duration(config.backoffMaxMs()) + " and are then redelivered.");
         if (!flooded) {
             flooded = true;
-            lookAgain();
+            recheck();
         }
         return false;
     }
 
-    private void lookAgain() {
+    private void recheck() {
         services.vertx().setTimer(DeadLetterRateLimiter.WINDOW_MS, due -> {
-            if (flooded && brake.heldSince(services.clock().monotonicMs() - DeadLetterRateLimiter.WINDOW_MS)) {
-                lookAgain();
+            if (flooded
+                    && rateLimiter.throttledSince(services.clock().monotonicMs() - DeadLetterRateLimiter.WINDOW_MS)) {
+                recheck();
             } else {
                 endFlood();
             }
@@ -100,13 +101,13 @@ final class GroupDeadLetterState {
     }
 
     /** Raises the alert that a partition's DLQ writes are failing. */
-    void stuck(PartitionId place, String message) {
+    void onWriteFailure(PartitionId place, String message) {
         waiting.add(place);
         services.alerts().raise(Kind.DEAD_LETTERS, groupId, message);
     }
 
     /** Records that a partition's DLQ writes succeed again, or that this broker no longer leads it. */
-    void flowing(PartitionId place) {
+    void onWriteRecovered(PartitionId place) {
         if (waiting.remove(place) && waiting.isEmpty()) {
             services.alerts().clear(Kind.DEAD_LETTERS, groupId);
         }

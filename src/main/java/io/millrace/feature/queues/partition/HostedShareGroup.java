@@ -1,10 +1,9 @@
 package io.millrace.feature.queues.partition;
 
-import io.millrace.common.PartitionId;
-
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.common.PartitionId;
 import io.millrace.common.config.ShareConfig;
 import io.millrace.feature.queues.coordinator.Acknowledgement;
 import io.millrace.feature.queues.coordinator.SharePartitionStats;
@@ -32,21 +31,21 @@ final class HostedShareGroup {
     private final Map<String, ShareSession> sessions = new HashMap<>();
     private final SharePartitions partitions;
     private final Set<DelayedShareFetch> waiting = new LinkedHashSet<>();
-    private final GroupDeadLetterState letters;
+    private final GroupDeadLetterState deadLetterState;
     private final ShareGroupHeapAccount heap;
-    private final Consumer<HostedShareGroup> onQuiet;
+    private final Consumer<HostedShareGroup> onIdle;
     private boolean visited;
     private boolean lingering;
     private long timer = -1;
     private long timerAtMs;
 
-    /** @param onQuiet called when this group may have become idle for a reason other than a session closing */
-    HostedShareGroup(String groupId, ShareServices services, Consumer<HostedShareGroup> onQuiet) {
+    /** @param onIdle called when this group may have become idle for a reason other than a session closing */
+    HostedShareGroup(String groupId, ShareServices services, Consumer<HostedShareGroup> onIdle) {
         this.groupId = groupId;
         this.services = services;
-        this.letters = new GroupDeadLetterState(groupId, services);
+        this.deadLetterState = new GroupDeadLetterState(groupId, services);
         this.heap = new ShareGroupHeapAccount(groupId, services);
-        this.onQuiet = onQuiet;
+        this.onIdle = onIdle;
         this.partitions = new SharePartitions(this);
     }
 
@@ -54,8 +53,8 @@ final class HostedShareGroup {
         return groupId;
     }
 
-    GroupDeadLetterState letters() {
-        return letters;
+    GroupDeadLetterState deadLetterState() {
+        return deadLetterState;
     }
 
     ShareGroupHeapAccount heap() {
@@ -63,8 +62,8 @@ final class HostedShareGroup {
     }
 
     /** Reports the group's size to the broker's heap accounting. */
-    void account() {
-        heap.measure(sessions.values(), partitions, letters);
+    void updateHeapUsage() {
+        heap.measure(sessions.values(), partitions, deadLetterState);
     }
 
     /** See {@link ShareGroupHeapAccount#admit}. */
@@ -85,22 +84,22 @@ final class HostedShareGroup {
     }
 
     void open(String memberId, String client, ShareSession session) {
-        letters.remember(memberId, client);
+        deadLetterState.remember(memberId, client);
         sessions.put(memberId, session);
-        dismiss(memberId);
+        cancelFetches(memberId);
     }
 
     /** Cancels a member's pending fetches, so that they do not acquire records for a consumer that is gone. */
-    private void dismiss(String memberId) {
+    private void cancelFetches(String memberId) {
         List.copyOf(waiting).stream()
                 .filter(fetching -> fetching.isOf(memberId))
-                .forEach(DelayedShareFetch::dismiss);
+                .forEach(DelayedShareFetch::cancel);
     }
 
     /** Closes the member's session, if any, and releases its records. Delivery counts are kept. */
     boolean close(String memberId) {
         boolean there = sessions.remove(memberId) != null;
-        dismiss(memberId);
+        cancelFetches(memberId);
         partitions.served().forEach(share -> share.release(memberId));
         wake();
         return there;
@@ -130,20 +129,21 @@ final class HostedShareGroup {
                 waitForVisits();
             } else {
                 lingering = false;
-                quiet();
+                notifyIdle();
             }
         });
     }
 
     /** Signals that a partition has no more pending work. */
-    void quiet() {
-        onQuiet.accept(this);
+    void notifyIdle() {
+        onIdle.accept(this);
     }
 
     /** Completes when all state changes so far are persisted. */
-    Future<?> settled() {
-        return Future.join(
-                partitions.served().stream().map(HostedSharePartition::kept).toList());
+    Future<?> whenPersisted() {
+        return Future.join(partitions.served().stream()
+                .map(HostedSharePartition::whenPersisted)
+                .toList());
     }
 
     /** See {@link SharePartitions#find}. */
@@ -159,7 +159,7 @@ final class HostedShareGroup {
     /** Releases the partition's acquired records from all members. Delivery counts are kept. */
     long releaseAll(PartitionId place) {
         long released = partitions.served().stream()
-                .filter(share -> share.place().equals(place))
+                .filter(share -> share.partitionId().equals(place))
                 .mapToLong(HostedSharePartition::releaseAll)
                 .sum();
         wake();
@@ -170,14 +170,14 @@ final class HostedShareGroup {
         long nowMs = services.clock().monotonicMs();
         return partitions.served().stream()
                 .map(share -> {
-                    SharePartitionStats census = share.census();
+                    SharePartitionStats census = share.stats();
                     Map<String, String> names = new HashMap<>();
-                    census.inFlight().keySet().forEach(member -> names.put(member, letters.client(member)));
+                    census.inFlight().keySet().forEach(member -> names.put(member, deadLetterState.client(member)));
                     long leftMs = census.firstLockEndMs().stream()
                             .map(endMs -> Math.max(0, endMs - nowMs))
                             .findFirst()
                             .orElse(0);
-                    return new SharePartitionStatus(share.place(), census, leftMs, names);
+                    return new SharePartitionStatus(share.partitionId(), census, leftMs, names);
                 })
                 .toList();
     }
@@ -188,21 +188,21 @@ final class HostedShareGroup {
         Map<PartitionId, Optional<OperationError>> answers = new LinkedHashMap<>();
         List<Future<?>> all = new ArrayList<>();
         acknowledgements.forEach((place, said) -> {
-            Optional<OperationError> complaint = right.complaint(place);
+            Optional<OperationError> complaint = right.authorize(place);
             if (complaint.isPresent()) {
                 answers.put(place, complaint);
                 return;
             }
             Outcome<Optional<HostedSharePartition>> found = find(place);
             if (found instanceof Outcome.Refused<Optional<HostedSharePartition>> refused) {
-                answers.put(place, Optional.of(refused.refusal()));
+                answers.put(place, Optional.of(refused.error()));
                 return;
             }
             Optional<HostedSharePartition> share = ((Outcome.Done<Optional<HostedSharePartition>>) found).value();
             answers.put(place, Optional.empty());
             all.add(share.map(known -> {
                         Future<Optional<OperationError>> kept = known.acknowledge(memberId, said, config());
-                        lookIn(known.expire());
+                        scheduleCheck(known.expire());
                         return kept;
                     })
                     .orElseGet(() -> Future.succeededFuture(Optional.of(new OperationError(
@@ -211,13 +211,13 @@ final class HostedShareGroup {
                     .onSuccess(refusal -> answers.put(place, refusal)));
         });
         wake(); // Released records are available to other members.
-        arm();
+        scheduleExpiry();
         return Future.join(all).map(done -> answers);
     }
 
     /** Retries all waiting fetches. */
     void wake() {
-        List.copyOf(waiting).forEach(DelayedShareFetch::look);
+        List.copyOf(waiting).forEach(DelayedShareFetch::tryComplete);
     }
 
     void park(DelayedShareFetch fetching) {
@@ -229,18 +229,18 @@ final class HostedShareGroup {
     }
 
     /** Schedules a check for the next acquisition lock or backoff that expires. */
-    void arm() {
+    void scheduleExpiry() {
         if (timer < 0) {
-            partitions.served().forEach(this::look);
+            partitions.served().forEach(this::recheck);
         }
     }
 
     /** Rechecks a partition whose locks or backoffs have changed outside a request. */
-    void look(HostedSharePartition share) {
-        lookIn(share.expire());
+    void recheck(HostedSharePartition share) {
+        scheduleCheck(share.expire());
     }
 
-    private void lookIn(OptionalLong ms) {
+    private void scheduleCheck(OptionalLong ms) {
         long atMs = ms.orElse(Long.MAX_VALUE / 2) + services.clock().nowNanos() / 1_000_000;
         if (ms.isEmpty() || (timer >= 0 && timerAtMs <= atMs)) {
             return;
@@ -249,9 +249,9 @@ final class HostedShareGroup {
         timerAtMs = atMs;
         timer = services.vertx().setTimer(ms.getAsLong(), due -> {
             timer = -1;
-            arm();
+            scheduleExpiry();
             wake();
-            quiet();
+            notifyIdle();
         });
     }
 
@@ -268,7 +268,7 @@ final class HostedShareGroup {
         List.copyOf(waiting).forEach(DelayedShareFetch::end);
         partitions.stop(why);
         sessions.clear();
-        letters.stop();
+        deadLetterState.stop();
         heap.release();
     }
 }

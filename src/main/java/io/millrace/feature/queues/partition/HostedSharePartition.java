@@ -1,21 +1,21 @@
 package io.millrace.feature.queues.partition;
 
-import io.millrace.common.PartitionId;
-
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.common.PartitionId;
 import io.millrace.common.TimestampOffset;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.config.ShareConfig;
 import io.millrace.feature.queues.coordinator.Acknowledgement;
-import io.millrace.feature.queues.coordinator.Acknowledgement.Verdict;
+import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
 import io.millrace.feature.queues.coordinator.AcquireRequest;
 import io.millrace.feature.queues.coordinator.AcquiredRun;
 import io.millrace.feature.queues.coordinator.ShareBackoff;
 import io.millrace.feature.queues.coordinator.ShareLimits;
 import io.millrace.feature.queues.coordinator.SharePartition;
 import io.millrace.feature.queues.coordinator.SharePartitionStats;
+import io.millrace.feature.queues.partition.ReadBatches.PositionedBatch;
 import io.millrace.log.record.RecordSlice;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
@@ -23,7 +23,6 @@ import io.millrace.partition.service.FetchIsolation;
 import io.millrace.partition.service.FetchedPartition;
 import io.millrace.partition.service.OffsetService.OffsetQuery;
 import io.millrace.partition.service.PartitionRef;
-import io.millrace.feature.queues.partition.ReadBatches.Placed;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.util.Comparator;
@@ -41,15 +40,15 @@ import org.slf4j.LoggerFactory;
 final class HostedSharePartition {
     private static final Logger log = LoggerFactory.getLogger(HostedSharePartition.class);
     private static final int ANY_EPOCH = -1;
-    private static final int LEAST_READ_BYTES = 256 << 10;
+    private static final int MIN_READ_BYTES = 256 << 10;
     private static final long UNREADABLE_MS = 500;
 
-    private final PartitionId place;
+    private final PartitionId partitionId;
     private final String topic;
     private final SharePartition partition;
     private final ShareStateWriter writes;
     private final ShareServices services;
-    private final ShareDeadLetterWriter letters;
+    private final ShareDeadLetterWriter deadLetterWriter;
     private final ShareGroupHeapAccount heap;
     private boolean reading;
     /** The average record size of the latest read. */
@@ -57,25 +56,25 @@ final class HostedSharePartition {
 
     HostedSharePartition(
             HostedShareGroup host,
-            PartitionId place,
+            PartitionId partitionId,
             String topic,
             SharePartition partition,
             ShareStateWriter writes) {
-        this.place = place;
+        this.partitionId = partitionId;
         this.topic = topic;
         this.partition = partition;
         this.writes = writes;
         this.services = host.services();
         this.heap = host.heap();
-        this.letters = new ShareDeadLetterWriter(host, this, partition, writes);
+        this.deadLetterWriter = new ShareDeadLetterWriter(host, this, partition, writes);
     }
 
-    PartitionId place() {
-        return place;
+    PartitionId partitionId() {
+        return partitionId;
     }
 
     TopicPartition source() {
-        return new TopicPartition(topic, place.partition());
+        return new TopicPartition(topic, partitionId.partition());
     }
 
     private long nowMs() {
@@ -84,7 +83,7 @@ final class HostedSharePartition {
 
     /** Returns whether any records are acquired, in backoff, or waiting for a DLQ write. */
     boolean isBusy() {
-        return letters.pending() || partition.nextTimeoutMs().isPresent();
+        return deadLetterWriter.pending() || partition.nextTimeoutMs().isPresent();
     }
 
     /**
@@ -117,21 +116,22 @@ final class HostedSharePartition {
                 config.maxDeliveries(),
                 config.maxLocks(),
                 new ShareBackoff(config.backoffMs(), config.backoffMultiplier(), config.backoffMaxMs()),
-                config.deadLetters().wanted());
+                config.deadLetters().isEnabled());
     }
 
     /** Builds a read request that starts at the offset. */
     PartitionRead read(long offset, int maxBytes) {
-        return new PartitionRead(place.topicId(), topic, place.partition(), offset, maxBytes, ANY_EPOCH, ANY_EPOCH);
+        return new PartitionRead(
+                partitionId.topicId(), topic, partitionId.partition(), offset, maxBytes, ANY_EPOCH, ANY_EPOCH);
     }
 
     /** Acquires the currently available records for a member. The result is empty if there are none. */
-    Future<Optional<ShareFetchResult>> take(String memberId, ShareFetchParams wishes, ShareConfig config) {
+    Future<Optional<ShareFetchResult>> fetch(String memberId, ShareFetchParams wishes, ShareConfig config) {
         OptionalLong next = next();
         if (next.isEmpty()) {
             return Future.succeededFuture(Optional.empty());
         }
-        partition.limit(limits(config));
+        partition.setLimits(limits(config));
         long offset = next.getAsLong();
         reading = true;
         int readBytes = readBytes(wishes);
@@ -140,26 +140,26 @@ final class HostedSharePartition {
                 .fetch(command)
                 .compose(outcomes -> outcomes.get(0) instanceof Outcome.Done<FetchedPartition> done
                         ? Future.succeededFuture(acquire(memberId, wishes, offset, done.value()))
-                        : refused(((Outcome.Refused<FetchedPartition>) outcomes.get(0)).refusal()))
+                        : onReadError(((Outcome.Refused<FetchedPartition>) outcomes.get(0)).error()))
                 .onComplete(done -> reading = false);
     }
 
     /** Handles a failed read. If retention has deleted the records, the next read starts after them. */
-    private Future<Optional<ShareFetchResult>> refused(OperationError operationError) {
+    private Future<Optional<ShareFetchResult>> onReadError(OperationError operationError) {
         if (operationError.reason()
                 == Reason.RECORDS_UNREADABLE) { // Delay the error, because members retry immediately.
             return services.vertx()
                     .timer(UNREADABLE_MS, TimeUnit.MILLISECONDS)
-                    .map(later -> Optional.of(ShareFetchResult.refused(place, operationError)));
+                    .map(later -> Optional.of(ShareFetchResult.refused(partitionId, operationError)));
         }
         if (operationError.reason() != Reason.OFFSET_OUT_OF_RANGE) {
-            return Future.succeededFuture(Optional.of(ShareFetchResult.refused(place, operationError)));
+            return Future.succeededFuture(Optional.of(ShareFetchResult.refused(partitionId, operationError)));
         }
         long startOffset = partition.startOffset();
         long endOffset = partition.endOffset();
-        return followLog().compose(start -> followEnd()).map(end -> {
+        return syncLogStart().compose(start -> syncLogEnd()).map(end -> {
             boolean moved = partition.startOffset() != startOffset || partition.endOffset() != endOffset;
-            return moved ? Optional.empty() : Optional.of(ShareFetchResult.refused(place, operationError));
+            return moved ? Optional.empty() : Optional.of(ShareFetchResult.refused(partitionId, operationError));
         });
     }
 
@@ -167,14 +167,14 @@ final class HostedSharePartition {
      * Adjusts to the log end offset, which may be below the group's offsets after a replica with a shorter log became
      * leader.
      */
-    private Future<Void> followEnd() {
+    private Future<Void> syncLogEnd() {
         return services.offsets()
                 .find(
-                        new PartitionRef(place.topicId(), topic, place.partition(), ANY_EPOCH),
+                        new PartitionRef(partitionId.topicId(), topic, partitionId.partition(), ANY_EPOCH),
                         new OffsetQuery.Latest(FetchIsolation.LOG_END))
                 .map(found -> {
                     if (found instanceof Outcome.Done<TimestampOffset> end) {
-                        partition.logEndsAt(end.value().offset());
+                        partition.truncateTo(end.value().offset());
                         writes.begin();
                     }
                     return null;
@@ -182,10 +182,10 @@ final class HostedSharePartition {
     }
 
     /** Looks up the log start offset and drops the state of the records that retention has deleted. */
-    Future<Outcome<Long>> followLog() {
+    Future<Outcome<Long>> syncLogStart() {
         return services.offsets()
                 .find(
-                        new PartitionRef(place.topicId(), topic, place.partition(), ANY_EPOCH),
+                        new PartitionRef(partitionId.topicId(), topic, partitionId.partition(), ANY_EPOCH),
                         new OffsetQuery.Earliest())
                 .map(found -> found.map(start -> {
                     logStartsAt(start.offset());
@@ -195,16 +195,16 @@ final class HostedSharePartition {
     }
 
     /** Makes completed records available again if they are still in the log. Returns the log start offset. */
-    Future<Outcome<Long>> reopen(List<Long> offsets, int times) {
-        return followLog().compose(start -> {
+    Future<Outcome<Long>> redrive(List<Long> offsets, int times) {
+        return syncLogStart().compose(start -> {
             if (!(start instanceof Outcome.Done<Long> first)) {
                 return Future.succeededFuture(start);
             }
             offsets.stream()
                     .filter(offset -> offset >= first.value())
                     .sorted(Comparator.reverseOrder()) // Move the start offset back one record at a time.
-                    .forEach(offset -> partition.reopen(offset, times));
-            return writes.kept()
+                    .forEach(offset -> partition.redrive(offset, times));
+            return writes.whenPersisted()
                     .map(refusal ->
                             refusal.<Outcome<Long>>map(Outcome.Refused::new).orElse(start));
         });
@@ -212,16 +212,16 @@ final class HostedSharePartition {
 
     private void logStartsAt(long offset) {
         partition
-                .givenUp()
+                .firstArchiving()
                 .filter(run -> run.first() < offset)
                 .ifPresent(run -> log.warn(
                         "The log start offset of {}-{} is now {}. Records from offset {} were deleted before they"
                                 + " could be written to the DLQ",
                         topic,
-                        place.partition(),
+                        partitionId.partition(),
                         offset,
                         run.first()));
-        partition.logStartsAt(offset);
+        partition.advanceToLogStart(offset);
     }
 
     private Optional<ShareFetchResult> acquire(
@@ -229,30 +229,30 @@ final class HostedSharePartition {
         RecordSlice records = fetched.records();
         try {
             logStartsAt(fetched.logStartOffset());
-            List<Placed> batches = ReadBatches.of(records, offset, fetched.aborted());
+            List<PositionedBatch> batches = ReadBatches.of(records, offset, fetched.abortedTransactions());
             List<AcquiredRun> acquired = partition.acquire(
                     new AcquireRequest(
                             memberId,
-                            batches.stream().map(Placed::batch).toList(),
+                            batches.stream().map(PositionedBatch::batch).toList(),
                             wishes.maxRecords(),
                             wishes.exact(),
                             wishes.batchSize()),
                     nowMs());
             writes.begin();
             if (!acquired.isEmpty()) {
-                RecordSlice wanted = records.first(
+                RecordSlice wanted = records.prefix(
                         end(batches, acquired.get(acquired.size() - 1).last()));
-                return Optional.of(new ShareFetchResult(place, Optional.empty(), wanted, acquired));
+                return Optional.of(new ShareFetchResult(partitionId, Optional.empty(), wanted, acquired));
             }
             records.close();
             return Optional.empty();
         } catch (IOException unreadable) {
             records.close();
             return Optional.of(ShareFetchResult.refused(
-                    place,
+                    partitionId,
                     new OperationError(
                             Reason.STORAGE_ERROR,
-                            "Failed to read " + topic + "-" + place.partition() + " at offset " + offset + ": "
+                            "Failed to read " + topic + "-" + partitionId.partition() + " at offset " + offset + ": "
                                     + unreadable.getMessage())));
         }
     }
@@ -261,27 +261,27 @@ final class HostedSharePartition {
      * Returns the end position of the batch that contains the offset. Later batches were not acquired and need not be
      * sent.
      */
-    private int end(List<Placed> batches, long offset) {
-        Placed first = batches.get(0);
+    private int end(List<PositionedBatch> batches, long offset) {
+        PositionedBatch first = batches.get(0);
         long records =
                 batches.get(batches.size() - 1).batch().last() - first.batch().first() + 1;
         bytesPerRecord = (int) Math.max(1, batches.get(batches.size() - 1).endPosition() / records);
         return batches.stream()
                 .filter(placed -> placed.batch().last() >= offset)
                 .findFirst()
-                .map(Placed::endPosition)
+                .map(PositionedBatch::endPosition)
                 .orElseThrow();
     }
 
     /** Sizes the read for the requested number of records, so that its cost does not depend on the backlog. */
     private int readBytes(ShareFetchParams wishes) {
         long likely = 2L * bytesPerRecord * wishes.maxRecords();
-        return (int) Math.min(wishes.maxBytes(), Math.max(LEAST_READ_BYTES, likely));
+        return (int) Math.min(wishes.maxBytes(), Math.max(MIN_READ_BYTES, likely));
     }
 
     Future<Optional<OperationError>> acknowledge(String memberId, List<Acknowledgement> said, ShareConfig config) {
-        partition.limit(limits(config));
-        boolean mayNot = !config.renews() && said.stream().anyMatch(each -> each.verdict() == Verdict.RENEW);
+        partition.setLimits(limits(config));
+        boolean mayNot = !config.renews() && said.stream().anyMatch(each -> each.type() == AcknowledgeType.RENEW);
         Optional<OperationError> refusal = mayNot
                 ? Optional.of(new OperationError(
                         Reason.INVALID_RECORD_STATE,
@@ -291,8 +291,8 @@ final class HostedSharePartition {
             return Future.succeededFuture(refusal);
         }
         said.forEach(services.acknowledgements()::count);
-        Future<Optional<OperationError>> kept = writes.kept();
-        letters.begin();
+        Future<Optional<OperationError>> kept = writes.whenPersisted();
+        deadLetterWriter.begin();
         return kept;
     }
 
@@ -300,19 +300,19 @@ final class HostedSharePartition {
     void release(String memberId) {
         partition.release(memberId);
         writes.begin();
-        letters.begin();
+        deadLetterWriter.begin();
     }
 
     /**
      * Releases records that were acquired for a member but never sent, unless another member has acquired them since.
      */
-    void giveBack(String memberId, List<AcquiredRun> acquired) {
+    void releaseUnsent(String memberId, List<AcquiredRun> acquired) {
         for (AcquiredRun run : acquired) {
-            Acknowledgement release = new Acknowledgement(run.first(), run.last(), Verdict.RELEASE, 0, "");
+            Acknowledgement release = new Acknowledgement(run.first(), run.last(), AcknowledgeType.RELEASE, 0, "");
             partition.acknowledge(memberId, List.of(release), nowMs());
         }
         writes.begin();
-        letters.begin();
+        deadLetterWriter.begin();
     }
 
     /**
@@ -322,7 +322,7 @@ final class HostedSharePartition {
     OptionalLong expire() {
         partition.expire(nowMs());
         writes.begin();
-        letters.begin();
+        deadLetterWriter.begin();
         OptionalLong next = partition.nextTimeoutMs();
         return next.isPresent() ? OptionalLong.of(Math.max(1, next.getAsLong() - nowMs())) : next;
     }
@@ -330,21 +330,21 @@ final class HostedSharePartition {
     long releaseAll() {
         long released = partition.releaseAll();
         writes.begin();
-        letters.begin();
+        deadLetterWriter.begin();
         return released;
     }
 
-    SharePartitionStats census() {
-        return partition.census();
+    SharePartitionStats stats() {
+        return partition.stats();
     }
 
     /** Completes when all state changes so far are persisted. */
-    Future<Optional<OperationError>> kept() {
-        return writes.kept();
+    Future<Optional<OperationError>> whenPersisted() {
+        return writes.whenPersisted();
     }
 
     void abandon(OperationError why) {
-        letters.close();
+        deadLetterWriter.close();
         writes.abandon(why);
     }
 }

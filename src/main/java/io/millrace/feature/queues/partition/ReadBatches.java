@@ -16,15 +16,16 @@ final class ReadBatches {
     private ReadBatches() {}
 
     /** A batch and its end position in the slice. */
-    record Placed(Batch batch, int endPosition) {}
+    record PositionedBatch(Batch batch, int endPosition) {}
 
     /**
      * Returns the batches of a slice. The first one starts at the requested offset.
      *
      * @param aborted the transactions whose records are not delivered to this group
      */
-    static List<Placed> of(RecordSlice records, long fromOffset, List<AbortedTransaction> aborted) throws IOException {
-        List<Placed> batches = new ArrayList<>();
+    static List<PositionedBatch> of(RecordSlice records, long fromOffset, List<AbortedTransaction> aborted)
+            throws IOException {
+        List<PositionedBatch> batches = new ArrayList<>();
         ByteBuffer window = ByteBuffer.allocate(Math.min(WINDOW_BYTES, Math.max(1, records.sizeBytes())));
         window.limit(0);
         RecordBatch header = new RecordBatch();
@@ -41,7 +42,7 @@ final class ReadBatches {
                 break;
             }
             if (header.lastOffset() >= next) {
-                batches.add(new Placed(
+                batches.add(new PositionedBatch(
                         new Batch(next, header.lastOffset(), isAborted(header, aborted), header.isControl()),
                         position + header.sizeBytes()));
                 next = header.lastOffset() + 1;

@@ -1,8 +1,6 @@
 package io.millrace.feature.queues.partition;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
-import io.millrace.metadata.TopicRegistration;
+import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.Clock;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
@@ -12,7 +10,9 @@ import io.millrace.coordinator.runtime.ShardHash;
 import io.millrace.feature.queues.coordinator.ShareCommand;
 import io.millrace.feature.queues.coordinator.ShareEvent;
 import io.millrace.feature.queues.coordinator.ShareState;
-import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.service.InternalTopicService;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -25,9 +25,9 @@ import io.vertx.core.internal.ContextInternal;
  */
 public final class RoutedShareStates implements ShareStateStore {
     private static final long CALL_TIMEOUT_MS = 7_000;
-    private static final long PATIENCE_MS = 15_000;
-    private static final long FIRST_PAUSE_MS = 20;
-    private static final long LONGEST_PAUSE_MS = 500;
+    private static final long RETRY_TIMEOUT_MS = 15_000;
+    private static final long INITIAL_BACKOFF_MS = 20;
+    private static final long MAX_BACKOFF_MS = 500;
 
     private final Vertx vertx;
     private final Clock clock;
@@ -58,38 +58,39 @@ public final class RoutedShareStates implements ShareStateStore {
     }
 
     private static int partition(TopicRegistration topic, ShareCommand command) {
-        return ShardHash.partitionOf(command.key().hashed(), topic.partitions().size());
+        return ShardHash.partitionOf(
+                command.key().coordinatorKey(), topic.partitions().size());
     }
 
     @Override
     public Future<Outcome<ShareState>> send(ShareCommand command) {
         Promise<Outcome<ShareState>> answer = ((ContextInternal) vertx.getOrCreateContext()).promise();
-        attempt(command, answer, clock.nowNanos() + PATIENCE_MS * 1_000_000, FIRST_PAUSE_MS);
+        attempt(command, answer, clock.nowNanos() + RETRY_TIMEOUT_MS * 1_000_000, INITIAL_BACKOFF_MS);
         return answer.future();
     }
 
     private void attempt(ShareCommand command, Promise<Outcome<ShareState>> answer, long deadlineNanos, long pauseMs) {
         topics.ensure(InternalTopics.SHARE_GROUP_STATE, wanted)
                 .compose(topic -> topic instanceof Outcome.Done<TopicRegistration> done
-                        ? ask(done.value(), command)
-                        : Future.succeededFuture(new Outcome.Refused<ShareState>(
-                                ((Outcome.Refused<TopicRegistration>) topic).refusal())))
+                        ? sendOnce(done.value(), command)
+                        : Future.succeededFuture(
+                                new Outcome.Refused<ShareState>(((Outcome.Refused<TopicRegistration>) topic).error())))
                 .onComplete(done -> {
                     Outcome<ShareState> outcome = done.succeeded()
                             ? done.result()
                             : Outcome.refused(Reason.UNKNOWN_SERVER_ERROR, String.valueOf(done.cause()));
-                    if (isPassing(outcome) && clock.nowNanos() < deadlineNanos) {
+                    if (isRetriable(outcome) && clock.nowNanos() < deadlineNanos) {
                         vertx.setTimer(
                                 pauseMs,
-                                later -> attempt(
-                                        command, answer, deadlineNanos, Math.min(2 * pauseMs, LONGEST_PAUSE_MS)));
+                                later ->
+                                        attempt(command, answer, deadlineNanos, Math.min(2 * pauseMs, MAX_BACKOFF_MS)));
                     } else {
                         answer.complete(outcome);
                     }
                 });
     }
 
-    private Future<Outcome<ShareState>> ask(TopicRegistration topic, ShareCommand command) {
+    private Future<Outcome<ShareState>> sendOnce(TopicRegistration topic, ShareCommand command) {
         int leader = topic.partitions().get(partition(topic, command)).leader();
         return peers.call(leader, ShareStateMessages.COMMAND, command, CALL_TIMEOUT_MS);
     }
@@ -98,9 +99,9 @@ public final class RoutedShareStates implements ShareStateStore {
      * Returns whether the error is retriable: a failure to reach the coordinator rather than a rejection of the
      * request.
      */
-    private static boolean isPassing(Outcome<ShareState> outcome) {
+    private static boolean isRetriable(Outcome<ShareState> outcome) {
         return outcome instanceof Outcome.Refused<ShareState> refused
-                && switch (refused.refusal().reason()) {
+                && switch (refused.error().reason()) {
                     case INVALID_REQUEST, FENCED_LEADER_EPOCH, FENCED_STATE_EPOCH, POLICY_VIOLATION -> false;
                     default -> true;
                 };

@@ -1,7 +1,6 @@
 package io.millrace.feature.queues.partition;
 
 import io.millrace.common.PartitionId;
-
 import io.millrace.feature.queues.coordinator.Acknowledgement;
 import java.util.List;
 import java.util.Map;
@@ -16,10 +15,10 @@ public record SessionlessShareRequest(
         String groupId,
         String memberId,
         String client,
-        List<PartitionId> places,
+        List<PartitionId> partitions,
         Map<PartitionId, List<Acknowledgement>> acknowledgements) {
     public SessionlessShareRequest {
-        places = List.copyOf(places);
+        partitions = List.copyOf(partitions);
         acknowledgements = Map.copyOf(acknowledgements);
     }
 }

@@ -1,8 +1,7 @@
 package io.millrace.feature.queues.partition;
 
-import io.millrace.common.PartitionId;
-
 import io.millrace.common.Outcome;
+import io.millrace.common.PartitionId;
 import io.vertx.core.Future;
 import java.util.List;
 
@@ -11,7 +10,7 @@ public interface SessionlessShareService {
     /**
      * Applies the consumer's acknowledgements and acquires new records. The caller must close the records in the reply.
      */
-    Future<ShareReply> visit(SessionlessShareRequest visit, ShareFetchParams wishes);
+    Future<ShareReply> fetchSessionless(SessionlessShareRequest fetchSessionless, ShareFetchParams wishes);
 
     /**
      * Redrives archived or acknowledged records in place, so that only this group receives them again.
@@ -19,7 +18,7 @@ public interface SessionlessShareService {
      * @param times the number of redrives, including this one
      * @return the log start offset; earlier records are deleted and cannot be redriven in place
      */
-    Future<Outcome<Long>> reopen(String groupId, PartitionId place, List<Long> offsets, int times);
+    Future<Outcome<Long>> redrive(String groupId, PartitionId place, List<Long> offsets, int times);
 
     /**
      * Makes a partition's acquired records and those in backoff available immediately.

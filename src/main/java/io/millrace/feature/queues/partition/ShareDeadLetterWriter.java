@@ -27,14 +27,14 @@ final class ShareDeadLetterWriter {
     /** Old records may have to be fetched from remote storage. */
     private static final int READ_WAIT_MS = 1_000;
 
-    private static final long FIRST_PAUSE_MS = 500;
-    private static final long LONGEST_PAUSE_MS = 10_000;
+    private static final long INITIAL_BACKOFF_MS = 500;
+    private static final long MAX_BACKOFF_MS = 10_000;
 
     private final HostedShareGroup host;
     private final HostedSharePartition share;
     private final SharePartition partition;
     private final ShareStateWriter writes;
-    private long pauseMs = FIRST_PAUSE_MS;
+    private long pauseMs = INITIAL_BACKOFF_MS;
     private boolean writing;
     private boolean closed;
 
@@ -48,29 +48,29 @@ final class ShareDeadLetterWriter {
 
     /** Returns whether DLQ writes are pending. */
     boolean pending() {
-        return !closed && partition.givenUp().isPresent();
+        return !closed && partition.firstArchiving().isPresent();
     }
 
     /** Stops writing. The next leader resumes the pending DLQ writes. */
     void close() {
         closed = true;
-        host.letters().flowing(share.place());
+        host.deadLetterState().onWriteRecovered(share.partitionId());
     }
 
     /** Starts the pending DLQ writes, unless one is in flight. */
     void begin() {
         while (!writing && !closed) {
-            Optional<ArchivingRun> next = partition.givenUp();
+            Optional<ArchivingRun> next = partition.firstArchiving();
             if (next.isEmpty()) {
                 return;
             }
             ArchivingRun run = next.get();
             ShareConfig config = host.config();
-            if (!config.deadLetters().wanted()) {
+            if (!config.deadLetters().isEnabled()) {
                 partition.archive(run.first(), run.last()); // The DLQ has been disabled.
                 writes.begin();
-            } else if (!host.letters().mayGiveUp(run.last() - run.first() + 1, config)) {
-                partition.spare(
+            } else if (!host.deadLetterState().mayDeadLetter(run.last() - run.first() + 1, config)) {
+                partition.deferDeadLetter(
                         run.first(),
                         run.last(),
                         host.services().clock().monotonicMs() + Math.max(1_000, config.backoffMaxMs()));
@@ -86,10 +86,10 @@ final class ShareDeadLetterWriter {
      * Writes to the DLQ only after the records' state is persisted. Otherwise two leaders could disagree about them.
      */
     private void write(ArchivingRun run, ShareConfig config) {
-        writes.kept()
+        writes.whenPersisted()
                 .compose(lost -> lost.isPresent()
                         ? Future.succeededFuture(new Outcome.Refused<Long>(lost.get()))
-                        : read(run).compose(found -> letters(run, config, found)))
+                        : read(run).compose(found -> writeDeadLetters(run, config, found)))
                 .otherwise(broken -> Outcome.refused(Reason.UNKNOWN_SERVER_ERROR, String.valueOf(broken)))
                 .onSuccess(through -> written(run, through));
     }
@@ -105,9 +105,10 @@ final class ShareDeadLetterWriter {
     }
 
     /** Writes the DLQ records and returns the last source offset that they cover. */
-    private Future<Outcome<Long>> letters(ArchivingRun run, ShareConfig config, Outcome<FetchedPartition> found) {
+    private Future<Outcome<Long>> writeDeadLetters(
+            ArchivingRun run, ShareConfig config, Outcome<FetchedPartition> found) {
         if (found instanceof Outcome.Refused<FetchedPartition> refused) {
-            return Future.succeededFuture(new Outcome.Refused<>(refused.refusal()));
+            return Future.succeededFuture(new Outcome.Refused<>(refused.error()));
         }
         FetchedPartition fetched = ((Outcome.Done<FetchedPartition>) found).value();
         try (RecordSlice records = fetched.records()) {
@@ -121,9 +122,9 @@ final class ShareDeadLetterWriter {
                     .orElse(run.last());
             long last = Math.min(run.last(), through);
             return host.services()
-                    .letters()
+                    .deadLetterWriter()
                     .write(
-                            obituary(run),
+                            deadLetterMetadata(run),
                             config.deadLetters(),
                             RecordSlice.copyOf(records),
                             offset -> offset >= run.first() && offset <= last)
@@ -135,14 +136,14 @@ final class ShareDeadLetterWriter {
         }
     }
 
-    private DeadLetterMetadata obituary(ArchivingRun run) {
+    private DeadLetterMetadata deadLetterMetadata(ArchivingRun run) {
         return new DeadLetterMetadata(
                 host.groupId(),
                 share.source(),
-                run.why().rejected() ? DeadLetterReason.REJECTED : DeadLetterReason.DELIVERY_LIMIT,
+                run.failure().rejected() ? DeadLetterReason.REJECTED : DeadLetterReason.DELIVERY_LIMIT,
                 run.deliveries(),
-                host.letters().client(run.why().memberId()),
-                run.why().error(),
+                host.deadLetterState().client(run.failure().memberId()),
+                run.failure().error(),
                 run.redrives());
     }
 
@@ -154,38 +155,38 @@ final class ShareDeadLetterWriter {
             partition.archive(run.first(), done.value());
             writes.begin();
             writing = false;
-            pauseMs = FIRST_PAUSE_MS;
-            host.letters().flowing(share.place());
-            goOn();
+            pauseMs = INITIAL_BACKOFF_MS;
+            host.deadLetterState().onWriteRecovered(share.partitionId());
+            resume();
             return;
         }
-        OperationError operationError = ((Outcome.Refused<Long>) through).refusal();
+        OperationError operationError = ((Outcome.Refused<Long>) through).error();
         if (operationError.reason() == Reason.OFFSET_OUT_OF_RANGE) {
-            share.followLog().onComplete(done -> goOnIn(pauseMs));
+            share.syncLogStart().onComplete(done -> resumeAfter(pauseMs));
             return;
         }
-        host.letters()
-                .stuck(
-                        share.place(),
+        host.deadLetterState()
+                .onWriteFailure(
+                        share.partitionId(),
                         "Records of group " + host.groupId()
                                 + " are waiting to be written to the DLQ, starting at offset " + run.first() + " of "
                                 + share.source() + ": " + operationError.message());
-        goOnIn(pauseMs);
-        pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
+        resumeAfter(pauseMs);
+        pauseMs = Math.min(2 * pauseMs, MAX_BACKOFF_MS);
     }
 
-    private void goOnIn(long ms) {
+    private void resumeAfter(long ms) {
         host.services().vertx().setTimer(ms, due -> {
             writing = false;
-            goOn();
+            resume();
         });
     }
 
-    private void goOn() {
+    private void resume() {
         begin();
-        host.look(share);
+        host.recheck(share);
         if (!pending()) {
-            host.quiet();
+            host.notifyIdle();
         }
     }
 }

@@ -40,21 +40,21 @@ public final class ShareEffects implements Effects {
     }
 
     @Override
-    public void begin(Effect effect, ServingShard shard) {
+    public void execute(Effect effect, ServingShard shard) {
         if (effect instanceof InitializeShareState initialize) {
             initialize(initialize)
                     .onSuccess(refusal -> shard.submit(
                             new ShareStateInitialized(initialize.groupId(), initialize.topics(), refusal)));
         } else if (effect instanceof DeleteShareState forget) {
             each(keys(forget.groupId(), forget.topics()), ShareCommand.Delete::new)
-                    .map(ShareEffects::firstRefusal)
+                    .map(ShareEffects::firstError)
                     .onSuccess(refusal -> {
                         if (forget.answered()) {
                             shard.submit(new ShareStateDeleted(forget.groupId(), forget.topics(), refusal));
                         }
                     });
         } else {
-            others.begin(effect, shard);
+            others.execute(effect, shard);
         }
     }
 
@@ -65,7 +65,7 @@ public final class ShareEffects implements Effects {
         List<ShareKey> keys = keys(initialize.groupId(), initialize.topics());
         return each(keys, key -> new ShareCommand.Initialize(key, 0, ShareState.UNSET))
                 .compose(outcomes -> {
-                    Optional<OperationError> refusal = firstRefusal(outcomes);
+                    Optional<OperationError> refusal = firstError(outcomes);
                     if (refusal.filter(why -> why.reason() == Reason.POLICY_VIOLATION)
                             .isEmpty()) {
                         return Future.succeededFuture(refusal);
@@ -93,10 +93,10 @@ public final class ShareEffects implements Effects {
         return Future.join(sent).map(done -> sent.stream().map(Future::result).toList());
     }
 
-    private static Optional<OperationError> firstRefusal(List<Outcome<ShareState>> outcomes) {
+    private static Optional<OperationError> firstError(List<Outcome<ShareState>> outcomes) {
         return outcomes.stream()
                 .filter(Outcome.Refused.class::isInstance)
                 .findFirst()
-                .map(outcome -> ((Outcome.Refused<ShareState>) outcome).refusal());
+                .map(outcome -> ((Outcome.Refused<ShareState>) outcome).error());
     }
 }

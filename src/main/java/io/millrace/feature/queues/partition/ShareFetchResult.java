@@ -1,8 +1,7 @@
 package io.millrace.feature.queues.partition;
 
-import io.millrace.common.PartitionId;
-
 import io.millrace.common.OperationError;
+import io.millrace.common.PartitionId;
 import io.millrace.feature.queues.coordinator.AcquiredRun;
 import io.millrace.log.record.RecordSlice;
 import java.util.List;
@@ -11,13 +10,13 @@ import java.util.Optional;
 /**
  * The result of a share fetch for one partition. The receiver must close {@code records}.
  *
- * @param refusal the partition's error, if it has one that waiting would not resolve
+ * @param error the partition's error, if it has one that waiting would not resolve
  * @param records whole batches, which may include records that were not acquired
  */
 public record ShareFetchResult(
-        PartitionId place, Optional<OperationError> refusal, RecordSlice records, List<AcquiredRun> acquired) {
-    static ShareFetchResult refused(PartitionId place, OperationError operationError) {
-        return new ShareFetchResult(place, Optional.of(operationError), RecordSlice.EMPTY, List.of());
+        PartitionId partitionId, Optional<OperationError> error, RecordSlice records, List<AcquiredRun> acquired) {
+    static ShareFetchResult refused(PartitionId partitionId, OperationError operationError) {
+        return new ShareFetchResult(partitionId, Optional.of(operationError), RecordSlice.EMPTY, List.of());
     }
 
     long count() {

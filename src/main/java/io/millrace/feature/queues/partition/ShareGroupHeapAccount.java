@@ -1,9 +1,8 @@
 package io.millrace.feature.queues.partition;
 
-import io.millrace.common.PartitionId;
-
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
+import io.millrace.common.PartitionId;
 import io.millrace.coordinator.CoordinatorHeap.Growth;
 import io.millrace.coordinator.HeapShare;
 import io.millrace.coordinator.HeapSizes;

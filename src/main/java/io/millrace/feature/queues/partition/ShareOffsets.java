@@ -1,7 +1,5 @@
 package io.millrace.feature.queues.partition;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
@@ -10,11 +8,13 @@ import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.command.AlterSharedTopics;
 import io.millrace.coordinator.group.command.ShareGroupDescribe;
 import io.millrace.coordinator.group.event.ShareGroupEvent.SharedTopic;
+import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.coordinator.group.service.LogViews;
 import io.millrace.feature.queues.coordinator.ShareCommand;
 import io.millrace.feature.queues.coordinator.ShareKey;
 import io.millrace.feature.queues.coordinator.ShareState;
-import io.millrace.coordinator.group.service.GroupService;
-import io.millrace.coordinator.group.service.LogViews;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -48,13 +48,14 @@ public final class ShareOffsets {
      *     consuming the partition
      * @param lag the number of records whose delivery is not complete; -1 if unknown
      */
-    public record Position(TopicPartition partition, TopicId topicId, long startOffset, int leaderEpoch, long lag) {}
+    public record PartitionOffset(
+            TopicPartition partition, TopicId topicId, long startOffset, int leaderEpoch, long lag) {}
 
     /** Returns the group's progress in every partition for which it has state. */
-    public Future<Outcome<List<Position>>> all(String groupId) {
+    public Future<Outcome<List<PartitionOffset>>> all(String groupId) {
         return groups.submit(groupId, new ShareGroupDescribe(groupId)).compose(outcome -> {
             if (outcome instanceof Outcome.Refused<ShareGroupDescribe.Reply> refused) {
-                return Future.succeededFuture(new Outcome.Refused<>(refused.refusal()));
+                return Future.succeededFuture(new Outcome.Refused<>(refused.error()));
             }
             List<TopicPartition> partitions = new ArrayList<>();
             ((Outcome.Done<ShareGroupDescribe.Reply>) outcome)
@@ -73,11 +74,11 @@ public final class ShareOffsets {
      * Returns the group's progress in the given partitions, in the same order. A partition without state has an unset
      * start offset.
      */
-    public Future<List<Position>> of(String groupId, List<TopicPartition> partitions) {
-        List<Future<Position>> found =
+    public Future<List<PartitionOffset>> of(String groupId, List<TopicPartition> partitions) {
+        List<Future<PartitionOffset>> found =
                 partitions.stream().map(partition -> read(groupId, partition)).toList();
         return Future.join(found)
-                .compose(done -> logs.ends(partitions))
+                .compose(done -> logs.endOffsets(partitions))
                 .map(ends -> found.stream()
                         .map(Future::result)
                         .map(position -> withLag(position, Optional.ofNullable(ends.get(position.partition()))))
@@ -85,31 +86,31 @@ public final class ShareOffsets {
     }
 
     /** Computes the lag. On input, the lag field holds the number of completed records after the start offset. */
-    private static Position withLag(Position position, Optional<Long> end) {
+    private static PartitionOffset withLag(PartitionOffset position, Optional<Long> end) {
         long settled = position.lag();
         long lag = end.isEmpty() || settled < 0 || position.startOffset() == ShareState.UNSET
                 ? -1
                 : Math.max(0, end.get() - position.startOffset() - settled);
-        return new Position(
+        return new PartitionOffset(
                 position.partition(), position.topicId(), position.startOffset(), position.leaderEpoch(), lag);
     }
 
-    private Future<Position> read(String groupId, TopicPartition partition) {
+    private Future<PartitionOffset> read(String groupId, TopicPartition partition) {
         Optional<TopicRegistration> topic = cluster.image().topic(partition.topic());
         if (topic.isEmpty()) {
-            return Future.succeededFuture(new Position(partition, TopicId.ZERO, ShareState.UNSET, 0, -1));
+            return Future.succeededFuture(new PartitionOffset(partition, TopicId.ZERO, ShareState.UNSET, 0, -1));
         }
         TopicId topicId = topic.get().id();
         ShareKey key = new ShareKey(groupId, topicId, partition.partition());
         return states.send(new ShareCommand.Read(key, ShareCommand.ANY_EPOCH))
                 .map(outcome -> outcome instanceof Outcome.Done<ShareState> done
-                        ? new Position(
+                        ? new PartitionOffset(
                                 partition,
                                 topicId,
                                 done.value().startOffset(),
                                 Math.max(0, done.value().leaderEpoch()),
                                 done.value().settledCount())
-                        : new Position(partition, topicId, ShareState.UNSET, 0, -1));
+                        : new PartitionOffset(partition, topicId, ShareState.UNSET, 0, -1));
     }
 
     /**
@@ -122,7 +123,7 @@ public final class ShareOffsets {
         return groups.submit(groupId, new AlterSharedTopics(groupId, List.of(), List.of()))
                 .compose(admitted -> {
                     if (admitted instanceof Outcome.Refused<AlterSharedTopics.Reply> refused) {
-                        return Future.succeededFuture(new Outcome.Refused<>(refused.refusal()));
+                        return Future.succeededFuture(new Outcome.Refused<>(refused.error()));
                     }
                     Map<TopicPartition, Optional<OperationError>> answers = new LinkedHashMap<>();
                     List<SharedTopic> moved = new ArrayList<>();
@@ -169,22 +170,22 @@ public final class ShareOffsets {
                             : 0;
                     return states.send(new ShareCommand.Initialize(key, next, offset));
                 })
-                .map(ShareOffsets::refusalOf);
+                .map(ShareOffsets::errorOf);
     }
 
-    private static Optional<OperationError> refusalOf(Outcome<?> outcome) {
-        return outcome instanceof Outcome.Refused<?> refused ? Optional.of(refused.refusal()) : Optional.empty();
+    private static Optional<OperationError> errorOf(Outcome<?> outcome) {
+        return outcome instanceof Outcome.Refused<?> refused ? Optional.of(refused.error()) : Optional.empty();
     }
 
     /** Deletes an empty group's offsets for the given topics. */
     public Future<Outcome<Map<String, Optional<OperationError>>>> delete(String groupId, List<String> topics) {
         return groups.submit(groupId, new ShareGroupDescribe(groupId))
                 .compose(there -> there instanceof Outcome.Refused<ShareGroupDescribe.Reply> refused
-                        ? Future.succeededFuture(new Outcome.Refused<AlterSharedTopics.Reply>(refused.refusal()))
+                        ? Future.succeededFuture(new Outcome.Refused<AlterSharedTopics.Reply>(refused.error()))
                         : groups.submit(groupId, new AlterSharedTopics(groupId, List.of(), List.of())))
                 .compose(admitted -> {
                     if (admitted instanceof Outcome.Refused<AlterSharedTopics.Reply> refused) {
-                        return Future.succeededFuture(new Outcome.Refused<>(refused.refusal()));
+                        return Future.succeededFuture(new Outcome.Refused<>(refused.error()));
                     }
                     return forget(
                             groupId,
@@ -217,7 +218,7 @@ public final class ShareOffsets {
                 topic.partitions()
                         .forEach(partition -> all.add(states.send(
                                         new ShareCommand.Delete(new ShareKey(groupId, topic.topicId(), partition)))
-                                .onSuccess(outcome -> refusalOf(outcome).ifPresent(operationError -> {
+                                .onSuccess(outcome -> errorOf(outcome).ifPresent(operationError -> {
                                     answers.put(name, Optional.of(operationError));
                                     removed.remove(topic.topicId());
                                 }))));

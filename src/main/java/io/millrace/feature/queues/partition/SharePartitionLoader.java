@@ -1,16 +1,15 @@
 package io.millrace.feature.queues.partition;
 
-import io.millrace.common.PartitionId;
-
-import io.millrace.metadata.PartitionRegistration;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
+import io.millrace.common.PartitionId;
 import io.millrace.common.config.ShareConfig;
 import io.millrace.feature.queues.coordinator.ShareCommand;
 import io.millrace.feature.queues.coordinator.ShareKey;
 import io.millrace.feature.queues.coordinator.ShareLimits;
 import io.millrace.feature.queues.coordinator.SharePartition;
 import io.millrace.feature.queues.coordinator.ShareState;
+import io.millrace.metadata.PartitionRegistration;
 import io.millrace.partition.service.FetchIsolation;
 import io.millrace.partition.service.OffsetService.OffsetQuery;
 import io.millrace.partition.service.PartitionRef;
@@ -49,7 +48,7 @@ final class SharePartitionLoader {
     Future<Outcome<HostedSharePartition>> load() {
         return services.states().send(new ShareCommand.Read(key, leaderEpoch)).compose(outcome -> {
             if (outcome instanceof Outcome.Refused<ShareState> refused) {
-                return Future.succeededFuture(new Outcome.Refused<>(refused.refusal()));
+                return Future.succeededFuture(new Outcome.Refused<>(refused.error()));
             }
             ShareState state = ((Outcome.Done<ShareState>) outcome).value();
             ShareLimits limits = HostedSharePartition.limits(config);
@@ -67,12 +66,12 @@ final class SharePartitionLoader {
     private Future<Outcome<HostedSharePartition>> begin(ShareState state, ShareLimits limits) {
         return start(query()).compose(found -> {
             if (found instanceof Outcome.Refused<Long> refused) {
-                return Future.succeededFuture(new Outcome.Refused<>(refused.refusal()));
+                return Future.succeededFuture(new Outcome.Refused<>(refused.error()));
             }
             long offset = ((Outcome.Done<Long>) found).value();
             SharePartition partition = SharePartition.beginning(limits, offset);
             ShareStateWriter writes = writes(state, partition);
-            return writes.kept()
+            return writes.whenPersisted()
                     .map(refusal -> refusal.<Outcome<HostedSharePartition>>map(Outcome.Refused::new)
                             .orElseGet(() -> Outcome.done(host(partition, writes))));
         });
@@ -81,10 +80,10 @@ final class SharePartitionLoader {
     private OffsetQuery query() {
         FetchIsolation isolation =
                 config.readCommitted() ? FetchIsolation.LAST_STABLE_OFFSET : FetchIsolation.HIGH_WATERMARK;
-        Optional<OffsetQuery> back = config.beginsBack()
+        Optional<OffsetQuery> back = config.resetByDuration()
                 .map(duration ->
                         new OffsetQuery.AtTimestamp(services.clock().nowMs() - duration.toMillis(), isolation));
-        return config.beginsEarliest() ? new OffsetQuery.Earliest() : back.orElse(new OffsetQuery.Latest(isolation));
+        return config.resetsToEarliest() ? new OffsetQuery.Earliest() : back.orElse(new OffsetQuery.Latest(isolation));
     }
 
     /** A timestamp after the last record resolves to the high watermark. */

@@ -1,7 +1,6 @@
 package io.millrace.feature.queues.partition;
 
 import io.millrace.common.PartitionId;
-
 import io.millrace.feature.queues.coordinator.SharePartitionStats;
 import java.util.Map;
 
@@ -12,4 +11,4 @@ import java.util.Map;
  * @param clients the client names of the members that hold records, by member ID
  */
 public record SharePartitionStatus(
-        PartitionId place, SharePartitionStats census, long lockLeftMs, Map<String, String> clients) {}
+        PartitionId partitionId, SharePartitionStats stats, long lockLeftMs, Map<String, String> clients) {}

@@ -1,12 +1,11 @@
 package io.millrace.feature.queues.partition;
 
-import io.millrace.common.PartitionId;
-
-import io.millrace.metadata.PartitionRegistration;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.common.PartitionId;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,8 +24,8 @@ import org.slf4j.LoggerFactory;
 final class SharePartitions {
     private static final Logger log = LoggerFactory.getLogger(SharePartitions.class);
     private static final long RETRY_LOAD_MS = 500;
-    private static final long LOAD_PATIENCE_MS = 5_000;
-    private static final long LOOK_FOR_LOAD_MS = 20;
+    private static final long LOAD_TIMEOUT_MS = 5_000;
+    private static final long LOAD_POLL_MS = 20;
 
     private final HostedShareGroup host;
     private final ShareServices services;
@@ -107,13 +106,13 @@ final class SharePartitions {
 
     /** Like {@link #find}, but waits for the load. Returns an error on timeout. */
     Future<Outcome<HostedSharePartition>> loaded(PartitionId place) {
-        return loaded(place, services.clock().monotonicMs() + LOAD_PATIENCE_MS);
+        return loaded(place, services.clock().monotonicMs() + LOAD_TIMEOUT_MS);
     }
 
     private Future<Outcome<HostedSharePartition>> loaded(PartitionId place, long deadlineMs) {
         Outcome<Optional<HostedSharePartition>> found = find(place);
         if (found instanceof Outcome.Refused<Optional<HostedSharePartition>> refused) {
-            return Future.succeededFuture(new Outcome.Refused<>(refused.refusal()));
+            return Future.succeededFuture(new Outcome.Refused<>(refused.error()));
         }
         Optional<HostedSharePartition> share = ((Outcome.Done<Optional<HostedSharePartition>>) found).value();
         if (share.isPresent()) {
@@ -125,9 +124,7 @@ final class SharePartitions {
                     "Share group " + host.groupId() + " has no state for partition " + place.partition()
                             + " of the topic. The state is not initialized or was deleted."));
         }
-        return services.vertx()
-                .timer(LOOK_FOR_LOAD_MS, TimeUnit.MILLISECONDS)
-                .compose(later -> loaded(place, deadlineMs));
+        return services.vertx().timer(LOAD_POLL_MS, TimeUnit.MILLISECONDS).compose(later -> loaded(place, deadlineMs));
     }
 
     private Slot load(PartitionId place, String topic, PartitionRegistration registration) {
@@ -150,7 +147,7 @@ final class SharePartitions {
                     if (loaded instanceof Outcome.Done<HostedSharePartition> done) {
                         slot.share = done.value();
                     } else {
-                        OperationError operationError = ((Outcome.Refused<HostedSharePartition>) loaded).refusal();
+                        OperationError operationError = ((Outcome.Refused<HostedSharePartition>) loaded).error();
                         log.warn(
                                 "Failed to load {}-{} for share group {}: {}",
                                 topic,

@@ -1,11 +1,10 @@
 package io.millrace.feature.queues.partition;
 
-import io.millrace.common.PartitionId;
-
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
+import io.millrace.common.PartitionId;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.security.access.Access;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.access.Caller;
@@ -20,10 +19,10 @@ import java.util.Optional;
 @FunctionalInterface
 interface ShareReadAuthorizer {
     /** For sessionless requests, which the receiving broker has already authorized. */
-    ShareReadAuthorizer ASKED_BEFORE = place -> Optional.empty();
+    ShareReadAuthorizer ALREADY_AUTHORIZED = place -> Optional.empty();
 
     /** Returns the authorization error, or empty if the read is allowed. Unknown topics are reported elsewhere. */
-    Optional<OperationError> complaint(PartitionId place);
+    Optional<OperationError> authorize(PartitionId place);
 
     /**
      * Returns an authorizer that checks the caller against the current ACLs. Without DESCRIBE permission, the topic is

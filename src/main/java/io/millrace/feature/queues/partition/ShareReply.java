@@ -1,8 +1,7 @@
 package io.millrace.feature.queues.partition;
 
-import io.millrace.common.PartitionId;
-
 import io.millrace.common.OperationError;
+import io.millrace.common.PartitionId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

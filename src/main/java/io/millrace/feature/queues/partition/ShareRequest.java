@@ -1,7 +1,6 @@
 package io.millrace.feature.queues.partition;
 
 import io.millrace.common.PartitionId;
-
 import io.millrace.feature.queues.coordinator.Acknowledgement;
 import io.millrace.security.access.Caller;
 import java.util.List;

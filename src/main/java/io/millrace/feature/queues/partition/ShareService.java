@@ -1,8 +1,7 @@
 package io.millrace.feature.queues.partition;
 
-import io.millrace.common.PartitionId;
-
 import io.millrace.common.Outcome;
+import io.millrace.common.PartitionId;
 import io.millrace.common.config.ShareConfig;
 import io.millrace.coordinator.runtime.ShardHash;
 import io.vertx.core.Context;
@@ -75,21 +74,23 @@ public final class ShareService implements SessionlessShareService {
     }
 
     @Override
-    public Future<ShareReply> visit(SessionlessShareRequest visit, ShareFetchParams wishes) {
+    public Future<ShareReply> fetchSessionless(SessionlessShareRequest fetchSessionless, ShareFetchParams wishes) {
         Promise<ShareReply> reply = ((ContextInternal) vertx.getOrCreateContext()).promise();
-        Owner owner = ownerOf(visit.groupId());
+        Owner owner = ownerOf(fetchSessionless.groupId());
         owner.context()
-                .runOnContext(ignored -> owner.verticle().visit(visit, wishes).onComplete(reply));
+                .runOnContext(ignored -> owner.verticle()
+                        .fetchSessionless(fetchSessionless, wishes)
+                        .onComplete(reply));
         return reply.future();
     }
 
     @Override
-    public Future<Outcome<Long>> reopen(String groupId, PartitionId place, List<Long> offsets, int times) {
+    public Future<Outcome<Long>> redrive(String groupId, PartitionId place, List<Long> offsets, int times) {
         Promise<Outcome<Long>> reply = ((ContextInternal) vertx.getOrCreateContext()).promise();
         Owner owner = ownerOf(groupId);
         owner.context()
                 .runOnContext(ignored ->
-                        owner.verticle().reopen(groupId, place, offsets, times).onComplete(reply));
+                        owner.verticle().redrive(groupId, place, offsets, times).onComplete(reply));
         return reply.future();
     }
 
@@ -125,8 +126,8 @@ public final class ShareService implements SessionlessShareService {
     }
 
     /** Called when the connection that opened a session closes. Releases the session's records. */
-    public void left(ShareRequest beginning) {
+    public void onDisconnect(ShareRequest beginning) {
         Owner owner = ownerOf(beginning.groupId());
-        owner.context().runOnContext(ignored -> owner.verticle().left(beginning));
+        owner.context().runOnContext(ignored -> owner.verticle().onDisconnect(beginning));
     }
 }

@@ -1,13 +1,13 @@
 package io.millrace.feature.queues.partition;
 
-import io.millrace.metadata.ClusterView;
 import io.millrace.common.Clock;
 import io.millrace.coordinator.CoordinatorHeap;
+import io.millrace.coordinator.group.service.RaisedAlerts;
 import io.millrace.feature.queues.dlq.DeadLetterWriter;
-import io.millrace.security.access.AclAuthorizer;
+import io.millrace.metadata.ClusterView;
 import io.millrace.partition.service.FetchService;
 import io.millrace.partition.service.OffsetService;
-import io.millrace.coordinator.group.service.RaisedAlerts;
+import io.millrace.security.access.AclAuthorizer;
 import io.vertx.core.Vertx;
 
 /** The dependencies of each {@link HostedShareGroup}. Immutable. */
@@ -21,7 +21,7 @@ public record ShareServices(
         OffsetService offsets,
         ShareStateStore states,
         ShareSettings settings,
-        DeadLetterWriter letters,
+        DeadLetterWriter deadLetterWriter,
         RaisedAlerts alerts,
         AcknowledgementMetrics acknowledgements,
         CoordinatorHeap heap) {}

@@ -1,7 +1,6 @@
 package io.millrace.feature.queues.partition;
 
 import io.millrace.common.PartitionId;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -13,7 +12,7 @@ import java.util.Set;
  * by the group's {@link HostedShareGroup}.
  */
 final class ShareSession {
-    private final Set<PartitionId> places = new LinkedHashSet<>();
+    private final Set<PartitionId> partitions = new LinkedHashSet<>();
     private final String connection;
     private int nextEpoch = 1;
 
@@ -28,12 +27,12 @@ final class ShareSession {
 
     /** Applies the partitions that a request adds and removes. */
     void update(ShareRequest request) {
-        places.addAll(request.added());
-        request.forgotten().forEach(places::remove);
+        partitions.addAll(request.added());
+        request.forgotten().forEach(partitions::remove);
     }
 
     /** Returns whether the epoch is the expected one, and advances the session epoch if so. */
-    boolean claim(int epoch) {
+    boolean tryAdvanceEpoch(int epoch) {
         if (epoch != nextEpoch) {
             return false;
         }
@@ -42,8 +41,8 @@ final class ShareSession {
     }
 
     /** Returns the partitions, rotated on each request so that a busy partition cannot starve the others. */
-    List<PartitionId> inTurn() {
-        List<PartitionId> order = new ArrayList<>(places);
+    List<PartitionId> rotatedPartitions() {
+        List<PartitionId> order = new ArrayList<>(partitions);
         if (!order.isEmpty()) {
             Collections.rotate(order, -(nextEpoch % order.size()));
         }
@@ -51,10 +50,10 @@ final class ShareSession {
     }
 
     int size() {
-        return places.size();
+        return partitions.size();
     }
 
     boolean contains(PartitionId place) {
-        return places.contains(place);
+        return partitions.contains(place);
     }
 }

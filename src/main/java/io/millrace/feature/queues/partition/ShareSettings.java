@@ -1,12 +1,12 @@
 package io.millrace.feature.queues.partition;
 
-import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.runtime.EffectiveGroupConfigs;
-import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.GroupOverrides;
 import io.millrace.common.config.ShareConfig;
 import io.millrace.coordinator.group.common.ShareTimings;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.runtime.EffectiveGroupConfigs;
+import io.millrace.metadata.runtime.ImageListener;
 import io.vertx.core.Future;
 
 /** The effective share group configs according to the latest metadata image. Thread-safe. */

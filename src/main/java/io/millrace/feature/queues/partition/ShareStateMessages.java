@@ -1,13 +1,13 @@
 package io.millrace.feature.queues.partition;
 
+import io.millrace.cluster.rpc.PeerCodec;
+import io.millrace.cluster.rpc.PeerRequest;
 import io.millrace.common.TopicId;
 import io.millrace.feature.queues.coordinator.RecordState;
 import io.millrace.feature.queues.coordinator.ShareCommand;
 import io.millrace.feature.queues.coordinator.ShareKey;
 import io.millrace.feature.queues.coordinator.ShareState;
 import io.millrace.feature.queues.coordinator.StoredRun;
-import io.millrace.cluster.rpc.PeerCodec;
-import io.millrace.cluster.rpc.PeerRequest;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -73,7 +73,7 @@ final class ShareStateMessages {
                 out.writeInt(write.stateEpoch());
                 out.writeInt(write.leaderEpoch());
                 out.writeLong(write.startOffset());
-                out.writeLong(write.settledCount());
+                out.writeLong(write.completedCount());
                 writeRuns(out, write.changes());
             } else {
                 writeKey(out, DELETE, command.key());

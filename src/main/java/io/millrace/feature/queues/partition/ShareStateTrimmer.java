@@ -1,6 +1,5 @@
 package io.millrace.feature.queues.partition;
 
-import io.millrace.metadata.InternalTopics;
 import io.millrace.common.Outcome;
 import io.millrace.common.TimestampOffset;
 import io.millrace.common.TopicId;
@@ -8,6 +7,7 @@ import io.millrace.coordinator.runtime.CoordinatorDirectory;
 import io.millrace.coordinator.runtime.CoordinatorShard;
 import io.millrace.feature.queues.coordinator.Checkpoint;
 import io.millrace.feature.queues.coordinator.ShareEvent;
+import io.millrace.metadata.InternalTopics;
 import io.millrace.partition.service.FetchIsolation;
 import io.millrace.partition.service.OffsetService;
 import io.millrace.partition.service.OffsetService.OffsetQuery;

@@ -44,7 +44,7 @@ final class ShareStateWriter {
     }
 
     /** Completes when all state changes so far are persisted, or with the error that prevented it. */
-    Future<Optional<OperationError>> kept() {
+    Future<Optional<OperationError>> whenPersisted() {
         if (!writing && !partition.hasChanges()) {
             return Future.succeededFuture(Optional.empty());
         }
@@ -67,7 +67,7 @@ final class ShareStateWriter {
                 stateEpoch,
                 leaderEpoch,
                 partition.startOffset(),
-                partition.settledCount(),
+                partition.completedCount(),
                 partition.takeChanges());
         store.send(write).onSuccess(outcome -> done(outcome, answered));
     }
@@ -75,8 +75,8 @@ final class ShareStateWriter {
     private void done(Outcome<ShareState> outcome, List<Promise<Optional<OperationError>>> answered) {
         writing = false;
         if (outcome instanceof Outcome.Refused<ShareState> refused) {
-            answered.forEach(promise -> promise.complete(Optional.of(refused.refusal())));
-            onLost.accept(refused.refusal());
+            answered.forEach(promise -> promise.complete(Optional.of(refused.error())));
+            onLost.accept(refused.error());
             return;
         }
         answered.forEach(promise -> promise.complete(Optional.empty()));

@@ -1,10 +1,9 @@
 package io.millrace.feature.queues.partition;
 
-import io.millrace.common.PartitionId;
-
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.common.PartitionId;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -58,20 +57,22 @@ final class ShareVerticle extends VerticleBase {
         Optional<OperationError> refusal = admit(host, request, mayOpen);
         if (refusal.isPresent()) {
             forgetIfIdle(host);
-            return refuse(refusal.get(), wishes);
+            return rejectAfterWait(refusal.get(), wishes);
         }
         boolean last = request.sessionEpoch() == ShareRequest.FINAL;
         List<PartitionId> places = last || !mayOpen
                 ? List.of()
-                : host.session(request.memberId()).map(ShareSession::inTurn).orElse(List.of());
+                : host.session(request.memberId())
+                        .map(ShareSession::rotatedPartitions)
+                        .orElse(List.of());
         ShareReadAuthorizer right = ShareReadAuthorizer.of(request.caller(), services.access(), services.cluster());
         Future<Map<PartitionId, Optional<OperationError>>> acknowledged =
                 host.acknowledge(request.memberId(), right, request.acknowledgements());
         Future<List<ShareFetchResult>> fetched =
                 new DelayedShareFetch(host, request.memberId(), right, places, wishes).begin();
-        host.account();
+        host.updateHeapUsage();
         return acknowledged.compose(answers -> fetched.map(records -> {
-            host.account();
+            host.updateHeapUsage();
             if (last) {
                 close(request.groupId(), request.memberId());
             }
@@ -80,17 +81,19 @@ final class ShareVerticle extends VerticleBase {
     }
 
     /** Applies the acknowledgements of a sessionless request and acquires records from the partitions that it lists. */
-    Future<ShareReply> visit(SessionlessShareRequest visit, ShareFetchParams wishes) {
-        HostedShareGroup host = host(visit.groupId());
-        host.letters().remember(visit.memberId(), visit.client());
+    Future<ShareReply> fetchSessionless(SessionlessShareRequest fetchSessionless, ShareFetchParams wishes) {
+        HostedShareGroup host = host(fetchSessionless.groupId());
+        host.deadLetterState().remember(fetchSessionless.memberId(), fetchSessionless.client());
         host.linger();
-        ShareReadAuthorizer right = ShareReadAuthorizer.ASKED_BEFORE;
-        var acknowledged = host.acknowledge(visit.memberId(), right, visit.acknowledgements());
-        var fetched = new DelayedShareFetch(host, visit.memberId(), right, visit.places(), wishes).begin();
+        ShareReadAuthorizer right = ShareReadAuthorizer.ALREADY_AUTHORIZED;
+        var acknowledged = host.acknowledge(fetchSessionless.memberId(), right, fetchSessionless.acknowledgements());
+        var fetched = new DelayedShareFetch(
+                        host, fetchSessionless.memberId(), right, fetchSessionless.partitions(), wishes)
+                .begin();
         return acknowledged
                 .compose(answers ->
                         fetched.map(records -> new ShareReply(host.config().lockMs(), answers, records)))
-                .onComplete(done -> host.account());
+                .onComplete(done -> host.updateHeapUsage());
     }
 
     long releaseAll(String groupId, PartitionId place) {
@@ -104,16 +107,16 @@ final class ShareVerticle extends VerticleBase {
     }
 
     /** Makes completed records available to the group again. Returns the log start offset. */
-    Future<Outcome<Long>> reopen(String groupId, PartitionId place, List<Long> offsets, int times) {
+    Future<Outcome<Long>> redrive(String groupId, PartitionId place, List<Long> offsets, int times) {
         HostedShareGroup host = host(groupId);
         host.linger();
         return host.loaded(place)
                 .compose(found -> found instanceof Outcome.Done<HostedSharePartition> done
-                        ? done.value().reopen(offsets, times)
+                        ? done.value().redrive(offsets, times)
                         : Future.succeededFuture(
-                                new Outcome.Refused<Long>(((Outcome.Refused<HostedSharePartition>) found).refusal())))
+                                new Outcome.Refused<Long>(((Outcome.Refused<HostedSharePartition>) found).error())))
                 .onSuccess(done -> {
-                    host.account();
+                    host.updateHeapUsage();
                     host.wake();
                 });
     }
@@ -125,7 +128,7 @@ final class ShareVerticle extends VerticleBase {
     /**
      * Delays a session limit error by the fetch's maximum wait, because the client would otherwise retry immediately.
      */
-    private Future<Outcome<ShareReply>> refuse(OperationError operationError, ShareFetchParams wishes) {
+    private Future<Outcome<ShareReply>> rejectAfterWait(OperationError operationError, ShareFetchParams wishes) {
         Outcome<ShareReply> answer = new Outcome.Refused<>(operationError);
         if (operationError.reason() != Reason.SHARE_SESSION_LIMIT_REACHED || wishes.maxWaitMs() <= 0) {
             return Future.succeededFuture(answer);
@@ -140,22 +143,21 @@ final class ShareVerticle extends VerticleBase {
         if (request.sessionEpoch() == ShareRequest.INITIAL) {
             return mayOpen
                     ? open(host, request, who)
-                    : refusal(
+                    : error(
                             Reason.INVALID_SHARE_SESSION_EPOCH,
                             "A ShareAcknowledge request cannot open a share session (" + who + ").");
         }
         Optional<ShareSession> session = host.session(request.memberId());
         if (session.isEmpty()) {
-            return refusal(
-                    Reason.SHARE_SESSION_NOT_FOUND, "No share session found for " + who + ". Open a new session.");
+            return error(Reason.SHARE_SESSION_NOT_FOUND, "No share session found for " + who + ". Open a new session.");
         }
         if (request.sessionEpoch() != ShareRequest.FINAL) {
             Optional<OperationError> full = host.admit(request);
             if (full.isPresent()) {
                 return full;
             }
-            if (!session.get().claim(request.sessionEpoch())) {
-                return refusal(
+            if (!session.get().tryAdvanceEpoch(request.sessionEpoch())) {
+                return error(
                         Reason.INVALID_SHARE_SESSION_EPOCH,
                         "Share session epoch " + request.sessionEpoch() + " is invalid for " + who
                                 + ". Open a new session.");
@@ -167,7 +169,7 @@ final class ShareVerticle extends VerticleBase {
 
     private Optional<OperationError> open(HostedShareGroup host, ShareRequest request, String who) {
         if (!request.acknowledgements().isEmpty()) {
-            return refusal(
+            return error(
                     Reason.INVALID_REQUEST,
                     "A request that opens a share session cannot contain acknowledgements (" + who + ").");
         }
@@ -178,7 +180,7 @@ final class ShareVerticle extends VerticleBase {
         if (host.session(request.memberId()).isEmpty()) {
             if (sessions.incrementAndGet() > maxSessions) {
                 sessions.decrementAndGet();
-                return refusal(
+                return error(
                         Reason.SHARE_SESSION_LIMIT_REACHED,
                         "This broker has reached its limit of " + maxSessions
                                 + " share sessions (group.share.max.share.sessions).");
@@ -190,12 +192,12 @@ final class ShareVerticle extends VerticleBase {
         return Optional.empty();
     }
 
-    private static Optional<OperationError> refusal(Reason reason, String message) {
+    private static Optional<OperationError> error(Reason reason, String message) {
         return Optional.of(new OperationError(reason, message));
     }
 
     /** Closes the session that the request opened, unless the member has opened a new one on another connection. */
-    void left(ShareRequest beginning) {
+    void onDisconnect(ShareRequest beginning) {
         HostedShareGroup host = hosts.get(beginning.groupId());
         boolean stillItsOwn = host != null
                 && host.session(beginning.memberId())
@@ -221,12 +223,12 @@ final class ShareVerticle extends VerticleBase {
      * Discards an idle group only after its state is persisted, because the next {@link HostedShareGroup} reloads that state.
      */
     private void forgetIfIdle(HostedShareGroup host) {
-        host.settled().onComplete(done -> {
+        host.whenPersisted().onComplete(done -> {
             if (host.isIdle()) {
                 hosts.remove(host.groupId(), host);
                 host.retire();
             } else {
-                host.account();
+                host.updateHeapUsage();
             }
         });
     }

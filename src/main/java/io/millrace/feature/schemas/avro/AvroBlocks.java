@@ -34,7 +34,7 @@ record AvroBlocks(AvroPart.Reader value, boolean hasKeys) implements AvroPart.Re
             }
         }
         if (index == 0) {
-            cell.empty(level);
+            cell.putEmpty(level);
         }
     }
 }

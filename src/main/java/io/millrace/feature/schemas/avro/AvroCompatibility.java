@@ -10,7 +10,7 @@ import org.apache.avro.SchemaCompatibility.Incompatibility;
 
 /** Checks reader and writer schema compatibility with Apache Avro, and formats the incompatibilities. Stateless. */
 final class AvroCompatibility {
-    private static final int MOST_PROBLEMS = 20;
+    private static final int MAX_PROBLEMS = 20;
 
     private AvroCompatibility() {}
 
@@ -21,15 +21,15 @@ final class AvroCompatibility {
                     .getResult()
                     .getIncompatibilities()
                     .stream()
-                    .limit(MOST_PROBLEMS)
-                    .map(AvroCompatibility::sentence)
+                    .limit(MAX_PROBLEMS)
+                    .map(AvroCompatibility::describe)
                     .toList();
         } catch (SchemaMismatchException | AvroRuntimeException incomparable) {
-            return List.of(EmbeddedMessage.ended(incomparable.getMessage()));
+            return List.of(EmbeddedMessage.asSentence(incomparable.getMessage()));
         }
     }
 
-    private static String sentence(Incompatibility found) {
+    private static String describe(Incompatibility found) {
         String message = found.getMessage();
         Schema reader = found.getReaderFragment();
         Schema writer = found.getWriterFragment();

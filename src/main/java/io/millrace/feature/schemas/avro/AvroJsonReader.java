@@ -52,8 +52,9 @@ final class AvroJsonReader {
             }
             case INT -> output.writeLong(number(schema, value, Integer.MIN_VALUE, Integer.MAX_VALUE));
             case LONG -> output.writeLong(number(schema, value, Long.MIN_VALUE, Long.MAX_VALUE));
-            case FLOAT -> output.writeLittleEndian(Float.floatToIntBits((float) fraction(schema, value)), Float.BYTES);
-            case DOUBLE -> output.writeLittleEndian(Double.doubleToLongBits(fraction(schema, value)), Double.BYTES);
+            case FLOAT ->
+                output.writeLittleEndian(Float.floatToIntBits((float) readDouble(schema, value)), Float.BYTES);
+            case DOUBLE -> output.writeLittleEndian(Double.doubleToLongBits(readDouble(schema, value)), Double.BYTES);
             case STRING -> {
                 expect(value.isTextual(), schema, value);
                 output.writeBytes(value.textValue().getBytes(StandardCharsets.UTF_8));
@@ -70,11 +71,12 @@ final class AvroJsonReader {
 
     private static void expect(boolean fits, Schema schema, JsonNode value) throws SchemaMismatchException {
         if (!fits) {
-            throw new SchemaMismatchException("expected " + described(schema) + ", but found " + JsonTrees.kind(value));
+            throw new SchemaMismatchException(
+                    "expected " + describe(schema) + ", but found " + JsonTrees.describe(value));
         }
     }
 
-    private static String described(Schema schema) {
+    private static String describe(Schema schema) {
         String type = schema.getType().getName();
         String logicalType = LogicalValues.name(schema);
         return switch (schema.getType()) {
@@ -106,7 +108,7 @@ final class AvroJsonReader {
     }
 
     /** JSON has no NaN or infinity, so they are given as strings. */
-    private static double fraction(Schema schema, JsonNode value) throws SchemaMismatchException {
+    private static double readDouble(Schema schema, JsonNode value) throws SchemaMismatchException {
         if (value.isTextual()) {
             switch (value.textValue()) {
                 case "NaN" -> {
@@ -156,7 +158,7 @@ final class AvroJsonReader {
                 return LogicalValues.bytes(schema, new BigDecimal(value.textValue()));
             } catch (NumberFormatException notDecimal) {
                 throw new SchemaMismatchException(
-                        "expected a decimal as a number such as 12.50, but found " + JsonTrees.kind(value));
+                        "expected a decimal as a number such as 12.50, but found " + JsonTrees.describe(value));
             }
         }
         return LogicalValues.fixed(schema, value.textValue());
@@ -164,7 +166,7 @@ final class AvroJsonReader {
 
     private void writeFixed(Schema schema, byte[] bytes) throws SchemaMismatchException {
         if (bytes.length != schema.getFixedSize()) {
-            throw new SchemaMismatchException(described(schema) + " requires " + schema.getFixedSize()
+            throw new SchemaMismatchException(describe(schema) + " requires " + schema.getFixedSize()
                     + " bytes, but the value has " + bytes.length);
         }
         output.writeFixed(bytes);
@@ -173,8 +175,8 @@ final class AvroJsonReader {
     private void writeEnum(Schema schema, JsonNode value) throws SchemaMismatchException {
         expect(value.isTextual(), schema, value);
         if (!schema.hasEnumSymbol(value.textValue())) {
-            throw new SchemaMismatchException(described(schema) + " has no symbol "
-                    + JsonTrees.kind(value).substring("the string ".length()) + ". Valid symbols: "
+            throw new SchemaMismatchException(describe(schema) + " has no symbol "
+                    + JsonTrees.describe(value).substring("the string ".length()) + ". Valid symbols: "
                     + Names.list(schema.getEnumSymbols()));
         }
         output.writeLong(schema.getEnumOrdinal(value.textValue()));
@@ -252,7 +254,7 @@ final class AvroJsonReader {
         for (Iterator<String> names = value.fieldNames(); names.hasNext(); ) {
             String name = names.next();
             if (schema.getField(name) == null) {
-                return new SchemaMismatchException(described(schema) + " has no field " + name + ". Valid fields: "
+                return new SchemaMismatchException(describe(schema) + " has no field " + name + ". Valid fields: "
                         + Names.list(schema.getFields().stream()
                                 .map(Schema.Field::name)
                                 .toList()));
@@ -289,9 +291,9 @@ final class AvroJsonReader {
             throw best;
         }
         throw new SchemaMismatchException("expected "
-                + Names.either(schema.getTypes().stream()
-                        .map(AvroJsonReader::described)
-                        .toList()) + ", but found " + JsonTrees.kind(value));
+                + Names.either(
+                        schema.getTypes().stream().map(AvroJsonReader::describe).toList()) + ", but found "
+                + JsonTrees.describe(value));
     }
 
     private void tryBranch(Schema schema, int index, JsonNode value) throws SchemaMismatchException {

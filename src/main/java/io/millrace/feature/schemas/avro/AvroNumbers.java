@@ -4,7 +4,7 @@ import io.millrace.feature.schemas.type.JsonForm;
 import io.millrace.feature.schemas.type.JsonText;
 import io.millrace.feature.schemas.type.SchemaMismatchException;
 import io.millrace.feature.schemas.type.Shape;
-import io.millrace.feature.schemas.type.Shape.Plain;
+import io.millrace.feature.schemas.type.Shape.Primitive;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -22,7 +22,7 @@ final class AvroNumbers {
     /** No column type holds decimals with a higher precision. */
     private static final int MAX_PRECISION = 38;
 
-    private static final long MOST_DAYS = Long.MAX_VALUE / Duration.ofDays(1).toNanos() * 1_000;
+    private static final long MAX_DAYS = Long.MAX_VALUE / Duration.ofDays(1).toNanos() * 1_000;
 
     private AvroNumbers() {}
 
@@ -30,36 +30,36 @@ final class AvroNumbers {
         String logicalType = LogicalValues.name(schema);
         return switch (logicalType) {
             case "date" -> date();
-            case "timestamp-millis" -> number(Plain.INSTANT, 1_000, 1);
-            case "timestamp-micros" -> number(Plain.INSTANT, 1, 1);
-            case "timestamp-nanos" -> number(Plain.INSTANT, 1, 1_000);
-            case "local-timestamp-millis" -> number(Plain.LOCAL_TIME, 1_000, 1);
-            case "local-timestamp-micros" -> number(Plain.LOCAL_TIME, 1, 1);
-            case "local-timestamp-nanos" -> number(Plain.LOCAL_TIME, 1, 1_000);
+            case "timestamp-millis" -> number(Primitive.INSTANT, 1_000, 1);
+            case "timestamp-micros" -> number(Primitive.INSTANT, 1, 1);
+            case "timestamp-nanos" -> number(Primitive.INSTANT, 1, 1_000);
+            case "local-timestamp-millis" -> number(Primitive.LOCAL_TIME, 1_000, 1);
+            case "local-timestamp-micros" -> number(Primitive.LOCAL_TIME, 1, 1);
+            case "local-timestamp-nanos" -> number(Primitive.LOCAL_TIME, 1, 1_000);
             case "time-millis", "time-micros" ->
-                new AvroPart(Plain.TEXT, (input, cell, level) -> {
+                new AvroPart(Primitive.TEXT, (input, cell, level) -> {
                     long value = input.readLong();
                     cell.put(
                             level, text(LogicalValues.text(logicalType, value), value + " is not a valid time of day"));
                 });
-            default -> number(schema.getType() == Schema.Type.INT ? Plain.INT : Plain.LONG, 1, 1);
+            default -> number(schema.getType() == Schema.Type.INT ? Primitive.INT : Primitive.LONG, 1, 1);
         };
     }
 
     /** Query engines convert dates to microseconds too, and fail if that overflows. */
     private static AvroPart date() {
-        return new AvroPart(Plain.DATE, (input, cell, level) -> {
+        return new AvroPart(Primitive.DATE, (input, cell, level) -> {
             long days = input.readInt();
-            if (Math.abs(days) > MOST_DAYS) {
-                throw SchemaMismatchException.ofMoment();
+            if (Math.abs(days) > MAX_DAYS) {
+                throw SchemaMismatchException.timestampOutOfRange();
             }
             cell.put(level, days);
         });
     }
 
     /** Converts timestamps to microseconds. Out-of-range values are rejected, and finer precision is truncated. */
-    private static AvroPart number(Plain shape, int times, int dividedBy) {
-        if (shape == Plain.INT) {
+    private static AvroPart number(Primitive shape, int times, int dividedBy) {
+        if (shape == Primitive.INT) {
             return new AvroPart(shape, (input, cell, level) -> cell.put(level, (long) input.readInt()));
         }
         if (times == dividedBy) {
@@ -69,7 +69,7 @@ final class AvroNumbers {
         return new AvroPart(shape, (input, cell, level) -> {
             long value = input.readLong();
             if (value > most || value < -most) {
-                throw SchemaMismatchException.ofMoment();
+                throw SchemaMismatchException.timestampOutOfRange();
             }
             cell.put(level, Math.floorDiv(value * times, dividedBy));
         });
@@ -97,16 +97,16 @@ final class AvroNumbers {
         }
         return switch (LogicalValues.name(schema)) {
             case "decimal", "big-decimal" ->
-                new AvroPart(Plain.TEXT, (input, cell, level) -> {
+                new AvroPart(Primitive.TEXT, (input, cell, level) -> {
                     Optional<BigDecimal> number = LogicalValues.decimal(schema, read(input, fixedBytes));
                     cell.put(level, text(number.map(BigDecimal::toPlainString), "the bytes are not a valid decimal"));
                 });
             case "uuid", "duration" ->
-                new AvroPart(Plain.TEXT, (input, cell, level) -> {
+                new AvroPart(Primitive.TEXT, (input, cell, level) -> {
                     Optional<String> text = LogicalValues.text(schema, read(input, fixedBytes));
                     cell.put(level, text(text, "the bytes are not a valid " + LogicalValues.name(schema)));
                 });
-            default -> new AvroPart(Plain.BYTES, (input, cell, level) -> cell.put(level, read(input, fixedBytes)));
+            default -> new AvroPart(Primitive.BYTES, (input, cell, level) -> cell.put(level, read(input, fixedBytes)));
         };
     }
 
@@ -116,7 +116,7 @@ final class AvroNumbers {
 
     /** Maps a value to JSON in a string column. */
     static AvroPart json(Schema schema) {
-        return new AvroPart(Plain.TEXT, (input, cell, level) -> {
+        return new AvroPart(Primitive.TEXT, (input, cell, level) -> {
             try {
                 JsonText text = new JsonText();
                 new AvroJsonWriter(input, text.generator(), JsonForm.PLAIN).write(schema);

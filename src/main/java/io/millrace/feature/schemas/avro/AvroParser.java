@@ -46,7 +46,7 @@ public final class AvroParser {
     }
 
     /** Rewrites Avro's error for an undefined name, which prints the placeholder record that Avro substitutes. */
-    private static String sentence(String message) {
+    private static String errorMessage(String message) {
         Matcher unknown = UNKNOWN.matcher(message);
         return unknown.find()
                 ? unknown.group(1)
@@ -60,7 +60,7 @@ public final class AvroParser {
         try {
             return parser.parse(json);
         } catch (RuntimeException refused) { // Avro throws many exception types for invalid input.
-            throw new SchemaMismatchException(sentence(String.valueOf(refused.getMessage())));
+            throw new SchemaMismatchException(errorMessage(String.valueOf(refused.getMessage())));
         }
     }
 }

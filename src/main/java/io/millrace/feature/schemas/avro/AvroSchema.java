@@ -24,7 +24,7 @@ final class AvroSchema implements ParsedSchema {
     private final List<SchemaReference> references;
     private final List<String> referenced;
     private final String canonical;
-    private final AvroRows rows;
+    private final AvroRows rowFormat;
 
     /**
      * @param known the parsed schemas that this one references
@@ -35,7 +35,7 @@ final class AvroSchema implements ParsedSchema {
         this.references = references;
         this.referenced = referenced;
         this.canonical = text(schema, known);
-        this.rows = new AvroRows(schema);
+        this.rowFormat = new AvroRows(schema);
     }
 
     /** Returns Avro's rendering of the schema, without the definitions of referenced schemas. */
@@ -82,7 +82,7 @@ final class AvroSchema implements ParsedSchema {
     }
 
     @Override
-    public List<String> problemsReading(ParsedSchema writer) {
+    public List<String> incompatibilitiesWith(ParsedSchema writer) {
         return AvroCompatibility.problems(schema, ((AvroSchema) writer).schema);
     }
 
@@ -99,8 +99,8 @@ final class AvroSchema implements ParsedSchema {
         } catch (SchemaMismatchException | IOException unreadable) {
             return Outcome.refused(
                     Reason.INVALID_RECORD,
-                    "The data cannot be decoded with " + described() + ": "
-                            + EmbeddedMessage.ended(unreadable.getMessage()));
+                    "The data cannot be decoded with " + describe() + ": "
+                            + EmbeddedMessage.asSentence(unreadable.getMessage()));
         }
     }
 
@@ -112,16 +112,16 @@ final class AvroSchema implements ParsedSchema {
         } catch (SchemaMismatchException misfit) {
             return Outcome.refused(
                     Reason.INVALID_RECORD,
-                    "The value does not match " + described() + ": " + EmbeddedMessage.ended(misfit.getMessage()));
+                    "The value does not match " + describe() + ": " + EmbeddedMessage.asSentence(misfit.getMessage()));
         }
     }
 
     @Override
-    public RowFormat rows(FramedPayload payload) {
-        return rows;
+    public RowFormat rowFormat(FramedPayload payload) {
+        return rowFormat;
     }
 
-    private String described() {
+    private String describe() {
         return "the Avro schema " + schema.getFullName();
     }
 }

@@ -7,7 +7,7 @@ import io.millrace.feature.schemas.type.Shape.Elements;
 import io.millrace.feature.schemas.type.Shape.Entries;
 import io.millrace.feature.schemas.type.Shape.Field;
 import io.millrace.feature.schemas.type.Shape.Fields;
-import io.millrace.feature.schemas.type.Shape.Plain;
+import io.millrace.feature.schemas.type.Shape.Primitive;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -29,27 +29,28 @@ final class AvroShapes {
 
     AvroPart part(Schema schema) throws SchemaMismatchException {
         if (schema.getType() != Schema.Type.UNION) {
-            budget.take();
+            budget.addColumn();
         }
         return switch (schema.getType()) {
-            case NULL -> new AvroPart(Plain.TEXT, (input, cell, level) -> cell.nothing(level));
-            case BOOLEAN -> new AvroPart(Plain.BOOLEAN, (input, cell, level) -> cell.put(level, input.readBoolean()));
+            case NULL -> new AvroPart(Primitive.TEXT, (input, cell, level) -> cell.putNull(level));
+            case BOOLEAN ->
+                new AvroPart(Primitive.BOOLEAN, (input, cell, level) -> cell.put(level, input.readBoolean()));
             case INT, LONG -> AvroNumbers.part(schema);
             case FLOAT ->
-                new AvroPart(Plain.FLOAT, (input, cell, level) -> cell.put(level, (double) input.readFloat()));
-            case DOUBLE -> new AvroPart(Plain.DOUBLE, (input, cell, level) -> cell.put(level, input.readDouble()));
-            case STRING -> new AvroPart(Plain.TEXT, (input, cell, level) -> cell.put(level, input.readBytes()));
+                new AvroPart(Primitive.FLOAT, (input, cell, level) -> cell.put(level, (double) input.readFloat()));
+            case DOUBLE -> new AvroPart(Primitive.DOUBLE, (input, cell, level) -> cell.put(level, input.readDouble()));
+            case STRING -> new AvroPart(Primitive.TEXT, (input, cell, level) -> cell.put(level, input.readBytes()));
             case BYTES, FIXED -> AvroNumbers.bytes(schema);
-            case ENUM -> constants(schema);
-            case ARRAY, MAP, UNION, RECORD -> inside(schema);
+            case ENUM -> enumPart(schema);
+            case ARRAY, MAP, UNION, RECORD -> nestedPart(schema);
         };
     }
 
-    private static AvroPart constants(Schema schema) {
+    private static AvroPart enumPart(Schema schema) {
         List<byte[]> symbols = schema.getEnumSymbols().stream()
                 .map(symbol -> symbol.getBytes(StandardCharsets.UTF_8))
                 .toList();
-        return new AvroPart(Plain.TEXT, (input, cell, level) -> {
+        return new AvroPart(Primitive.TEXT, (input, cell, level) -> {
             int index = index(input, symbols.size(), "enum " + schema.getFullName());
             cell.put(level, symbols.get(index));
         });
@@ -63,7 +64,7 @@ final class AvroShapes {
         return (int) index;
     }
 
-    private AvroPart inside(Schema schema) throws SchemaMismatchException {
+    private AvroPart nestedPart(Schema schema) throws SchemaMismatchException {
         List<Schema> values = schema.getType() == Schema.Type.UNION
                 ? schema.getTypes().stream()
                         .filter(branch -> branch.getType() != Schema.Type.NULL)
@@ -85,7 +86,7 @@ final class AvroShapes {
             }
             case MAP -> {
                 AvroPart value = part(schema.getValueType());
-                yield new AvroPart(new Entries(Plain.TEXT, value.shape()), new AvroBlocks(value.reader(), true));
+                yield new AvroPart(new Entries(Primitive.TEXT, value.shape()), new AvroBlocks(value.reader(), true));
             }
             case UNION -> values.isEmpty() ? optional(schema, part(Schema.create(Schema.Type.NULL))) : union(schema);
             default -> record(schema);
@@ -109,7 +110,7 @@ final class AvroShapes {
         AvroPart.Reader reader = part.reader();
         return new AvroPart(part.shape(), (input, cell, level) -> {
             if (isNull[index(input, count, "a union")]) {
-                cell.nothing(level);
+                cell.putNull(level);
             } else {
                 reader.read(input, cell, level);
             }
@@ -128,7 +129,7 @@ final class AvroShapes {
             fields.add(new Field(field.name(), "", List.copyOf(field.aliases()), part.shape()));
         }
         return new AvroPart(new Fields(fields), (input, cell, level) -> {
-            cell.fields(level);
+            cell.beginStruct(level);
             for (int index = 0; index < readers.length; index++) {
                 try {
                     readers[index].read(input, cell.field(index), level);
@@ -163,16 +164,16 @@ final class AvroShapes {
         return new AvroPart(new Fields(fields), (input, cell, level) -> {
             int index = index(input, readers.length, "a union");
             if (places[index] < 0) {
-                cell.nothing(level);
+                cell.putNull(level);
                 return;
             }
-            cell.fields(level);
+            cell.beginStruct(level);
             for (int field = 0; field < fieldCount; field++) {
                 Cell place = cell.field(field);
                 if (field == places[index]) {
                     readers[index].read(input, place, level);
                 } else {
-                    place.nothing(level);
+                    place.putNull(level);
                 }
             }
         });

@@ -15,33 +15,33 @@ import org.apache.avro.SchemaCompatibility;
  * could take hours of CPU time. Confined to one comparison.
  */
 final class ComparisonBudget {
-    private static final int MOST = 150_000;
+    private static final int MAX_PAIRS = 150_000;
 
-    private record Encounter(int reader, int writer) {}
+    private record TypePair(int reader, int writer) {}
 
     private final IdentityHashMap<Schema, Integer> numbers = new IdentityHashMap<>();
-    private final Set<Encounter> seen = new HashSet<>();
-    private final List<Schema[]> open = new ArrayList<>();
+    private final Set<TypePair> seen = new HashSet<>();
+    private final List<Schema[]> pending = new ArrayList<>();
 
     private ComparisonBudget() {}
 
     /** Throws if there are too many pairs. */
     static void check(Schema reader, Schema writer) throws SchemaMismatchException {
         ComparisonBudget encounters = new ComparisonBudget();
-        encounters.meet(reader, writer);
-        while (!encounters.open.isEmpty()) {
-            Schema[] next = encounters.open.remove(encounters.open.size() - 1);
-            encounters.follow(next[0], next[1]);
-            if (encounters.seen.size() > MOST) {
+        encounters.visit(reader, writer);
+        while (!encounters.pending.isEmpty()) {
+            Schema[] next = encounters.pending.remove(encounters.pending.size() - 1);
+            encounters.visitChildren(next[0], next[1]);
+            if (encounters.seen.size() > MAX_PAIRS) {
                 throw new SchemaMismatchException("the schemas are too large to compare: their unions yield more than "
-                        + MOST + " pairs of branches");
+                        + MAX_PAIRS + " pairs of branches");
             }
         }
     }
 
-    private void meet(Schema reader, Schema writer) {
-        if (seen.add(new Encounter(number(reader), number(writer)))) {
-            open.add(new Schema[] {reader, writer});
+    private void visit(Schema reader, Schema writer) {
+        if (seen.add(new TypePair(number(reader), number(writer)))) {
+            pending.add(new Schema[] {reader, writer});
         }
     }
 
@@ -49,26 +49,26 @@ final class ComparisonBudget {
         return numbers.computeIfAbsent(schema, unknown -> numbers.size());
     }
 
-    private void follow(Schema reader, Schema writer) {
+    private void visitChildren(Schema reader, Schema writer) {
         if (writer.getType() == Schema.Type.UNION) {
-            writer.getTypes().forEach(branch -> meet(reader, branch));
+            writer.getTypes().forEach(branch -> visit(reader, branch));
         } else if (reader.getType() == Schema.Type.UNION) {
-            reader.getTypes().forEach(branch -> meet(branch, writer));
+            reader.getTypes().forEach(branch -> visit(branch, writer));
         } else if (reader.getType() == writer.getType()) {
             switch (reader.getType()) {
-                case ARRAY -> meet(reader.getElementType(), writer.getElementType());
-                case MAP -> meet(reader.getValueType(), writer.getValueType());
-                case RECORD -> meetFields(reader, writer);
+                case ARRAY -> visit(reader.getElementType(), writer.getElementType());
+                case MAP -> visit(reader.getValueType(), writer.getValueType());
+                case RECORD -> visitFields(reader, writer);
                 default -> {}
             }
         }
     }
 
-    private void meetFields(Schema reader, Schema writer) {
+    private void visitFields(Schema reader, Schema writer) {
         for (Schema.Field field : reader.getFields()) {
             Schema.Field written = SchemaCompatibility.lookupWriterField(writer, field);
             if (written != null) {
-                meet(field.schema(), written.schema());
+                visit(field.schema(), written.schema());
             }
         }
     }

@@ -16,25 +16,25 @@ final class Registry {
     private NodeOptions http = new NodeOptions();
 
     static String path(String subject) {
-        return "/subjects/" + BrokerHttpClient.escaped(subject);
+        return "/subjects/" + BrokerHttpClient.urlEncode(subject);
     }
 
-    BrokerHttpClient node() {
-        return http.node();
+    BrokerHttpClient client() {
+        return http.httpClient();
     }
 
-    JsonObject ask(String path) throws InterruptedException {
-        return node().ask(path);
+    JsonObject get(String path) throws InterruptedException {
+        return client().get(path);
     }
 
     /**
      * Returns the versions of a subject, optionally including soft-deleted ones. Empty if the subject does not exist.
      */
     List<Integer> versions(String subject, boolean withDeleted) throws InterruptedException {
-        BrokerHttpClient.Answer answer = node().send("GET", path(subject) + "/versions?deleted=" + withDeleted, "");
+        BrokerHttpClient.Response answer = client().send("GET", path(subject) + "/versions?deleted=" + withDeleted, "");
         return answer.errorCode() == SUBJECT_NOT_FOUND
                 ? List.of()
-                : ((JsonArray) node().expect(answer))
+                : ((JsonArray) client().requireSuccess(answer))
                         .stream().map(Integer.class::cast).toList();
     }
 }

@@ -33,18 +33,20 @@ final class SchemaCheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, IOException {
-        BrokerHttpClient node = registry.node();
+        BrokerHttpClient node = registry.client();
         String path =
                 "/compatibility" + Registry.path(schema.subject()) + "/versions" + schema.query() + "&verbose=true";
-        JsonObject checked = (JsonObject) node.expect(node.send("POST", path, schema.body(console)));
-        String level = node.ask("/config/" + BrokerHttpClient.escaped(schema.subject()) + "?defaultToGlobal=true")
+        JsonObject checked = (JsonObject) node.requireSuccess(node.send("POST", path, schema.body(console)));
+        String level = node.get("/config/" + BrokerHttpClient.urlEncode(schema.subject()) + "?defaultToGlobal=true")
                 .getString("compatibilityLevel");
         if (checked.getBoolean("is_compatible")) {
-            console.say("The schema is compatible with " + schema.subject() + " (compatibility level " + level + ").");
+            console.printlnAndFlush(
+                    "The schema is compatible with " + schema.subject() + " (compatibility level " + level + ").");
             return ExitCode.OK;
         }
-        console.say("The schema is incompatible with " + schema.subject() + " (compatibility level " + level + "):");
-        checked.getJsonArray("messages", new JsonArray()).forEach(message -> console.say("  " + message));
+        console.printlnAndFlush(
+                "The schema is incompatible with " + schema.subject() + " (compatibility level " + level + "):");
+        checked.getJsonArray("messages", new JsonArray()).forEach(message -> console.printlnAndFlush("  " + message));
         return ExitCode.FAILED;
     }
 }

@@ -74,13 +74,13 @@ final class SchemaDeleteCommand implements Callable<Integer> {
         if (permanent) {
             delete(path + "?permanent=true");
         }
-        console.say("Deleted " + DisplayFormat.count(concerned.size(), "version") + " of " + subject + ".");
+        console.printlnAndFlush("Deleted " + DisplayFormat.count(concerned.size(), "version") + " of " + subject + ".");
         return ExitCode.OK;
     }
 
     private void delete(String path) throws InterruptedException {
-        BrokerHttpClient node = registry.node();
-        node.expect(node.send("DELETE", path, ""));
+        BrokerHttpClient node = registry.client();
+        node.requireSuccess(node.send("DELETE", path, ""));
     }
 
     private List<String> plan(List<Integer> versions) {
@@ -89,12 +89,12 @@ final class SchemaDeleteCommand implements Callable<Integer> {
                 permanent
                         ? "These versions will be permanently deleted. Records that use them can no longer be deserialized:"
                         : "These versions will be soft-deleted. Records that use them can still be deserialized:");
-        plan.add(
-                "  " + subject + ": " + DisplayFormat.count(versions.size(), "version") + " (" + shown(versions) + ")");
+        plan.add("  " + subject + ": " + DisplayFormat.count(versions.size(), "version") + " ("
+                + formatVersions(versions) + ")");
         return plan;
     }
 
-    private static String shown(List<Integer> versions) {
+    private static String formatVersions(List<Integer> versions) {
         return versions.size() <= 10
                 ? String.join(", ", versions.stream().map(String::valueOf).toList())
                 : versions.get(0) + " to " + versions.get(versions.size() - 1);

@@ -113,7 +113,7 @@ final class SchemaFile {
             return text;
         } catch (UnreadableTextException unreadable) {
             throw CommandFailure.usage(
-                    "Cannot read " + file + ": " + EmbeddedMessage.ended(unreadable.getMessage()), unreadable);
+                    "Cannot read " + file + ": " + EmbeddedMessage.asSentence(unreadable.getMessage()), unreadable);
         }
     }
 

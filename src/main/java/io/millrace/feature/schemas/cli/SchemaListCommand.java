@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 /** Lists subjects with their latest versions. */
 @Command(name = "list", description = "List subjects with their latest versions.")
 final class SchemaListCommand implements Callable<Integer> {
-    private static final int MOST = 10_000;
+    private static final int MAX_SUBJECTS = 10_000;
 
     private final Console console;
 
@@ -34,8 +34,8 @@ final class SchemaListCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        JsonObject found = registry.ask("/admin/subjects?page_size=" + MOST + "&deleted=" + deleted + "&search="
-                + BrokerHttpClient.escaped(search));
+        JsonObject found = registry.get("/admin/subjects?page_size=" + MAX_SUBJECTS + "&deleted=" + deleted + "&search="
+                + BrokerHttpClient.urlEncode(search));
         Table table = new Table("subject", "versions", "latest", "id", "type", "compatibility", "");
         for (Object each : found.getJsonArray("subjects")) {
             JsonObject subject = (JsonObject) each;
@@ -50,12 +50,12 @@ final class SchemaListCommand implements Callable<Integer> {
         }
         int total = found.getInteger("total");
         if (total == 0) {
-            console.note("No subjects found" + (search.isEmpty() ? "." : " that match " + search + "."));
+            console.printErr("No subjects found" + (search.isEmpty() ? "." : " that match " + search + "."));
             return ExitCode.OK;
         }
         table.print(console);
-        if (total > MOST) {
-            console.note(Amounts.count(total - MOST, "more subject is", "more subjects are")
+        if (total > MAX_SUBJECTS) {
+            console.printErr(Amounts.count(total - MAX_SUBJECTS, "more subject is", "more subjects are")
                     + " not shown. Specify part of a subject name to narrow the list.");
         }
         return ExitCode.OK;

@@ -31,9 +31,9 @@ final class SchemaRegisterCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException, IOException {
         String path = Registry.path(schema.subject()) + "/versions" + schema.query();
-        JsonObject registered =
-                (JsonObject) registry.node().expect(registry.node().send("POST", path, schema.body(console)));
-        console.say("The schema is registered as version " + registered.getInteger("version") + " of "
+        JsonObject registered = (JsonObject)
+                registry.client().requireSuccess(registry.client().send("POST", path, schema.body(console)));
+        console.printlnAndFlush("The schema is registered as version " + registered.getInteger("version") + " of "
                 + schema.subject() + " with ID " + registered.getInteger("id") + ".");
         return ExitCode.OK;
     }

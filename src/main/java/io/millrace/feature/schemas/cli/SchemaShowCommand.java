@@ -57,11 +57,11 @@ final class SchemaShowCommand implements Callable<Integer> {
             throw CommandFailure.usage("Specify either a subject or --id.");
         }
         JsonObject schema = id.isPresent()
-                ? registry.ask("/schemas/ids/" + id.get())
-                : registry.ask(Registry.path(subject.get()) + "/versions/" + version);
-        console.note(title(schema));
+                ? registry.get("/schemas/ids/" + id.get())
+                : registry.get(Registry.path(subject.get()) + "/versions/" + version);
+        console.printErr(title(schema));
         schema.getJsonArray("references", new JsonArray())
-                .forEach(reference -> console.note("  references " + reference));
+                .forEach(reference -> console.printErr("  references " + reference));
         console.records().println(text(schema.getString("schema")));
         return ExitCode.OK;
     }

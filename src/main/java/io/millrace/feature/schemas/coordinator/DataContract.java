@@ -30,20 +30,22 @@ public final class DataContract {
      * @param previous the previous version, or null if there is none
      * @param version the version that it is about to get
      */
-    public static SchemaContent completed(
+    public static SchemaContent withInherited(
             SchemaContent sent, @Nullable SchemaContent previous, Map<String, @Nullable Object> settings, int version) {
         Map<String, @Nullable Object> metadata =
                 sent.metadata() != null || previous == null ? sent.metadata() : previous.metadata();
-        metadata = metadata(
-                metadata(object(settings.get("defaultMetadata")), metadata), object(settings.get("overrideMetadata")));
+        metadata = mergeMetadata(
+                mergeMetadata(object(settings.get("defaultMetadata")), metadata),
+                object(settings.get("overrideMetadata")));
         Map<String, @Nullable Object> rules =
                 sent.ruleSet() != null || previous == null ? sent.ruleSet() : previous.ruleSet();
-        rules = rules(rules(object(settings.get("defaultRuleSet")), rules), object(settings.get("overrideRuleSet")));
+        rules = mergeRules(
+                mergeRules(object(settings.get("defaultRuleSet")), rules), object(settings.get("overrideRuleSet")));
         return new SchemaContent(sent.type(), sent.text(), sent.references(), ofVersion(metadata, version), rules);
     }
 
     /** Merges two sets of metadata. The second takes precedence. */
-    private static @Nullable Map<String, @Nullable Object> metadata(
+    private static @Nullable Map<String, @Nullable Object> mergeMetadata(
             @Nullable Map<String, @Nullable Object> some, @Nullable Map<String, @Nullable Object> more) {
         if (some == null || more == null) {
             return some == null ? more : some;
@@ -69,7 +71,7 @@ public final class DataContract {
     }
 
     /** Merges two rule sets. For rules with the same name, the second takes precedence. */
-    private static @Nullable Map<String, @Nullable Object> rules(
+    private static @Nullable Map<String, @Nullable Object> mergeRules(
             @Nullable Map<String, @Nullable Object> some, @Nullable Map<String, @Nullable Object> more) {
         if (some == null || more == null) {
             return some == null ? more : some;
@@ -106,14 +108,15 @@ public final class DataContract {
     }
 
     private static @Nullable Map<String, @Nullable Object> ofVersion(
-            @Nullable Map<String, @Nullable Object> metadata, int version) {
-        Map<String, @Nullable Object> properties = metadata == null ? null : object(metadata.get("properties"));
-        if (metadata == null || properties == null || !properties.containsKey(VERSION)) {
-            return metadata;
+            @Nullable Map<String, @Nullable Object> mergeMetadata, int version) {
+        Map<String, @Nullable Object> properties =
+                mergeMetadata == null ? null : object(mergeMetadata.get("properties"));
+        if (mergeMetadata == null || properties == null || !properties.containsKey(VERSION)) {
+            return mergeMetadata;
         }
         Map<String, @Nullable Object> renewed = new LinkedHashMap<>(properties);
         renewed.put(VERSION, Integer.toString(version));
-        Map<String, @Nullable Object> changed = new LinkedHashMap<>(metadata);
+        Map<String, @Nullable Object> changed = new LinkedHashMap<>(mergeMetadata);
         changed.put("properties", renewed);
         return changed;
     }

@@ -1,10 +1,10 @@
 package io.millrace.feature.schemas.coordinator;
 
 import io.millrace.coordinator.DecisionBuilder;
-import io.millrace.feature.schemas.coordinator.RegistryResult.Denied;
-import io.millrace.feature.schemas.coordinator.RegistryResult.Fault;
-import io.millrace.feature.schemas.coordinator.RegistryResult.Granted;
-import io.millrace.feature.schemas.coordinator.SchemaCatalog.Referent;
+import io.millrace.feature.schemas.coordinator.RegistryResult.ErrorCode;
+import io.millrace.feature.schemas.coordinator.RegistryResult.Rejected;
+import io.millrace.feature.schemas.coordinator.RegistryResult.Success;
+import io.millrace.feature.schemas.coordinator.SchemaCatalog.SubjectVersion;
 import io.millrace.feature.schemas.coordinator.SchemaCommand.DeleteContext;
 import io.millrace.feature.schemas.coordinator.SchemaCommand.DeleteSubject;
 import io.millrace.feature.schemas.coordinator.SchemaCommand.DeleteVersion;
@@ -26,40 +26,41 @@ final class Deletion {
         boolean permanent = content == null;
         Optional<SchemaVersion> found = catalog.versions(subject).find(command.version());
         if (found.isEmpty()) {
-            return new Denied<>(
-                    Fault.VERSION_NOT_FOUND, "Version " + command.version() + " of subject " + subject + " not found.");
+            return new Rejected<>(
+                    ErrorCode.VERSION_NOT_FOUND,
+                    "Version " + command.version() + " of subject " + subject + " not found.");
         }
         SchemaVersion version = found.get();
-        return this.<Integer>locked(subject)
-                .or(() -> stateComplaint(version, permanent))
-                .or(() -> referenced(version, permanent, false))
+        return this.<Integer>checkWritable(subject)
+                .or(() -> checkState(version, permanent))
+                .or(() -> checkNotReferenced(version, permanent, false))
                 .<RegistryResult<Integer>>map(denied -> denied)
                 .orElseGet(() -> {
                     if (content == null) {
                         remove(decisionBuilder, subject, List.of(version));
                     } else {
-                        decisionBuilder.emit(
-                                new SchemaEvent.Written(subject, version.version(), version.id(), content, true));
+                        decisionBuilder.emit(new SchemaEvent.VersionWritten(
+                                subject, version.version(), version.id(), content, true));
                         if (catalog.versions(subject).latest().isEmpty()) {
                             SettingChanges.clear(decisionBuilder, catalog, subject);
                         }
                     }
-                    return new Granted<>(version.version());
+                    return new Success<>(version.version());
                 });
     }
 
-    private static Optional<Denied<Integer>> stateComplaint(SchemaVersion version, boolean permanent) {
+    private static Optional<Rejected<Integer>> checkState(SchemaVersion version, boolean permanent) {
         String name = "Version " + version.version() + " of subject " + version.subject();
         if (permanent == version.deleted()) {
             return Optional.empty();
         }
         return Optional.of(
                 permanent
-                        ? new Denied<>(
-                                Fault.VERSION_NOT_SOFT_DELETED,
+                        ? new Rejected<>(
+                                ErrorCode.VERSION_NOT_SOFT_DELETED,
                                 name + " must be soft-deleted before it can be permanently deleted.")
-                        : new Denied<>(
-                                Fault.VERSION_SOFT_DELETED,
+                        : new Rejected<>(
+                                ErrorCode.VERSION_SOFT_DELETED,
                                 name + " was soft-deleted. Set permanent=true to delete it permanently."));
     }
 
@@ -67,10 +68,11 @@ final class Deletion {
         SubjectName subject = command.subject();
         SubjectVersions versions = catalog.versions(subject);
         List<SchemaVersion> concerned = versions.all(command.permanent());
-        return this.<List<Integer>>locked(subject)
-                .or(() -> stateComplaint(subject, versions, command.permanent()))
+        return this.<List<Integer>>checkWritable(subject)
+                .or(() -> checkState(subject, versions, command.permanent()))
                 .or(() -> concerned.stream()
-                        .flatMap(version -> this.<List<Integer>>referenced(version, command.permanent(), true).stream())
+                        .flatMap(version ->
+                                this.<List<Integer>>checkNotReferenced(version, command.permanent(), true).stream())
                         .findFirst())
                 .<RegistryResult<List<Integer>>>map(denied -> denied)
                 .orElseGet(() -> {
@@ -78,18 +80,18 @@ final class Deletion {
                         remove(decisionBuilder, subject, concerned);
                     } else {
                         int last = concerned.get(concerned.size() - 1).version();
-                        decisionBuilder.emit(new SchemaEvent.SubjectHidden(subject, last));
+                        decisionBuilder.emit(new SchemaEvent.SubjectSoftDeleted(subject, last));
                         SettingChanges.clear(decisionBuilder, catalog, subject);
                     }
-                    return new Granted<>(
+                    return new Success<>(
                             concerned.stream().map(SchemaVersion::version).toList());
                 });
     }
 
-    private static Optional<Denied<List<Integer>>> stateComplaint(
+    private static Optional<Rejected<List<Integer>>> checkState(
             SubjectName subject, SubjectVersions versions, boolean permanent) {
         if (versions.isEmpty()) {
-            return Optional.of(new Denied<>(Fault.SUBJECT_NOT_FOUND, "Subject " + subject + " not found."));
+            return Optional.of(new Rejected<>(ErrorCode.SUBJECT_NOT_FOUND, "Subject " + subject + " not found."));
         }
         boolean hidden = versions.latest().isEmpty();
         if (permanent == hidden) {
@@ -97,11 +99,11 @@ final class Deletion {
         }
         return Optional.of(
                 permanent
-                        ? new Denied<>(
-                                Fault.SUBJECT_NOT_SOFT_DELETED,
+                        ? new Rejected<>(
+                                ErrorCode.SUBJECT_NOT_SOFT_DELETED,
                                 "Subject " + subject + " must be soft-deleted before it can be permanently deleted.")
-                        : new Denied<>(
-                                Fault.SUBJECT_SOFT_DELETED,
+                        : new Rejected<>(
+                                ErrorCode.SUBJECT_SOFT_DELETED,
                                 "Subject " + subject
                                         + " was soft-deleted. Set permanent=true to delete it permanently."));
     }
@@ -109,21 +111,21 @@ final class Deletion {
     RegistryResult<Boolean> delete(DecisionBuilder<SchemaEvent> decisionBuilder, DeleteContext command) {
         SubjectName scope = new SubjectName(command.context(), "");
         if (!catalog.subjects(scope, true).isEmpty()) {
-            return new Denied<>(
-                    Fault.CONTEXT_NOT_EMPTY,
+            return new Rejected<>(
+                    ErrorCode.CONTEXT_NOT_EMPTY,
                     "Context '" + command.context() + "' is not empty. Permanently delete its subjects first.");
         }
         boolean known = !command.context().equals(SubjectName.DEFAULT_CONTEXT) && catalog.hasContext(command.context());
         if (known) {
-            decisionBuilder.emit(new SchemaEvent.ContextKnown(command.context(), false));
+            decisionBuilder.emit(new SchemaEvent.ContextSet(command.context(), false));
         }
-        return new Granted<>(known);
+        return new Success<>(known);
     }
 
-    private <T> Optional<Denied<T>> locked(SubjectName subject) {
-        RegistryMode mode = catalog.settings().modeInForce(subject);
+    private <T> Optional<Rejected<T>> checkWritable(SubjectName subject) {
+        RegistryMode mode = catalog.settings().effectiveMode(subject);
         return mode.isReadOnly()
-                ? Optional.of(new Denied<>(Fault.NOT_PERMITTED, Registration.readOnly(subject, mode)))
+                ? Optional.of(new Rejected<>(ErrorCode.NOT_PERMITTED, Registration.readOnlyMessage(subject, mode)))
                 : Optional.empty();
     }
 
@@ -132,20 +134,21 @@ final class Deletion {
      *
      * @param withSubject whether the other versions of its subject are deleted too
      */
-    private <T> Optional<Denied<T>> referenced(SchemaVersion version, boolean permanent, boolean withSubject) {
-        Set<Referent> referrers = catalog.referrers(version.subject(), version.version());
+    private <T> Optional<Rejected<T>> checkNotReferenced(
+            SchemaVersion version, boolean permanent, boolean withSubject) {
+        Set<SubjectVersion> referrers = catalog.referrers(version.subject(), version.version());
         return referrers.stream()
                 .filter(referrer -> !withSubject || !referrer.subject().equals(version.subject()))
-                .filter(referrer -> permanent || isSeen(referrer))
+                .filter(referrer -> permanent || isActive(referrer))
                 .findFirst()
-                .map(referrer -> new Denied<>(
-                        Fault.REFERENCED,
+                .map(referrer -> new Rejected<>(
+                        ErrorCode.REFERENCED,
                         "Version " + version.version() + " of subject " + version.subject()
                                 + " is referenced by version " + referrer.version() + " of subject "
                                 + referrer.subject() + "."));
     }
 
-    private boolean isSeen(Referent referrer) {
+    private boolean isActive(SubjectVersion referrer) {
         return catalog.versions(referrer.subject())
                 .find(referrer.version())
                 .filter(version -> !version.deleted())
@@ -154,8 +157,8 @@ final class Deletion {
 
     /** Writes a tombstone for every record of a version. */
     static void remove(DecisionBuilder<SchemaEvent> decisionBuilder, SchemaVersion version) {
-        decisionBuilder.emit(new SchemaEvent.Removed(version.subject(), version.version()));
-        version.oddKeys().forEach(key -> decisionBuilder.emit(new SchemaEvent.OddKeyRemoved(key)));
+        decisionBuilder.emit(new SchemaEvent.VersionRemoved(version.subject(), version.version()));
+        version.nonCanonicalKeys().forEach(key -> decisionBuilder.emit(new SchemaEvent.NonCanonicalKeyRemoved(key)));
     }
 
     /**
@@ -166,7 +169,7 @@ final class Deletion {
             DecisionBuilder<SchemaEvent> decisionBuilder, SubjectName subject, List<SchemaVersion> versions) {
         int highest = catalog.highestId(subject.context());
         if (versions.stream().anyMatch(version -> version.id() == highest)) {
-            decisionBuilder.emit(new SchemaEvent.IdsGiven(catalog.highestIds()));
+            decisionBuilder.emit(new SchemaEvent.HighestIds(catalog.highestIds()));
         }
         for (int index = versions.size() - 1; index >= 0; index--) {
             remove(decisionBuilder, versions.get(index));

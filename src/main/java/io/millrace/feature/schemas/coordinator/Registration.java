@@ -2,9 +2,9 @@ package io.millrace.feature.schemas.coordinator;
 
 import io.millrace.common.memory.HeapAccount;
 import io.millrace.coordinator.DecisionBuilder;
-import io.millrace.feature.schemas.coordinator.RegistryResult.Denied;
-import io.millrace.feature.schemas.coordinator.RegistryResult.Fault;
-import io.millrace.feature.schemas.coordinator.RegistryResult.Granted;
+import io.millrace.feature.schemas.coordinator.RegistryResult.ErrorCode;
+import io.millrace.feature.schemas.coordinator.RegistryResult.Rejected;
+import io.millrace.feature.schemas.coordinator.RegistryResult.Success;
 import io.millrace.feature.schemas.coordinator.SchemaCommand.Register;
 import io.millrace.feature.schemas.coordinator.SchemaCommand.Registered;
 import java.util.List;
@@ -31,82 +31,84 @@ final class Registration {
         SubjectVersions versions = catalog.versions(subject);
         ContentKey content = ContentKey.of(subject, command.content());
         Optional<SchemaVersion> known = versions.find(content, false)
-                .filter(version ->
-                        isWanted(command.id(), version.id()) && isWanted(command.version(), version.version()));
+                .filter(version -> matchesRequested(command.id(), version.id())
+                        && matchesRequested(command.version(), version.version()));
         if (known.isPresent()) {
-            return new Granted<>(new Registered(known.get().id(), known.get().version()));
+            return new Success<>(new Registered(known.get().id(), known.get().version()));
         }
-        RegistryMode mode = catalog.settings().modeInForce(subject);
-        return modeComplaint(mode, command)
-                .or(() -> mode.takesIds() ? versionComplaint(command, versions) : complaint(command, versions))
-                .or(() -> idComplaint(command, content))
-                .or(() -> missingReference(command))
+        RegistryMode mode = catalog.settings().effectiveMode(subject);
+        return checkMode(mode, command)
+                .or(() -> mode.acceptsClientIds() ? checkVersion(command, versions) : checkNewSchema(command, versions))
+                .or(() -> checkId(command, content))
+                .or(() -> checkReferences(command))
                 .<RegistryResult<Registered>>map(denied -> denied)
                 .orElseGet(() -> write(decisionBuilder, command, versions, content));
     }
 
-    private static boolean isWanted(int wanted, int found) {
+    private static boolean matchesRequested(int wanted, int found) {
         return wanted == SchemaCommand.ANY || wanted == found;
     }
 
-    private static Optional<Denied<Registered>> modeComplaint(RegistryMode mode, Register command) {
+    private static Optional<Rejected<Registered>> checkMode(RegistryMode mode, Register command) {
         if (mode.isReadOnly()) {
-            return Optional.of(new Denied<>(Fault.NOT_PERMITTED, readOnly(command.subject(), mode)));
+            return Optional.of(new Rejected<>(ErrorCode.NOT_PERMITTED, readOnlyMessage(command.subject(), mode)));
         }
-        if (command.id() == SchemaCommand.ANY && mode.takesIds()) {
-            return denied(
-                    Fault.NOT_PERMITTED,
+        if (command.id() == SchemaCommand.ANY && mode.acceptsClientIds()) {
+            return reject(
+                    ErrorCode.NOT_PERMITTED,
                     "Subject " + command.subject() + " is in " + mode
                             + " mode, which requires an explicit schema ID. Set the id field, or change the mode to READWRITE.");
         }
-        return command.id() == SchemaCommand.ANY || mode.takesIds()
+        return command.id() == SchemaCommand.ANY || mode.acceptsClientIds()
                 ? Optional.empty()
-                : denied(
-                        Fault.NOT_PERMITTED,
+                : reject(
+                        ErrorCode.NOT_PERMITTED,
                         "Subject " + command.subject()
                                 + " is not in import mode, so the registry assigns schema IDs. Omit id=" + command.id()
                                 + ", or change the mode to IMPORT first.");
     }
 
-    static String readOnly(SubjectName subject, RegistryMode mode) {
+    static String readOnlyMessage(SubjectName subject, RegistryMode mode) {
         return (subject.isContext() ? "The registry" : "Subject " + subject) + " is in " + mode
                 + " mode. To allow changes, set another mode with PUT /mode.";
     }
 
     /** Runs the checks that apply to new schemas but not to imported ones. */
-    private Optional<Denied<Registered>> complaint(Register command, SubjectVersions versions) {
-        if (command.basis() != SchemaRegistry.basis(catalog, command.subject())) {
-            return denied(
-                    Fault.OUTDATED, "Subject " + command.subject() + " was modified after the compatibility check.");
+    private Optional<Rejected<Registered>> checkNewSchema(Register command, SubjectVersions versions) {
+        if (command.fingerprint() != SchemaRegistry.fingerprint(catalog, command.subject())) {
+            return reject(
+                    ErrorCode.OUTDATED,
+                    "Subject " + command.subject() + " was modified after the compatibility check.");
         }
-        int next = next(versions);
-        return isWanted(command.version(), next)
+        int next = nextVersion(versions);
+        return matchesRequested(command.version(), next)
                 ? Optional.empty()
-                : denied(
-                        Fault.INVALID_SCHEMA,
+                : reject(
+                        ErrorCode.INVALID_SCHEMA,
                         "The next version of subject " + command.subject() + " must be " + next + ", not "
                                 + command.version() + ".");
     }
 
     /** An import must not overwrite an active version. */
-    private static Optional<Denied<Registered>> versionComplaint(Register command, SubjectVersions versions) {
+    private static Optional<Rejected<Registered>> checkVersion(Register command, SubjectVersions versions) {
         return versions.find(command.version())
                 .filter(version -> !version.deleted())
-                .flatMap(version -> denied(
-                        Fault.NOT_PERMITTED,
+                .flatMap(version -> reject(
+                        ErrorCode.NOT_PERMITTED,
                         "Version " + version.version() + " of subject " + version.subject()
                                 + " already exists with a different schema (ID " + version.id()
                                 + "). Delete that version first."));
     }
 
     /** An ID permanently identifies one schema. */
-    private Optional<Denied<Registered>> idComplaint(Register command, ContentKey content) {
+    private Optional<Rejected<Registered>> checkId(Register command, ContentKey content) {
         String context = command.subject().context();
         boolean taken = command.id() != SchemaCommand.ANY
-                && catalog.withId(context, command.id()).stream().anyMatch(version -> !version.holds(content));
+                && catalog.versionsById(context, command.id()).stream()
+                        .anyMatch(version -> !version.hasContent(content));
         if (taken) {
-            return denied(
-                    Fault.ID_DOES_NOT_MATCH,
+            return reject(
+                    ErrorCode.ID_DOES_NOT_MATCH,
                     "Schema ID " + command.id() + " is already used by a different schema: "
                             + where(context, command.id()) + ".");
         }
@@ -114,33 +116,33 @@ final class Registration {
                         || command.id() != SchemaCommand.ANY
                         || catalog.idOf(content) != null
                 ? Optional.empty()
-                : denied(
-                        Fault.NOT_PERMITTED,
+                : reject(
+                        ErrorCode.NOT_PERMITTED,
                         "Context '" + context + "' has reached the limit of " + MAX_IDS
                                 + " schema IDs. Use another context.");
     }
 
     private String where(String context, int id) {
-        SchemaVersion version = catalog.withId(context, id).get(0);
+        SchemaVersion version = catalog.versionsById(context, id).get(0);
         return "subject " + version.subject() + " version " + version.version();
     }
 
     /** References were resolved when the schema was parsed, but one may have been deleted since. */
-    private Optional<Denied<Registered>> missingReference(Register command) {
+    private Optional<Rejected<Registered>> checkReferences(Register command) {
         return command.content().references().stream()
-                .filter(reference -> catalog.versions(command.subject().sibling(reference.subject()))
+                .filter(reference -> catalog.versions(command.subject().resolve(reference.subject()))
                         .find(reference.version())
                         .filter(version -> !version.deleted())
                         .isEmpty())
                 .findFirst()
-                .flatMap(reference -> denied(
-                        Fault.INVALID_SCHEMA,
+                .flatMap(reference -> reject(
+                        ErrorCode.INVALID_SCHEMA,
                         "Version " + reference.version() + " of subject " + reference.subject()
                                 + " not found for schema reference '" + reference.name() + "'."));
     }
 
-    private static Optional<Denied<Registered>> denied(Fault fault, String message) {
-        return Optional.of(new Denied<>(fault, message));
+    private static Optional<Rejected<Registered>> reject(ErrorCode fault, String message) {
+        return Optional.of(new Rejected<>(fault, message));
     }
 
     private RegistryResult<Registered> write(
@@ -153,27 +155,28 @@ final class Registration {
         int id = command.id() != SchemaCommand.ANY
                 ? command.id()
                 : known != null ? known : catalog.highestId(subject.context()) + 1;
-        int version = command.version() != SchemaCommand.ANY ? command.version() : next(versions);
-        SchemaEvent.Written written = new SchemaEvent.Written(subject, version, id, command.content(), false);
+        int version = command.version() != SchemaCommand.ANY ? command.version() : nextVersion(versions);
+        SchemaEvent.VersionWritten written =
+                new SchemaEvent.VersionWritten(subject, version, id, command.content(), false);
         int sizeBytes = codec.valueBytes(written);
         if (sizeBytes > MAX_RECORD_BYTES) {
-            return new Denied<>(
-                    Fault.TOO_LARGE,
+            return new Rejected<>(
+                    ErrorCode.TOO_LARGE,
                     "The schema record is " + sizeBytes + " bytes, and the maximum is " + MAX_RECORD_BYTES
                             + ". Split the schema and use schema references.");
         }
         if (!heap.admits(SchemaFootprint.of(SchemaVersion.of(written, -1)))) {
-            return new Denied<>(Fault.NOT_PERMITTED, heap.reject("register a schema under subject " + subject));
+            return new Rejected<>(ErrorCode.NOT_PERMITTED, heap.reject("register a schema under subject " + subject));
         }
         if (!catalog.hasContext(subject.context())) {
-            decisionBuilder.emit(new SchemaEvent.ContextKnown(subject.context(), true));
+            decisionBuilder.emit(new SchemaEvent.ContextSet(subject.context(), true));
         }
         replaced(versions, id, version).forEach(old -> Deletion.remove(decisionBuilder, old));
         decisionBuilder.emit(written);
-        return new Granted<>(new Registered(id, version));
+        return new Success<>(new Registered(id, version));
     }
 
-    private static int next(SubjectVersions versions) {
+    private static int nextVersion(SubjectVersions versions) {
         return versions.newest(true).map(SchemaVersion::version).orElse(0) + 1;
     }
 

@@ -15,7 +15,7 @@ public enum RegistryMode {
     FORWARD;
 
     /** Returns the mode with this name, ignoring case. */
-    public static Optional<RegistryMode> named(String name) {
+    public static Optional<RegistryMode> fromName(String name) {
         for (RegistryMode mode : values()) {
             if (mode.name().equals(name.strip().toUpperCase(Locale.ROOT))) {
                 return Optional.of(mode);
@@ -29,7 +29,7 @@ public enum RegistryMode {
     }
 
     /** Returns whether the client supplies IDs and versions. */
-    public boolean takesIds() {
+    public boolean acceptsClientIds() {
         return this == IMPORT || this == FORWARD;
     }
 }

@@ -5,25 +5,25 @@ import java.util.function.Function;
 /** The result of a registry command. Immutable. */
 public sealed interface RegistryResult<T> {
     /** The command succeeded or was already in effect. */
-    record Granted<T>(T value) implements RegistryResult<T> {}
+    record Success<T>(T value) implements RegistryResult<T> {}
 
     /** The command was rejected. */
-    record Denied<T>(Fault fault, String message) implements RegistryResult<T> {
+    record Rejected<T>(ErrorCode errorCode, String message) implements RegistryResult<T> {
         /** Returns the same error with another result type. */
-        public <R> RegistryResult<R> as() {
-            return new Denied<>(fault, message);
+        public <R> RegistryResult<R> cast() {
+            return new Rejected<>(errorCode, message);
         }
     }
 
     /** Maps a successful result, and passes an error through unchanged. */
     default <R> RegistryResult<R> map(Function<? super T, ? extends R> convert) {
-        return this instanceof Granted<T> granted
-                ? new Granted<>(convert.apply(granted.value()))
-                : ((Denied<T>) this).as();
+        return this instanceof Success<T> granted
+                ? new Success<>(convert.apply(granted.value()))
+                : ((Rejected<T>) this).cast();
     }
 
     /** The registry's errors. Each has an error code that clients recognize. */
-    enum Fault {
+    enum ErrorCode {
         SUBJECT_NOT_FOUND,
         VERSION_NOT_FOUND,
         SUBJECT_SOFT_DELETED,

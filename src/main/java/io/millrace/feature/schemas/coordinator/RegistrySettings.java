@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The configs and modes of subjects, contexts and the registry. A value that is not set for a subject falls back to its
- * context, then to {@link SubjectName#EVERYWHERE}. Has the same threading rules as the enclosing catalog.
+ * context, then to {@link SubjectName#GLOBAL}. Has the same threading rules as the enclosing catalog.
  */
 public final class RegistrySettings {
     /** The config field for the compatibility level. */
@@ -27,9 +27,9 @@ public final class RegistrySettings {
     private final ConcurrentHashMap<SubjectName, RegistryMode> modes = new ConcurrentHashMap<>();
 
     /** Non-canonical keys of config and mode records in the log. Later updates do not compact these records away. */
-    private final ConcurrentHashMap<SubjectName, Set<String>> oddConfigKeys = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<SubjectName, Set<String>> nonCanonicalConfigKeys = new ConcurrentHashMap<>();
 
-    private final ConcurrentHashMap<SubjectName, Set<String>> oddModeKeys = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<SubjectName, Set<String>> nonCanonicalModeKeys = new ConcurrentHashMap<>();
 
     private final AtomicLong heapBytes = new AtomicLong();
 
@@ -43,20 +43,24 @@ public final class RegistrySettings {
     }
 
     void apply(SchemaEvent event) {
-        if (event instanceof SchemaEvent.Configured configured) {
-            note(oddConfigKeys, configured.subject(), configured.oddKey(), configured.settings() != null);
+        if (event instanceof SchemaEvent.ConfigSet configured) {
+            trackKey(
+                    nonCanonicalConfigKeys,
+                    configured.subject(),
+                    configured.nonCanonicalKey(),
+                    configured.settings() != null);
             Map<String, @Nullable Object> settings = configured.settings();
             set(configs, configured.subject(), settings == null || settings.isEmpty() ? null : settings);
-        } else if (event instanceof SchemaEvent.OddKeyRemoved removed) {
-            oddConfigKeys.values().forEach(keys -> keys.remove(removed.key()));
-            oddModeKeys.values().forEach(keys -> keys.remove(removed.key()));
+        } else if (event instanceof SchemaEvent.NonCanonicalKeyRemoved removed) {
+            nonCanonicalConfigKeys.values().forEach(keys -> keys.remove(removed.key()));
+            nonCanonicalModeKeys.values().forEach(keys -> keys.remove(removed.key()));
         } else if (event instanceof SchemaEvent.ModeSet set) {
-            note(oddModeKeys, set.subject(), set.oddKey(), set.mode() != null);
+            trackKey(nonCanonicalModeKeys, set.subject(), set.nonCanonicalKey(), set.mode() != null);
             set(modes, set.subject(), set.mode());
         }
     }
 
-    private static void note(Map<SubjectName, Set<String>> keys, SubjectName subject, String key, boolean isThere) {
+    private static void trackKey(Map<SubjectName, Set<String>> keys, SubjectName subject, String key, boolean isThere) {
         if (key.isEmpty()) {
             return;
         }
@@ -72,7 +76,8 @@ public final class RegistrySettings {
      * Returns the non-canonical keys whose records would reappear once the canonical key's tombstone is compacted away.
      */
     List<String> staleKeys() {
-        return Stream.concat(stale(oddConfigKeys, configs.keySet()), stale(oddModeKeys, modes.keySet()))
+        return Stream.concat(
+                        stale(nonCanonicalConfigKeys, configs.keySet()), stale(nonCanonicalModeKeys, modes.keySet()))
                 .toList();
     }
 
@@ -91,9 +96,9 @@ public final class RegistrySettings {
      * Returns a subject's effective config. Each value comes from the subject, else its context, else the global
      * config.
      */
-    public Map<String, @Nullable Object> configInForce(SubjectName subject) {
+    public Map<String, @Nullable Object> effectiveConfig(SubjectName subject) {
         Map<String, @Nullable Object> settings = new TreeMap<>();
-        for (SubjectName each : List.of(SubjectName.EVERYWHERE, subject.ofContext(), subject)) {
+        for (SubjectName each : List.of(SubjectName.GLOBAL, subject.contextScope(), subject)) {
             settings.putAll(config(each).orElse(Map.of()));
         }
         return settings;
@@ -101,21 +106,21 @@ public final class RegistrySettings {
 
     /** Returns the compatibility level for new versions of a subject. */
     public CompatibilityLevel compatibility(SubjectName subject) {
-        return Optional.ofNullable(configInForce(subject).get(COMPATIBILITY))
-                .flatMap(level -> CompatibilityLevel.named(level.toString()))
+        return Optional.ofNullable(effectiveConfig(subject).get(COMPATIBILITY))
+                .flatMap(level -> CompatibilityLevel.fromName(level.toString()))
                 .orElse(CompatibilityLevel.BACKWARD);
     }
 
     /** Returns whether a subject's schemas are normalized even if the request does not ask for it. */
     public boolean normalizes(SubjectName subject) {
-        return Boolean.TRUE.equals(configInForce(subject).get("normalize"));
+        return Boolean.TRUE.equals(effectiveConfig(subject).get("normalize"));
     }
 
     /**
      * Returns the metadata property that must match for versions to be compared, or empty if all versions are compared.
      */
     public Optional<String> compatibilityGroup(SubjectName subject) {
-        return Optional.ofNullable(configInForce(subject).get(COMPATIBILITY_GROUP))
+        return Optional.ofNullable(effectiveConfig(subject).get(COMPATIBILITY_GROUP))
                 .map(Object::toString);
     }
 
@@ -125,19 +130,19 @@ public final class RegistrySettings {
     }
 
     /** Returns a subject's effective mode. */
-    public RegistryMode modeInForce(SubjectName subject) {
+    public RegistryMode effectiveMode(SubjectName subject) {
         return Optional.ofNullable(modes.get(SubjectName.REGISTRY))
                 .filter(mode -> mode == RegistryMode.READONLY_OVERRIDE)
-                .or(() -> inForce(subject, this::mode))
+                .or(() -> effective(subject, this::mode))
                 .orElse(RegistryMode.READWRITE);
     }
 
     /** Returns the subjects that have their own mode. */
-    List<SubjectName> withMode() {
+    List<SubjectName> subjectsWithMode() {
         return List.copyOf(modes.keySet());
     }
 
-    private static <T> Optional<T> inForce(SubjectName subject, Function<SubjectName, Optional<T>> own) {
-        return own.apply(subject).or(() -> own.apply(subject.ofContext())).or(() -> own.apply(SubjectName.EVERYWHERE));
+    private static <T> Optional<T> effective(SubjectName subject, Function<SubjectName, Optional<T>> own) {
+        return own.apply(subject).or(() -> own.apply(subject.contextScope())).or(() -> own.apply(SubjectName.GLOBAL));
     }
 }

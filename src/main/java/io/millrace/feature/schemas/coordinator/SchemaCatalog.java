@@ -25,7 +25,7 @@ public final class SchemaCatalog {
     private final ConcurrentSkipListMap<SubjectName, SubjectVersions> subjects = new ConcurrentSkipListMap<>();
     private final ConcurrentHashMap<SchemaId, List<SchemaVersion>> byId = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<ContentKey, Integer> idsByContent = new ConcurrentHashMap<>();
-    private final ConcurrentHashMap<Referent, Set<Referent>> referrers = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<SubjectVersion, Set<SubjectVersion>> referrers = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<String, Integer> highestIds = new ConcurrentHashMap<>();
     private final ConcurrentSkipListSet<String> contexts =
             new ConcurrentSkipListSet<>(Set.of(SubjectName.DEFAULT_CONTEXT));
@@ -36,9 +36,9 @@ public final class SchemaCatalog {
     private record SchemaId(String context, int id) {}
 
     /** A subject and version as used in references. Sorted by subject, then by version. */
-    public record Referent(SubjectName subject, int version) implements Comparable<Referent> {
+    public record SubjectVersion(SubjectName subject, int version) implements Comparable<SubjectVersion> {
         @Override
-        public int compareTo(Referent other) {
+        public int compareTo(SubjectVersion other) {
             int bySubject = subject.compareTo(other.subject);
             return bySubject != 0 ? bySubject : Integer.compare(version, other.version);
         }
@@ -52,21 +52,21 @@ public final class SchemaCatalog {
      * @param offset the record's offset, or -1 if it is not used to read schema texts
      */
     public void apply(SchemaEvent event, long offset) {
-        if (event instanceof SchemaEvent.Written written) {
+        if (event instanceof SchemaEvent.VersionWritten written) {
             put(SchemaVersion.of(written, offset));
-        } else if (event instanceof SchemaEvent.Removed removed) {
+        } else if (event instanceof SchemaEvent.VersionRemoved removed) {
             remove(removed.subject(), removed.version());
-        } else if (event instanceof SchemaEvent.SubjectHidden hidden) {
-            hide(hidden.subject(), hidden.lastVersion());
+        } else if (event instanceof SchemaEvent.SubjectSoftDeleted hidden) {
+            softDelete(hidden.subject(), hidden.lastVersion());
         } else if (event instanceof SchemaEvent.SubjectCleared cleared) {
             clear(cleared.subject());
-        } else if (event instanceof SchemaEvent.ContextKnown known) {
+        } else if (event instanceof SchemaEvent.ContextSet known) {
             if (known.exists()) {
                 contexts.add(known.context());
             } else {
                 contexts.remove(known.context());
             }
-        } else if (event instanceof SchemaEvent.IdsGiven given) {
+        } else if (event instanceof SchemaEvent.HighestIds given) {
             given.highest().forEach((context, id) -> highestIds.merge(context, id, Math::max));
         } else {
             settings.apply(event);
@@ -75,11 +75,11 @@ public final class SchemaCatalog {
 
     private void put(SchemaVersion written) {
         SchemaVersion version = version(written.subject(), written.version())
-                .map(written::after)
+                .map(written::inheritKeys)
                 .orElse(written);
         version(version.subject(), version.version())
-                .filter(old -> old.id() != version.id() || !old.holds(version.key()))
-                .ifPresent(this::forget);
+                .filter(old -> old.id() != version.id() || !old.hasContent(version.key()))
+                .ifPresent(this::unindex);
         Optional<SchemaVersion> replaced = version(version.subject(), version.version());
         versionBytes.addAndGet(
                 SchemaFootprint.of(version) - replaced.map(SchemaFootprint::of).orElse(0L));
@@ -91,7 +91,7 @@ public final class SchemaCatalog {
         idsByContent.put(version.key(), version.id());
         highestIds.merge(version.subject().context(), version.id(), Math::max);
         contexts.add(version.subject().context());
-        Referent referrer = new Referent(version.subject(), version.version());
+        SubjectVersion referrer = new SubjectVersion(version.subject(), version.version());
         referents(version)
                 .forEach(referent -> referrers
                         .computeIfAbsent(referent, unused -> new ConcurrentSkipListSet<>())
@@ -113,15 +113,16 @@ public final class SchemaCatalog {
                 .toList();
     }
 
-    private static List<Referent> referents(SchemaVersion version) {
+    private static List<SubjectVersion> referents(SchemaVersion version) {
         return version.references().stream()
-                .map(reference -> new Referent(version.subject().sibling(reference.subject()), reference.version()))
+                .map(reference ->
+                        new SubjectVersion(version.subject().resolve(reference.subject()), reference.version()))
                 .toList();
     }
 
     private void remove(SubjectName subject, int version) {
         version(subject, version).ifPresent(found -> {
-            forget(found);
+            unindex(found);
             versionBytes.addAndGet(-SchemaFootprint.of(found));
             subjects.computeIfPresent(subject, (name, versions) -> {
                 SubjectVersions left = versions.without(version);
@@ -131,7 +132,7 @@ public final class SchemaCatalog {
     }
 
     /** Removes a version from every index except its subject's. */
-    private void forget(SchemaVersion version) {
+    private void unindex(SchemaVersion version) {
         SchemaId id = new SchemaId(version.subject().context(), version.id());
         byId.computeIfPresent(id, (key, versions) -> {
             List<SchemaVersion> left = without(versions, version);
@@ -140,7 +141,7 @@ public final class SchemaCatalog {
         if (!byId.containsKey(id)) {
             idsByContent.remove(version.key(), version.id());
         }
-        Referent referrer = new Referent(version.subject(), version.version());
+        SubjectVersion referrer = new SubjectVersion(version.subject(), version.version());
         referents(version)
                 .forEach(referent -> referrers.computeIfPresent(referent, (key, known) -> {
                     known.remove(referrer);
@@ -148,10 +149,10 @@ public final class SchemaCatalog {
                 }));
     }
 
-    private void hide(SubjectName subject, int lastVersion) {
+    private void softDelete(SubjectName subject, int lastVersion) {
         versions(subject).all(false).stream()
                 .filter(version -> version.version() <= lastVersion)
-                .forEach(version -> put(version.hidden()));
+                .forEach(version -> put(version.softDeleted()));
     }
 
     private void clear(SubjectName subject) {
@@ -184,7 +185,7 @@ public final class SchemaCatalog {
     }
 
     /** Returns all versions with this ID in a context, including soft-deleted ones. Empty if the ID is unknown. */
-    public List<SchemaVersion> withId(String context, int id) {
+    public List<SchemaVersion> versionsById(String context, int id) {
         return byId.getOrDefault(new SchemaId(context, id), List.of());
     }
 
@@ -195,12 +196,12 @@ public final class SchemaCatalog {
     }
 
     /** Returns the versions in all contexts whose content has this hash, grouped by context. */
-    public List<SchemaVersion> withGuid(UUID guid) {
+    public List<SchemaVersion> versionsByGuid(UUID guid) {
         return contexts.stream()
                 .flatMap(context -> SchemaContent.TYPES.stream().map(type -> new ContentKey(context, type, guid)))
                 .flatMap(content ->
                         Optional.ofNullable(idsByContent.get(content))
-                                .map(id -> withId(content.context(), id))
+                                .map(id -> versionsById(content.context(), id))
                                 .stream())
                 .flatMap(List::stream)
                 .toList();
@@ -216,13 +217,13 @@ public final class SchemaCatalog {
     }
 
     /** Returns the versions that reference a version, including soft-deleted ones. */
-    public Set<Referent> referrers(SubjectName subject, int version) {
-        return Collections.unmodifiableSet(referrers.getOrDefault(new Referent(subject, version), Set.of()));
+    public Set<SubjectVersion> referrers(SubjectName subject, int version) {
+        return Collections.unmodifiableSet(referrers.getOrDefault(new SubjectVersion(subject, version), Set.of()));
     }
 
     /**
      * Returns the subjects in a scope: a single subject, all subjects of a context, or all subjects for {@link
-     * SubjectName#EVERYWHERE}.
+     * SubjectName#GLOBAL}.
      */
     public List<SubjectName> subjects(SubjectName scope, boolean withDeleted) {
         return range(scope).entrySet().stream()
@@ -232,7 +233,7 @@ public final class SchemaCatalog {
     }
 
     private NavigableMap<SubjectName, SubjectVersions> range(SubjectName scope) {
-        if (scope.equals(SubjectName.EVERYWHERE)) {
+        if (scope.equals(SubjectName.GLOBAL)) {
             return subjects;
         }
         return scope.isContext()

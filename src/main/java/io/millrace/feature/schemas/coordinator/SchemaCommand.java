@@ -15,9 +15,9 @@ public sealed interface SchemaCommand<T> extends Command<RegistryResult<T>> {
      *
      * @param id the requested ID, or {@link #ANY}
      * @param version the requested version, or {@link #ANY}
-     * @param basis the subject's state at the time of the compatibility check; see {@link SchemaRegistry#basis}
+     * @param fingerprint the subject's state at the time of the compatibility check; see {@link SchemaRegistry#fingerprint}
      */
-    record Register(SubjectName subject, SchemaContent content, int id, int version, long basis)
+    record Register(SubjectName subject, SchemaContent content, int id, int version, long fingerprint)
             implements SchemaCommand<Registered> {}
 
     /** The ID and version of a registered schema. Immutable. */
@@ -41,11 +41,11 @@ public sealed interface SchemaCommand<T> extends Command<RegistryResult<T>> {
      * Updates the config of a subject, a context or the registry. A null value unsets a field. Returns the whole
      * config.
      */
-    record Configure(SubjectName subject, Map<String, @Nullable Object> changes)
+    record UpdateConfig(SubjectName subject, Map<String, @Nullable Object> changes)
             implements SchemaCommand<Map<String, @Nullable Object>> {}
 
     /** Deletes the config of a subject, a context or the registry. Returns the previous config. */
-    record ForgetConfig(SubjectName subject) implements SchemaCommand<Map<String, @Nullable Object>> {}
+    record DeleteConfig(SubjectName subject) implements SchemaCommand<Map<String, @Nullable Object>> {}
 
     /**
      * Sets the mode of a subject, a context or the registry.
@@ -59,7 +59,7 @@ public sealed interface SchemaCommand<T> extends Command<RegistryResult<T>> {
      *
      * @param recursive whether the modes of a context's subjects are deleted too
      */
-    record ForgetMode(SubjectName subject, boolean recursive) implements SchemaCommand<RegistryMode> {}
+    record DeleteMode(SubjectName subject, boolean recursive) implements SchemaCommand<RegistryMode> {}
 
     /** Deletes a context that has no subjects. */
     record DeleteContext(String context) implements SchemaCommand<Boolean> {}

@@ -34,16 +34,16 @@ public record SchemaContent(
 
     /** Returns a copy with different text. */
     public SchemaContent withText(String other) {
-        return as(other, references);
+        return withTextAndReferences(other, references);
     }
 
     /** Returns a copy with different references. */
     public SchemaContent withReferences(List<SchemaReference> others) {
-        return as(text, others);
+        return withTextAndReferences(text, others);
     }
 
     /** Returns a copy with different text and reordered references. */
-    public SchemaContent as(String other, List<SchemaReference> ordered) {
+    public SchemaContent withTextAndReferences(String other, List<SchemaReference> ordered) {
         return new SchemaContent(type, other, ordered, metadata, ruleSet);
     }
 

@@ -9,31 +9,31 @@ public sealed interface SchemaEvent {
      * A version was registered, or rewritten in another state.
      *
      * @param deleted whether it is soft-deleted: omitted from listings, but still available by ID
-     * @param others the record's unknown or uninterpreted fields
-     * @param oddKey the record's key if another registry wrote its fields in a different order; normally empty
+     * @param extraFields the record's unknown or uninterpreted fields
+     * @param nonCanonicalKey the record's key if another registry wrote its fields in a different order; normally empty
      */
-    record Written(
+    record VersionWritten(
             SubjectName subject,
             int version,
             int id,
             SchemaContent content,
             boolean deleted,
-            Map<String, @Nullable Object> others,
-            String oddKey)
+            Map<String, @Nullable Object> extraFields,
+            String nonCanonicalKey)
             implements SchemaEvent {
-        public Written(SubjectName subject, int version, int id, SchemaContent content, boolean deleted) {
+        public VersionWritten(SubjectName subject, int version, int id, SchemaContent content, boolean deleted) {
             this(subject, version, id, content, deleted, Map.of(), "");
         }
     }
 
     /** A version was permanently deleted. */
-    record Removed(SubjectName subject, int version) implements SchemaEvent {}
+    record VersionRemoved(SubjectName subject, int version) implements SchemaEvent {}
 
     /** A tombstone for a non-canonical key, which compaction treats as distinct from the version's canonical key. */
-    record OddKeyRemoved(String key) implements SchemaEvent {}
+    record NonCanonicalKeyRemoved(String key) implements SchemaEvent {}
 
     /** All versions up to {@code lastVersion} were soft-deleted. */
-    record SubjectHidden(SubjectName subject, int lastVersion) implements SchemaEvent {}
+    record SubjectSoftDeleted(SubjectName subject, int lastVersion) implements SchemaEvent {}
 
     /** All soft-deleted versions of a subject, or of all subjects in a context, were permanently deleted. */
     record SubjectCleared(SubjectName subject) implements SchemaEvent {}
@@ -42,25 +42,25 @@ public sealed interface SchemaEvent {
      * The config of a subject, a context or the registry was set.
      *
      * @param settings the config, with Confluent's field names; null if it was deleted
-     * @param oddKey see {@link Written}
+     * @param nonCanonicalKey see {@link VersionWritten}
      */
-    record Configured(SubjectName subject, @Nullable Map<String, @Nullable Object> settings, String oddKey)
+    record ConfigSet(SubjectName subject, @Nullable Map<String, @Nullable Object> settings, String nonCanonicalKey)
             implements SchemaEvent {
-        public Configured(SubjectName subject, @Nullable Map<String, @Nullable Object> settings) {
+        public ConfigSet(SubjectName subject, @Nullable Map<String, @Nullable Object> settings) {
             this(subject, settings, "");
         }
     }
 
     /** The mode of a subject, a context or the registry was set, or deleted if it is null. */
-    record ModeSet(SubjectName subject, @Nullable RegistryMode mode, String oddKey) implements SchemaEvent {
+    record ModeSet(SubjectName subject, @Nullable RegistryMode mode, String nonCanonicalKey) implements SchemaEvent {
         public ModeSet(SubjectName subject, @Nullable RegistryMode mode) {
             this(subject, mode, "");
         }
     }
 
     /** A context was created or deleted. */
-    record ContextKnown(String context, boolean exists) implements SchemaEvent {}
+    record ContextSet(String context, boolean exists) implements SchemaEvent {}
 
     /** The highest ID ever assigned in each context, regardless of later deletions. */
-    record IdsGiven(Map<String, Integer> highest) implements SchemaEvent {}
+    record HighestIds(Map<String, Integer> highest) implements SchemaEvent {}
 }

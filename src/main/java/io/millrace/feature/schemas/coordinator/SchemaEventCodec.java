@@ -40,25 +40,25 @@ public final class SchemaEventCodec implements EventCodec<SchemaEvent> {
 
     @Override
     public EncodedEvent encode(SchemaEvent event) {
-        if (event instanceof SchemaEvent.Written written) {
+        if (event instanceof SchemaEvent.VersionWritten written) {
             return record(versionKey(written.subject(), written.version()), value(written));
-        } else if (event instanceof SchemaEvent.Removed removed) {
+        } else if (event instanceof SchemaEvent.VersionRemoved removed) {
             return record(versionKey(removed.subject(), removed.version()), null);
-        } else if (event instanceof SchemaEvent.OddKeyRemoved removed) {
+        } else if (event instanceof SchemaEvent.NonCanonicalKeyRemoved removed) {
             return new EncodedEvent(ByteBuffer.wrap(removed.key().getBytes(StandardCharsets.UTF_8)), null);
-        } else if (event instanceof SchemaEvent.SubjectHidden hidden) {
+        } else if (event instanceof SchemaEvent.SubjectSoftDeleted hidden) {
             return record(
                     key("DELETE_SUBJECT", hidden.subject()),
                     object("subject", hidden.subject().toString(), "version", hidden.lastVersion()));
         } else if (event instanceof SchemaEvent.SubjectCleared cleared) {
-            return record(key("CLEAR_SUBJECT", cleared.subject()), about(cleared.subject()));
-        } else if (event instanceof SchemaEvent.Configured configured) {
-            return under(
-                    configured.oddKey(),
+            return record(key("CLEAR_SUBJECT", cleared.subject()), subjectFields(cleared.subject()));
+        } else if (event instanceof SchemaEvent.ConfigSet configured) {
+            return withOriginalKey(
+                    configured.nonCanonicalKey(),
                     record(key("CONFIG", configured.subject()), with(configured.subject(), configured.settings())));
         } else if (event instanceof SchemaEvent.ModeSet set) {
-            return under(
-                    set.oddKey(),
+            return withOriginalKey(
+                    set.nonCanonicalKey(),
                     record(
                             key("MODE", set.subject()),
                             set.mode() == null
@@ -66,7 +66,7 @@ public final class SchemaEventCodec implements EventCodec<SchemaEvent> {
                                     : with(
                                             set.subject(),
                                             object("mode", set.mode().name()))));
-        } else if (event instanceof SchemaEvent.ContextKnown known) {
+        } else if (event instanceof SchemaEvent.ContextSet known) {
             Map<String, @Nullable Object> value = object("tenant", TENANT, "context", known.context());
             Map<String, @Nullable Object> key = object("keytype", "CONTEXT");
             key.putAll(value);
@@ -74,18 +74,18 @@ public final class SchemaEventCodec implements EventCodec<SchemaEvent> {
             return record(key, known.exists() ? value : null);
         }
         return record(
-                object("keytype", "NOOP", "magic", 0), object(HIGHEST_IDS, ((SchemaEvent.IdsGiven) event).highest()));
+                object("keytype", "NOOP", "magic", 0), object(HIGHEST_IDS, ((SchemaEvent.HighestIds) event).highest()));
     }
 
     /** Returns the record with the key that it was read with, if that key is non-canonical. */
-    private static EncodedEvent under(String oddKey, EncodedEvent usual) {
-        return oddKey.isEmpty()
+    private static EncodedEvent withOriginalKey(String nonCanonicalKey, EncodedEvent usual) {
+        return nonCanonicalKey.isEmpty()
                 ? usual
-                : new EncodedEvent(ByteBuffer.wrap(oddKey.getBytes(StandardCharsets.UTF_8)), usual.value());
+                : new EncodedEvent(ByteBuffer.wrap(nonCanonicalKey.getBytes(StandardCharsets.UTF_8)), usual.value());
     }
 
     /** Returns the size of a version's record value. */
-    int valueBytes(SchemaEvent.Written written) {
+    int valueBytes(SchemaEvent.VersionWritten written) {
         return JsonTree.write(value(written)).remaining();
     }
 
@@ -100,12 +100,12 @@ public final class SchemaEventCodec implements EventCodec<SchemaEvent> {
 
     private static Map<String, @Nullable Object> key(String type, SubjectName subject) {
         Map<String, @Nullable Object> key = object("keytype", type);
-        key.putAll(about(subject));
+        key.putAll(subjectFields(subject));
         key.put("magic", 0);
         return key;
     }
 
-    private static Map<String, @Nullable Object> about(SubjectName subject) {
+    private static Map<String, @Nullable Object> subjectFields(SubjectName subject) {
         return subject.equals(SubjectName.REGISTRY) ? object() : object("subject", subject.toString());
     }
 
@@ -114,12 +114,12 @@ public final class SchemaEventCodec implements EventCodec<SchemaEvent> {
         if (fields == null) {
             return null;
         }
-        Map<String, @Nullable Object> value = about(subject);
+        Map<String, @Nullable Object> value = subjectFields(subject);
         value.putAll(fields);
         return value;
     }
 
-    private static Map<String, @Nullable Object> value(SchemaEvent.Written written) {
+    private static Map<String, @Nullable Object> value(SchemaEvent.VersionWritten written) {
         SchemaContent content = written.content();
         Map<String, @Nullable Object> value =
                 object("subject", written.subject().toString(), "version", written.version(), "id", written.id());
@@ -138,7 +138,7 @@ public final class SchemaEventCodec implements EventCodec<SchemaEvent> {
         }
         value.put("schema", content.text());
         value.put("deleted", written.deleted());
-        value.putAll(written.others());
+        value.putAll(written.extraFields());
         return value;
     }
 
@@ -176,14 +176,16 @@ public final class SchemaEventCodec implements EventCodec<SchemaEvent> {
         SubjectName subject = SubjectName.of(keyFields.get("subject") instanceof String name ? name : "");
         return switch (type) {
             case "DELETE_SUBJECT" ->
-                read(value, fields -> new SchemaEvent.SubjectHidden(subject, number(fields, "version")));
+                read(value, fields -> new SchemaEvent.SubjectSoftDeleted(subject, number(fields, "version")));
             case "CLEAR_SUBJECT" -> read(value, fields -> new SchemaEvent.SubjectCleared(subject));
             case "CONFIG" ->
-                Optional.of(new SchemaEvent.Configured(subject, settings(value), oddKey(key, key(type, subject))));
-            case "MODE" -> Optional.of(new SchemaEvent.ModeSet(subject, mode(value), oddKey(key, key(type, subject))));
-            case "CONTEXT" -> Optional.of(new SchemaEvent.ContextKnown(text(keyFields, "context"), value != null));
+                Optional.of(
+                        new SchemaEvent.ConfigSet(subject, settings(value), nonCanonicalKey(key, key(type, subject))));
+            case "MODE" ->
+                Optional.of(new SchemaEvent.ModeSet(subject, mode(value), nonCanonicalKey(key, key(type, subject))));
+            case "CONTEXT" -> Optional.of(new SchemaEvent.ContextSet(text(keyFields, "context"), value != null));
             case "NOOP" ->
-                read(value, SchemaEventCodec::idsGiven)
+                read(value, SchemaEventCodec::readHighestIds)
                         .filter(given -> !given.highest().isEmpty())
                         .map(SchemaEvent.class::cast);
             default -> Optional.empty();
@@ -202,7 +204,7 @@ public final class SchemaEventCodec implements EventCodec<SchemaEvent> {
         SubjectName subject = SubjectName.of(text(key, "subject"));
         int version = number(key, "version");
         if (value == null) {
-            return new SchemaEvent.Removed(subject, version);
+            return new SchemaEvent.VersionRemoved(subject, version);
         }
         Map<String, @Nullable Object> fields = JsonTree.read(value);
         SchemaContent content = new SchemaContent(
@@ -214,12 +216,12 @@ public final class SchemaEventCodec implements EventCodec<SchemaEvent> {
         int id = number(fields, "id");
         boolean deleted = Boolean.TRUE.equals(fields.get("deleted"));
         fields.keySet().removeAll(OWN_FIELDS);
-        return new SchemaEvent.Written(
-                subject, version, id, content, deleted, fields, oddKey(written, versionKey(subject, version)));
+        return new SchemaEvent.VersionWritten(
+                subject, version, id, content, deleted, fields, nonCanonicalKey(written, versionKey(subject, version)));
     }
 
     /** Returns the key as written if it differs from the canonical form. */
-    private static String oddKey(ByteBuffer written, Map<String, @Nullable Object> usual) {
+    private static String nonCanonicalKey(ByteBuffer written, Map<String, @Nullable Object> usual) {
         return written.equals(JsonTree.write(usual))
                 ? ""
                 : StandardCharsets.UTF_8.decode(written.duplicate()).toString();
@@ -264,16 +266,17 @@ public final class SchemaEventCodec implements EventCodec<SchemaEvent> {
             return null;
         }
         String name = text(JsonTree.read(value), "mode");
-        return RegistryMode.named(name).orElseThrow(() -> new IllegalArgumentException("unknown mode '" + name + "'"));
+        return RegistryMode.fromName(name)
+                .orElseThrow(() -> new IllegalArgumentException("unknown mode '" + name + "'"));
     }
 
-    private static SchemaEvent.IdsGiven idsGiven(Map<String, @Nullable Object> fields) {
+    private static SchemaEvent.HighestIds readHighestIds(Map<String, @Nullable Object> fields) {
         Map<String, Integer> highest = new LinkedHashMap<>();
         Map<String, @Nullable Object> written = object(fields.get(HIGHEST_IDS));
         if (written != null) {
             written.keySet().forEach(context -> highest.put(context, number(written, context)));
         }
-        return new SchemaEvent.IdsGiven(highest);
+        return new SchemaEvent.HighestIds(highest);
     }
 
     private static String text(Map<String, @Nullable Object> fields, String name) {

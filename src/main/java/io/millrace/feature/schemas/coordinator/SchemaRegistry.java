@@ -10,7 +10,7 @@ import io.millrace.coordinator.TimerKey;
 
 /**
  * The coordinator of {@code _schemas}, and the only component that assigns IDs and versions. Schemas are parsed and
- * checked for compatibility before they arrive here; {@link #basis} detects whether that check is still valid. All of
+ * checked for compatibility before they arrive here; {@link #fingerprint} detects whether that check is still valid. All of
  * its state is durable.
  */
 public final class SchemaRegistry implements Coordinator<SchemaEvent> {
@@ -33,24 +33,24 @@ public final class SchemaRegistry implements Coordinator<SchemaEvent> {
      * Returns a fingerprint of the inputs to a subject's compatibility check. If it changes, the check must be
      * repeated.
      */
-    public static long basis(SchemaCatalog catalog, SubjectName subject) {
-        return 31 * catalog.versions(subject).state()
-                + catalog.settings().configInForce(subject).hashCode();
+    public static long fingerprint(SchemaCatalog catalog, SubjectName subject) {
+        return 31 * catalog.versions(subject).fingerprint()
+                + catalog.settings().effectiveConfig(subject).hashCode();
     }
 
     @Override
     public <R> Decision<SchemaEvent> decide(Command<R> command, ReplyToken<R> replyTo, long nowMs) {
         DecisionBuilder<SchemaEvent> decisionBuilder = new DecisionBuilder<>(nowMs, this::apply);
-        decisionBuilder.answer(replyTo, answer(decisionBuilder, command));
-        return decisionBuilder.decision();
+        decisionBuilder.respond(replyTo, handle(decisionBuilder, command));
+        return decisionBuilder.build();
     }
 
     @SuppressWarnings("unchecked") // Each handler below returns the result type of its command.
-    private <R> R answer(DecisionBuilder<SchemaEvent> decisionBuilder, Command<R> command) {
-        return (R) rule(decisionBuilder, (SchemaCommand<?>) command);
+    private <R> R handle(DecisionBuilder<SchemaEvent> decisionBuilder, Command<R> command) {
+        return (R) execute(decisionBuilder, (SchemaCommand<?>) command);
     }
 
-    private RegistryResult<?> rule(DecisionBuilder<SchemaEvent> decisionBuilder, SchemaCommand<?> command) {
+    private RegistryResult<?> execute(DecisionBuilder<SchemaEvent> decisionBuilder, SchemaCommand<?> command) {
         if (command instanceof SchemaCommand.Register register) {
             return registration.register(decisionBuilder, register);
         } else if (command instanceof SchemaCommand.DeleteVersion delete) {
@@ -59,18 +59,18 @@ public final class SchemaRegistry implements Coordinator<SchemaEvent> {
             return deletion.delete(decisionBuilder, delete);
         } else if (command instanceof SchemaCommand.DeleteContext delete) {
             return deletion.delete(decisionBuilder, delete);
-        } else if (command instanceof SchemaCommand.Configure configure) {
-            return changes.configure(decisionBuilder, configure);
-        } else if (command instanceof SchemaCommand.ForgetConfig forget) {
-            return changes.forget(decisionBuilder, forget);
+        } else if (command instanceof SchemaCommand.UpdateConfig configure) {
+            return changes.updateConfig(decisionBuilder, configure);
+        } else if (command instanceof SchemaCommand.DeleteConfig forget) {
+            return changes.delete(decisionBuilder, forget);
         } else if (command instanceof SchemaCommand.SetMode set) {
             return changes.setMode(decisionBuilder, set);
         }
-        return changes.forget(decisionBuilder, (SchemaCommand.ForgetMode) command);
+        return changes.delete(decisionBuilder, (SchemaCommand.DeleteMode) command);
     }
 
     @Override
-    public Decision<SchemaEvent> fire(TimerKey timer, long nowMs) {
+    public Decision<SchemaEvent> onTimer(TimerKey timer, long nowMs) {
         throw new IllegalArgumentException("unexpected timer in the schema registry: " + timer);
     }
 
@@ -80,9 +80,9 @@ public final class SchemaRegistry implements Coordinator<SchemaEvent> {
     }
 
     @Override
-    public Decision<SchemaEvent> loaded(long nowMs) {
+    public Decision<SchemaEvent> onLoaded(long nowMs) {
         DecisionBuilder<SchemaEvent> decisionBuilder = new DecisionBuilder<>(nowMs, this::apply);
-        SettingChanges.sweep(decisionBuilder, catalog);
-        return decisionBuilder.decision();
+        SettingChanges.removeStaleKeys(decisionBuilder, catalog);
+        return decisionBuilder.build();
     }
 }

@@ -14,7 +14,7 @@ import java.util.UUID;
  * @param guid the hash of the content
  * @param properties the metadata properties, by which clients can look it up
  * @param sizeChars the length of the schema text
- * @param oddKeys the non-canonical keys of other records for this version; normally empty
+ * @param nonCanonicalKeys the non-canonical keys of other records for this version; normally empty
  * @param deleted whether it is soft-deleted: omitted from listings, but still available by ID
  * @param offset the offset of its record, or -1 if the text is not read from the log
  */
@@ -27,10 +27,10 @@ public record SchemaVersion(
         List<SchemaReference> references,
         Map<String, String> properties,
         int sizeChars,
-        Set<String> oddKeys,
+        Set<String> nonCanonicalKeys,
         boolean deleted,
         long offset) {
-    static SchemaVersion of(SchemaEvent.Written written, long offset) {
+    static SchemaVersion of(SchemaEvent.VersionWritten written, long offset) {
         SchemaContent content = written.content();
         return new SchemaVersion(
                 written.subject(),
@@ -41,32 +41,32 @@ public record SchemaVersion(
                 content.references(),
                 content.properties(),
                 content.text().length(),
-                written.oddKey().isEmpty() ? Set.of() : Set.of(written.oddKey()),
+                written.nonCanonicalKey().isEmpty() ? Set.of() : Set.of(written.nonCanonicalKey()),
                 written.deleted(),
                 offset);
     }
 
-    SchemaVersion hidden() {
+    SchemaVersion softDeleted() {
         return new SchemaVersion(
-                subject, version, id, guid, type, references, properties, sizeChars, oddKeys, true, offset);
+                subject, version, id, guid, type, references, properties, sizeChars, nonCanonicalKeys, true, offset);
     }
 
     /**
      * Returns this version as the successor of an older state, inheriting the non-canonical keys that are still in the
      * log.
      */
-    SchemaVersion after(SchemaVersion older) {
-        if (older.oddKeys.isEmpty()) {
+    SchemaVersion inheritKeys(SchemaVersion older) {
+        if (older.nonCanonicalKeys.isEmpty()) {
             return this;
         }
-        Set<String> keys = new TreeSet<>(oddKeys);
-        keys.addAll(older.oddKeys);
+        Set<String> keys = new TreeSet<>(nonCanonicalKeys);
+        keys.addAll(older.nonCanonicalKeys);
         return new SchemaVersion(
                 subject, version, id, guid, type, references, properties, sizeChars, Set.copyOf(keys), deleted, offset);
     }
 
     /** Returns whether this version has the given content. */
-    boolean holds(ContentKey content) {
+    boolean hasContent(ContentKey content) {
         return guid.equals(content.guid()) && type.equals(content.type());
     }
 

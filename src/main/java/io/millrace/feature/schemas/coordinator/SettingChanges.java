@@ -2,13 +2,13 @@ package io.millrace.feature.schemas.coordinator;
 
 import io.millrace.common.memory.HeapAccount;
 import io.millrace.coordinator.DecisionBuilder;
-import io.millrace.feature.schemas.coordinator.RegistryResult.Denied;
-import io.millrace.feature.schemas.coordinator.RegistryResult.Fault;
-import io.millrace.feature.schemas.coordinator.RegistryResult.Granted;
-import io.millrace.feature.schemas.coordinator.SchemaCommand.Configure;
-import io.millrace.feature.schemas.coordinator.SchemaCommand.ForgetConfig;
-import io.millrace.feature.schemas.coordinator.SchemaCommand.ForgetMode;
+import io.millrace.feature.schemas.coordinator.RegistryResult.ErrorCode;
+import io.millrace.feature.schemas.coordinator.RegistryResult.Rejected;
+import io.millrace.feature.schemas.coordinator.RegistryResult.Success;
+import io.millrace.feature.schemas.coordinator.SchemaCommand.DeleteConfig;
+import io.millrace.feature.schemas.coordinator.SchemaCommand.DeleteMode;
 import io.millrace.feature.schemas.coordinator.SchemaCommand.SetMode;
+import io.millrace.feature.schemas.coordinator.SchemaCommand.UpdateConfig;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,11 +30,11 @@ final class SettingChanges {
         this.catalog = catalog;
     }
 
-    RegistryResult<Map<String, @Nullable Object>> configure(
-            DecisionBuilder<SchemaEvent> decisionBuilder, Configure command) {
-        RegistryMode mode = catalog.settings().modeInForce(command.subject());
+    RegistryResult<Map<String, @Nullable Object>> updateConfig(
+            DecisionBuilder<SchemaEvent> decisionBuilder, UpdateConfig command) {
+        RegistryMode mode = catalog.settings().effectiveMode(command.subject());
         if (mode.isReadOnly()) {
-            return new Denied<>(Fault.NOT_PERMITTED, Registration.readOnly(command.subject(), mode));
+            return new Rejected<>(ErrorCode.NOT_PERMITTED, Registration.readOnlyMessage(command.subject(), mode));
         }
         Map<String, @Nullable Object> settings =
                 new LinkedHashMap<>(catalog.settings().config(command.subject()).orElse(Map.of()));
@@ -45,21 +45,23 @@ final class SettingChanges {
                 settings.put(name, value);
             }
         });
-        if (!admits(command.subject(), catalog.settings().config(command.subject()), settings)) {
-            return new Denied<>(Fault.NOT_PERMITTED, heap.reject("configure subject " + command.subject()));
+        if (!fitsInHeap(command.subject(), catalog.settings().config(command.subject()), settings)) {
+            return new Rejected<>(ErrorCode.NOT_PERMITTED, heap.reject("configure subject " + command.subject()));
         }
-        decisionBuilder.emit(new SchemaEvent.Configured(command.subject(), settings));
-        return new Granted<>(settings);
+        decisionBuilder.emit(new SchemaEvent.ConfigSet(command.subject(), settings));
+        return new Success<>(settings);
     }
 
-    private boolean admits(SubjectName subject, Optional<?> before, Object after) {
+    private boolean fitsInHeap(SubjectName subject, Optional<?> before, Object after) {
         return heap.admits(
                 SchemaFootprint.ofSetting(subject, after) - SchemaFootprint.ofSetting(subject, before.orElse(null)));
     }
 
     /** Removes the records of deleted configs and modes whose keys differ from those of their tombstones. */
-    static void sweep(DecisionBuilder<SchemaEvent> decisionBuilder, SchemaCatalog catalog) {
-        catalog.settings().staleKeys().forEach(key -> decisionBuilder.emit(new SchemaEvent.OddKeyRemoved(key)));
+    static void removeStaleKeys(DecisionBuilder<SchemaEvent> decisionBuilder, SchemaCatalog catalog) {
+        catalog.settings()
+                .staleKeys()
+                .forEach(key -> decisionBuilder.emit(new SchemaEvent.NonCanonicalKeyRemoved(key)));
     }
 
     /** Deletes the config and mode of a deleted subject. */
@@ -68,58 +70,58 @@ final class SettingChanges {
             decisionBuilder.emit(new SchemaEvent.ModeSet(subject, null));
         }
         if (catalog.settings().config(subject).isPresent()) {
-            decisionBuilder.emit(new SchemaEvent.Configured(subject, null));
+            decisionBuilder.emit(new SchemaEvent.ConfigSet(subject, null));
         }
-        sweep(decisionBuilder, catalog);
+        removeStaleKeys(decisionBuilder, catalog);
     }
 
-    RegistryResult<Map<String, @Nullable Object>> forget(
-            DecisionBuilder<SchemaEvent> decisionBuilder, ForgetConfig command) {
+    RegistryResult<Map<String, @Nullable Object>> delete(
+            DecisionBuilder<SchemaEvent> decisionBuilder, DeleteConfig command) {
         SubjectName subject = command.subject();
-        RegistryMode mode = catalog.settings().modeInForce(subject);
+        RegistryMode mode = catalog.settings().effectiveMode(subject);
         if (mode.isReadOnly()) {
-            return new Denied<>(Fault.NOT_PERMITTED, Registration.readOnly(subject, mode));
+            return new Rejected<>(ErrorCode.NOT_PERMITTED, Registration.readOnlyMessage(subject, mode));
         }
         Optional<Map<String, @Nullable Object>> before = catalog.settings().config(subject);
         if (before.isEmpty() && !subject.isContext()) {
-            return new Denied<>(
-                    Fault.NOT_CONFIGURED,
+            return new Rejected<>(
+                    ErrorCode.NOT_CONFIGURED,
                     "Subject " + subject + " does not have subject-level compatibility configured.");
         }
         if (before.isPresent()) {
             decisionBuilder.emit(
-                    new SchemaEvent.Configured(subject, subject.equals(SubjectName.REGISTRY) ? Map.of() : null));
-            sweep(decisionBuilder, catalog);
+                    new SchemaEvent.ConfigSet(subject, subject.equals(SubjectName.REGISTRY) ? Map.of() : null));
+            removeStaleKeys(decisionBuilder, catalog);
         }
-        return new Granted<>(before.orElse(Map.of()));
+        return new Success<>(before.orElse(Map.of()));
     }
 
     RegistryResult<RegistryMode> setMode(DecisionBuilder<SchemaEvent> decisionBuilder, SetMode command) {
         SubjectName subject = command.subject();
         if (!subject.equals(SubjectName.REGISTRY)
-                && !admits(subject, catalog.settings().mode(subject), command.mode())) {
-            return new Denied<>(Fault.NOT_PERMITTED, heap.reject("set the mode of subject " + subject));
+                && !fitsInHeap(subject, catalog.settings().mode(subject), command.mode())) {
+            return new Rejected<>(ErrorCode.NOT_PERMITTED, heap.reject("set the mode of subject " + subject));
         }
         boolean begins = command.mode() == RegistryMode.IMPORT
-                && catalog.settings().modeInForce(subject) != RegistryMode.IMPORT
+                && catalog.settings().effectiveMode(subject) != RegistryMode.IMPORT
                 && !command.force();
         if (begins) {
-            SubjectName scope = subject.equals(SubjectName.REGISTRY) ? SubjectName.EVERYWHERE : subject;
+            SubjectName scope = subject.equals(SubjectName.REGISTRY) ? SubjectName.GLOBAL : subject;
             List<SubjectName> there = catalog.subjects(scope, false);
             if (!there.isEmpty()) {
-                return new Denied<>(
-                        Fault.NOT_PERMITTED,
+                return new Rejected<>(
+                        ErrorCode.NOT_PERMITTED,
                         "Cannot switch to IMPORT mode because subjects already exist (" + there.size()
                                 + " in total, including " + there.get(0) + "). Delete them first, or set force=true.");
             }
             if (!catalog.subjects(scope, true).isEmpty()) {
-                decisionBuilder.emit(new SchemaEvent.IdsGiven(catalog.highestIds()));
+                decisionBuilder.emit(new SchemaEvent.HighestIds(catalog.highestIds()));
                 clear(decisionBuilder, scope);
                 decisionBuilder.emit(new SchemaEvent.SubjectCleared(subject));
             }
         }
         decisionBuilder.emit(new SchemaEvent.ModeSet(subject, command.mode()));
-        return new Granted<>(command.mode());
+        return new Success<>(command.mode());
     }
 
     /** Soft-deleted versions would conflict with imported versions, which bring their own numbers. */
@@ -131,23 +133,23 @@ final class SettingChanges {
         }
     }
 
-    RegistryResult<RegistryMode> forget(DecisionBuilder<SchemaEvent> decisionBuilder, ForgetMode command) {
+    RegistryResult<RegistryMode> delete(DecisionBuilder<SchemaEvent> decisionBuilder, DeleteMode command) {
         SubjectName subject = command.subject();
         Optional<RegistryMode> before = catalog.settings().mode(subject);
         if (before.isEmpty() && !subject.isContext()) {
-            return new Denied<>(
-                    Fault.NO_MODE, "Subject " + subject + " does not have a subject-level mode configured.");
+            return new Rejected<>(
+                    ErrorCode.NO_MODE, "Subject " + subject + " does not have a subject-level mode configured.");
         }
         if (before.isPresent()) {
             decisionBuilder.emit(new SchemaEvent.ModeSet(
                     subject, subject.equals(SubjectName.REGISTRY) ? RegistryMode.READWRITE : null));
         }
         if (command.recursive() && subject.isContext()) {
-            catalog.settings().withMode().stream()
+            catalog.settings().subjectsWithMode().stream()
                     .filter(other -> !other.isContext() && other.context().equals(subject.context()))
                     .forEach(other -> decisionBuilder.emit(new SchemaEvent.ModeSet(other, null)));
         }
-        sweep(decisionBuilder, catalog);
-        return new Granted<>(before.orElse(RegistryMode.READWRITE));
+        removeStaleKeys(decisionBuilder, catalog);
+        return new Success<>(before.orElse(RegistryMode.READWRITE));
     }
 }

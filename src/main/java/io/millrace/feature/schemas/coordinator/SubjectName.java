@@ -16,7 +16,7 @@ public record SubjectName(String context, String name) implements Comparable<Sub
     public static final SubjectName REGISTRY = new SubjectName(DEFAULT_CONTEXT, "");
 
     /** The global scope, used when no more specific value is set. */
-    public static final SubjectName EVERYWHERE = new SubjectName(".__GLOBAL", "");
+    public static final SubjectName GLOBAL = new SubjectName(".__GLOBAL", "");
 
     private static final String CONTEXT_START = ":.";
     private static final char CONTEXT_END = ':';
@@ -35,17 +35,17 @@ public record SubjectName(String context, String name) implements Comparable<Sub
     }
 
     /** Resolves a referenced subject, which is in this subject's context unless it is qualified. */
-    public SubjectName sibling(String written) {
+    public SubjectName resolve(String written) {
         return written.startsWith(CONTEXT_START) ? of(written) : new SubjectName(context, written);
     }
 
     /** Returns the fully qualified name, even in the default context. */
-    public String inFull() {
+    public String qualifiedName() {
         return CONTEXT_END + context + CONTEXT_END + name;
     }
 
     /** Returns the scope of this subject's context. */
-    public SubjectName ofContext() {
+    public SubjectName contextScope() {
         return name.isEmpty() ? this : new SubjectName(context, "");
     }
 

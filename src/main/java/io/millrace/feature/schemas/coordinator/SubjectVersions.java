@@ -12,7 +12,7 @@ public final class SubjectVersions {
     static final SubjectVersions NONE = new SubjectVersions(List.of());
 
     private final List<SchemaVersion> versions;
-    private final long state;
+    private final long fingerprint;
 
     private SubjectVersions(List<SchemaVersion> versions) {
         this.versions = versions;
@@ -22,7 +22,7 @@ public final class SubjectVersions {
                 mixed = 31 * (31 * mixed + version.version()) + version.id();
             }
         }
-        this.state = mixed;
+        this.fingerprint = mixed;
     }
 
     /** Returns a copy with a version added, replacing any version with the same number. */
@@ -102,7 +102,7 @@ public final class SubjectVersions {
 
     Optional<SchemaVersion> find(ContentKey content, boolean withDeleted) {
         return versions.stream()
-                .filter(version -> (withDeleted || !version.deleted()) && version.holds(content))
+                .filter(version -> (withDeleted || !version.deleted()) && version.hasContent(content))
                 .max(Comparator.comparingInt(SchemaVersion::version));
     }
 
@@ -111,7 +111,7 @@ public final class SubjectVersions {
     }
 
     /** Returns a fingerprint that changes when the visible versions change. */
-    long state() {
-        return state;
+    long fingerprint() {
+        return fingerprint;
     }
 }

@@ -3,15 +3,15 @@ package io.millrace.feature.schemas.format;
 import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.feature.schemas.avro.AvroParser;
+import io.millrace.feature.schemas.json.JsonSchemaParser;
+import io.millrace.feature.schemas.protobuf.ProtobufParser;
+import io.millrace.feature.schemas.protobuf.RawFields;
 import io.millrace.feature.schemas.type.FramedPayload;
 import io.millrace.feature.schemas.type.ParsedSchema;
 import io.millrace.feature.schemas.type.ReferenceLookup;
 import io.millrace.feature.schemas.type.SchemaMismatchException;
 import io.millrace.feature.schemas.type.SchemaText;
-import io.millrace.feature.schemas.avro.AvroParser;
-import io.millrace.feature.schemas.json.JsonSchemaParser;
-import io.millrace.feature.schemas.protobuf.ProtobufParser;
-import io.millrace.feature.schemas.protobuf.RawFields;
 import java.util.Optional;
 
 /** Parses schemas of any supported format. Stateless. */
@@ -35,14 +35,15 @@ public final class SchemaFormats {
     }
 
     /** Decodes what it can of a payload whose schema is unavailable: for Protobuf, the fields by number. */
-    public static Optional<String> withoutSchema(FramedPayload payload) {
+    public static Optional<String> decodeWithoutSchema(FramedPayload payload) {
         return RawFields.json(payload);
     }
 
     private static Outcome<ParsedSchema> parse(SchemaText sent, ReferenceLookup lookup, boolean strict) {
-        SchemaText text = withoutMark(sent);
+        SchemaText text = stripBom(sent);
         if (text.text().length() > MAX_CHARS) {
-            return refused(text, "it has " + text.text().length() + " characters, and the maximum is " + MAX_CHARS);
+            return invalidSchema(
+                    text, "it has " + text.text().length() + " characters, and the maximum is " + MAX_CHARS);
         }
         try {
             return Outcome.done(
@@ -52,24 +53,24 @@ public final class SchemaFormats {
                         case JSON -> JsonSchemaParser.parse(text, lookup, strict);
                     });
         } catch (SchemaMismatchException misfit) {
-            return refused(text, misfit.getMessage());
+            return invalidSchema(text, misfit.getMessage());
         } catch (
                 StackOverflowError
                         tooDeep) { // A long chain of type references can overflow the stack even if the text is
             // shallow.
-            return refused(text, "its type references are nested too deeply");
+            return invalidSchema(text, "its type references are nested too deeply");
         }
     }
 
     /** Strips the byte order mark that some editors add. */
-    private static SchemaText withoutMark(SchemaText sent) {
+    private static SchemaText stripBom(SchemaText sent) {
         return sent.text().startsWith("\uFEFF")
                 ? new SchemaText(sent.type(), sent.text().substring(1), sent.references())
                 : sent;
     }
 
-    private static Outcome<ParsedSchema> refused(SchemaText text, String why) {
+    private static Outcome<ParsedSchema> invalidSchema(SchemaText text, String why) {
         return Outcome.refused(
-                Reason.INVALID_REQUEST, "Invalid " + text.type() + " schema: " + EmbeddedMessage.ended(why));
+                Reason.INVALID_REQUEST, "Invalid " + text.type() + " schema: " + EmbeddedMessage.asSentence(why));
     }
 }

@@ -7,14 +7,14 @@ import io.millrace.feature.schemas.coordinator.SchemaCommand.DeleteSubject;
 import io.millrace.feature.schemas.coordinator.SchemaContent;
 import io.millrace.feature.schemas.coordinator.SchemaVersion;
 import io.millrace.feature.schemas.coordinator.SubjectName;
+import io.millrace.feature.schemas.service.Registrations;
+import io.millrace.feature.schemas.service.SchemaService;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.access.SubjectAccess;
-import io.millrace.feature.schemas.service.Registrations;
-import io.millrace.feature.schemas.service.SchemaService;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
@@ -36,33 +36,33 @@ final class ChangeResource {
         this.schemas = schemas;
         this.registrations = registrations;
         this.leader = leader;
-        this.register = leader.byLeader("schema-register", true, this::register);
+        this.register = leader.onLeader("schema-register", true, this::register);
     }
 
     void addTo(RegistryRoutes routes) {
         // Serializers register their schemas at every start. For an existing schema, that is only a lookup.
-        routes.ask(
+        routes.post(
                         "/subjects/{subject}/versions",
                         SubjectAccess.toSubject(WRITE),
                         RegistryRoutes.SCHEMA,
-                        this::registered,
+                        this::findOrRegister,
                         "normalize",
                         "format")
                 .delete(
                         "/subjects/{subject}",
                         SubjectAccess.toSubject(DELETE),
-                        leader.byLeader("schema-delete-subject", false, this::deleteSubject),
+                        leader.onLeader("schema-delete-subject", false, this::deleteSubject),
                         "permanent")
                 .delete(
                         "/subjects/{subject}/versions/{version}",
                         SubjectAccess.toSubject(DELETE),
-                        leader.byLeader("schema-delete-version", false, this::deleteVersion),
+                        leader.onLeader("schema-delete-version", false, this::deleteVersion),
                         "permanent");
     }
 
     /** Registers a schema as if a client had requested it. */
     Future<ApiReply> register(String subject, JsonObject schema) {
-        return registered(new ApiRequest(
+        return findOrRegister(new ApiRequest(
                 HttpMethod.POST,
                 "/subjects/" + subject + "/versions",
                 Map.of("subject", subject),
@@ -72,32 +72,33 @@ final class ChangeResource {
     }
 
     /** An existing schema, the usual case for a starting producer, is found without contacting the leader. */
-    private Future<ApiReply> registered(ApiRequest request) {
+    private Future<ApiReply> findOrRegister(ApiRequest request) {
         SubjectName subject = RegistryRequest.subject(request);
         Map<String, @Nullable Object> body = RegistryRequest.body(request);
-        SchemaContent content = VisibleReferences.checked(request, subject, RegistryRequest.registration(body));
+        SchemaContent content = VisibleReferences.authorize(request, subject, RegistryRequest.registration(body));
         boolean any = RegistryRequest.number(body, "id") == 0 && RegistryRequest.number(body, "version") == 0;
-        return (any ? schemas.known(subject, content) : Future.succeededFuture(Optional.<SchemaVersion>empty()))
+        return (any ? schemas.findIdentical(subject, content) : Future.succeededFuture(Optional.<SchemaVersion>empty()))
                 .compose(known -> known.isPresent()
-                        ? placed(known.get())
-                        : readOnly ? found(request, subject, content) : register.handle(request));
+                        ? registeredReply(known.get())
+                        : readOnly ? findExisting(request, subject, content) : register.handle(request));
     }
 
-    private Future<ApiReply> placed(SchemaVersion version) {
+    private Future<ApiReply> registeredReply(SchemaVersion version) {
         return schemas.content(version)
                 .map(content -> SchemaJson.reply(SchemaJson.registered(version.id(), version.version(), content)));
     }
 
     /** If registration is not allowed, an existing schema is still found regardless of its formatting. */
-    private Future<ApiReply> found(ApiRequest request, SubjectName subject, SchemaContent content) {
-        return schemas.current()
-                .compose(view -> schemas.find(subject, content, RegistryRequest.isOn(request, "normalize"), false))
+    private Future<ApiReply> findExisting(ApiRequest request, SubjectName subject, SchemaContent content) {
+        return schemas.currentView()
+                .compose(view ->
+                        schemas.find(subject, content, RegistryRequest.booleanParam(request, "normalize"), false))
                 .map(RegistryProblems::valueOf)
                 .map(found -> found.orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.READ_ONLY,
                         "The HTTP API of this broker is read-only (http.read.only). The schema is not registered"
                                 + " under subject " + subject + " and cannot be registered through this broker.")))
-                .compose(this::placed);
+                .compose(this::registeredReply);
     }
 
     private Future<ApiReply> register(ApiRequest request) {
@@ -109,7 +110,7 @@ final class ChangeResource {
                         RegistryRequest.registration(body),
                         RegistryRequest.number(body, "id"),
                         RegistryRequest.number(body, "version"),
-                        RegistryRequest.isOn(request, "normalize"))
+                        RegistryRequest.booleanParam(request, "normalize"))
                 .map(RegistryProblems::valueOf)
                 .map(registered -> SchemaJson.reply(
                         SchemaJson.registered(registered.id(), registered.version(), registered.content())));
@@ -117,7 +118,7 @@ final class ChangeResource {
 
     private Future<ApiReply> deleteSubject(ApiRequest request) {
         SubjectName subject = RegistryRequest.subject(request);
-        return schemas.submit(new DeleteSubject(subject, RegistryRequest.isOn(request, "permanent")))
+        return schemas.submit(new DeleteSubject(subject, RegistryRequest.booleanParam(request, "permanent")))
                 .map(RegistryProblems::valueOf)
                 .map(versions -> SchemaJson.reply(new JsonArray(versions)));
     }
@@ -125,7 +126,7 @@ final class ChangeResource {
     private Future<ApiReply> deleteVersion(ApiRequest request) {
         SubjectName subject = RegistryRequest.subject(request);
         return schemas.deleteVersion(
-                        subject, RegistryRequest.version(request), RegistryRequest.isOn(request, "permanent"))
+                        subject, RegistryRequest.version(request), RegistryRequest.booleanParam(request, "permanent"))
                 .map(RegistryProblems::valueOf)
                 .map(SchemaJson::reply);
     }

@@ -7,12 +7,12 @@ import io.millrace.feature.schemas.coordinator.SchemaContent;
 import io.millrace.feature.schemas.coordinator.SchemaVersion;
 import io.millrace.feature.schemas.coordinator.SubjectName;
 import io.millrace.feature.schemas.coordinator.SubjectVersions;
+import io.millrace.feature.schemas.service.Registrations;
+import io.millrace.feature.schemas.service.SchemaService;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.access.SubjectAccess;
-import io.millrace.feature.schemas.service.Registrations;
-import io.millrace.feature.schemas.service.SchemaService;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -30,42 +30,43 @@ final class CompatibilityResource {
     }
 
     void addTo(RegistryRoutes routes) {
-        routes.ask(
+        routes.post(
                         "/compatibility/subjects/{subject}/versions",
                         SubjectAccess.toSubject(DESCRIBE),
                         RegistryRoutes.SCHEMA,
-                        this::withAll,
+                        this::checkAllVersions,
                         "normalize",
                         "verbose")
-                .ask(
+                .post(
                         "/compatibility/subjects/{subject}/versions/{version}",
                         SubjectAccess.toSubject(DESCRIBE),
                         RegistryRoutes.SCHEMA,
-                        this::withOne,
+                        this::checkVersion,
                         "normalize",
                         "verbose");
     }
 
     /** Tests against the versions that a registration would be checked against. */
-    private Future<ApiReply> withAll(ApiRequest request) {
+    private Future<ApiReply> checkAllVersions(ApiRequest request) {
         SubjectName subject = RegistryRequest.subject(request);
         SchemaContent content =
-                VisibleReferences.checked(request, subject, RegistryRequest.content(RegistryRequest.body(request)));
-        return schemas.current()
-                .compose(view -> registrations.complaints(subject, content, RegistryRequest.isOn(request, "normalize")))
-                .map(complaints -> answer(request, complaints));
+                VisibleReferences.authorize(request, subject, RegistryRequest.content(RegistryRequest.body(request)));
+        return schemas.currentView()
+                .compose(view -> registrations.checkCompatibility(
+                        subject, content, RegistryRequest.booleanParam(request, "normalize")))
+                .map(complaints -> response(request, complaints));
     }
 
-    private Future<ApiReply> withOne(ApiRequest request) {
+    private Future<ApiReply> checkVersion(ApiRequest request) {
         SubjectName subject = RegistryRequest.subject(request);
         Optional<Integer> number = RegistryRequest.version(request);
-        return schemas.current().compose(view -> {
+        return schemas.currentView().compose(view -> {
             SubjectVersions versions = view.catalog().versions(subject);
             Optional<SchemaVersion> version = number.isEmpty()
                     ? versions.latest()
                     : versions.find(number.get()).filter(found -> !found.deleted());
             if (version.isEmpty() && number.isPresent()) {
-                throw RegistryNotFound.in(
+                throw RegistryNotFound.error(
                         view,
                         versions.latest().isEmpty() ? ProblemCode.SUBJECT_NOT_FOUND : ProblemCode.VERSION_NOT_FOUND,
                         "Version " + number.get() + " of subject " + subject + " does not exist.");
@@ -76,16 +77,18 @@ final class CompatibilityResource {
 
     private Future<ApiReply> check(ApiRequest request, SubjectName subject, List<SchemaVersion> against) {
         SchemaContent content =
-                VisibleReferences.checked(request, subject, RegistryRequest.content(RegistryRequest.body(request)));
+                VisibleReferences.authorize(request, subject, RegistryRequest.content(RegistryRequest.body(request)));
         return registrations
-                .complaints(subject, content, RegistryRequest.isOn(request, "normalize"), against)
-                .map(complaints -> answer(request, complaints));
+                .checkCompatibility(subject, content, RegistryRequest.booleanParam(request, "normalize"), against)
+                .map(complaints -> response(request, complaints));
     }
 
-    private static ApiReply answer(ApiRequest request, RegistryResult<List<String>> registryResult) {
+    private static ApiReply response(ApiRequest request, RegistryResult<List<String>> registryResult) {
         List<String> complaints = RegistryProblems.valueOf(registryResult);
         JsonObject json = new JsonObject().put("is_compatible", complaints.isEmpty());
         return SchemaJson.reply(
-                RegistryRequest.isOn(request, "verbose") ? json.put("messages", new JsonArray(complaints)) : json);
+                RegistryRequest.booleanParam(request, "verbose")
+                        ? json.put("messages", new JsonArray(complaints))
+                        : json);
     }
 }

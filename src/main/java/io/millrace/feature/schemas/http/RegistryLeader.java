@@ -2,13 +2,13 @@ package io.millrace.feature.schemas.http;
 
 import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
+import io.millrace.feature.schemas.service.SchemaService;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.ForwardedRequests;
-import io.millrace.feature.schemas.service.SchemaService;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -20,9 +20,9 @@ import java.util.Set;
  * mutable state.
  */
 final class RegistryLeader {
-    private static final long ATTEMPT_MS = 10_000;
-    private static final long PATIENCE_NANOS = 30_000_000_000L;
-    private static final long PAUSE_MS = 50;
+    private static final long ATTEMPT_TIMEOUT_MS = 10_000;
+    private static final long TIMEOUT_NANOS = 30_000_000_000L;
+    private static final long RETRY_BACKOFF_MS = 50;
 
     private final Vertx vertx;
     private final Clock clock;
@@ -42,23 +42,25 @@ final class RegistryLeader {
      * @param name the handler name, which is the same on every broker
      * @param repeatable whether a request with an unknown outcome is safe to retry
      */
-    ApiHandler byLeader(String name, boolean repeatable, ApiHandler handler) {
+    ApiHandler onLeader(String name, boolean repeatable, ApiHandler handler) {
         forwarded.register(name, handler);
-        return request -> send(name, repeatable, request, clock.nowNanos() + PATIENCE_NANOS)
-                .compose(reply -> schemas.current().map(known -> reply));
+        return request -> send(name, repeatable, request, clock.nowNanos() + TIMEOUT_NANOS)
+                .compose(reply -> schemas.currentView().map(known -> reply));
     }
 
     private Future<ApiReply> send(String name, boolean repeatable, ApiRequest request, long deadlineNanos) {
         return schemas.leader()
-                .map(RegistryLeader::known)
-                .compose(leader -> forwarded.onNode(leader, name, request, ATTEMPT_MS))
+                .map(RegistryLeader::requireLeader)
+                .compose(leader -> forwarded.onNode(leader, name, request, ATTEMPT_TIMEOUT_MS))
                 .transform(attempt -> {
-                    Fate fate = attempt.succeeded() ? Fate.of(attempt.result()) : Fate.of(attempt.cause());
-                    boolean again = fate == Fate.NOT_DONE || (fate == Fate.UNKNOWN && repeatable);
+                    ForwardResult fate = attempt.succeeded()
+                            ? ForwardResult.of(attempt.result())
+                            : ForwardResult.of(attempt.cause());
+                    boolean again = fate == ForwardResult.NOT_DONE || (fate == ForwardResult.UNKNOWN && repeatable);
                     if (again && clock.nowNanos() < deadlineNanos) {
-                        return pause().compose(over -> send(name, repeatable, request, deadlineNanos));
+                        return backOff().compose(over -> send(name, repeatable, request, deadlineNanos));
                     }
-                    if (fate == Fate.UNKNOWN) {
+                    if (fate == ForwardResult.UNKNOWN) {
                         return Future.failedFuture(
                                 new RequestRejectedException(
                                         ProblemCode.REGISTRY_FORWARDING,
@@ -70,23 +72,23 @@ final class RegistryLeader {
                 });
     }
 
-    private static int known(Outcome<Integer> leader) {
+    private static int requireLeader(Outcome<Integer> leader) {
         if (leader instanceof Outcome.Done<Integer> done) {
             return done.value();
         }
         throw new RequestRejectedException(
                 ProblemCode.NO_REGISTRY_LEADER,
-                ((Outcome.Refused<Integer>) leader).refusal().message());
+                ((Outcome.Refused<Integer>) leader).error().message());
     }
 
-    private Future<Void> pause() {
+    private Future<Void> backOff() {
         Promise<Void> over = Promise.promise();
-        vertx.setTimer(PAUSE_MS, timer -> over.complete());
+        vertx.setTimer(RETRY_BACKOFF_MS, timer -> over.complete());
         return over.future();
     }
 
     /** The outcome of a forwarded request. */
-    private enum Fate {
+    private enum ForwardResult {
         /** The leader responded, with a result or an error. */
         ANSWERED,
         /** There was no leader, or the broker was no longer the leader. */
@@ -97,14 +99,14 @@ final class RegistryLeader {
         private static final Set<Integer> CODES_NOT_DONE =
                 Set.of(ProblemCode.NO_REGISTRY_LEADER.code(), ProblemCode.NOT_READY.code());
 
-        static Fate of(ApiReply reply) {
+        static ForwardResult of(ApiReply reply) {
             boolean failed = reply.status() >= 500;
             return failed && CODES_NOT_DONE.contains(reply.body().toJsonObject().getInteger("error_code"))
                     ? NOT_DONE
                     : ANSWERED;
         }
 
-        static Fate of(Throwable failure) {
+        static ForwardResult of(Throwable failure) {
             if (!(failure instanceof RequestRejectedException refused)) {
                 return ANSWERED;
             }

@@ -1,8 +1,8 @@
 package io.millrace.feature.schemas.http;
 
+import io.millrace.feature.schemas.service.RegistryView;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
-import io.millrace.feature.schemas.service.RegistryView;
 
 /**
  * Builds the registry's errors for a resource that does not exist, or whose existence is currently unknown. Stateless.
@@ -10,7 +10,7 @@ import io.millrace.feature.schemas.service.RegistryView;
 final class RegistryNotFound {
     private RegistryNotFound() {}
 
-    static RequestRejectedException in(RegistryView view, ProblemCode code, String detail) {
+    static RequestRejectedException error(RegistryView view, ProblemCode code, String detail) {
         return view.isCurrent()
                 ? new RequestRejectedException(code, detail)
                 : new RequestRejectedException(

@@ -10,14 +10,14 @@ final class RegistryProblems {
 
     /** Returns a successful result or throws the rejection, which the resource's caller turns into a response. */
     static <T> T valueOf(RegistryResult<T> registryResult) {
-        if (registryResult instanceof RegistryResult.Granted<T> granted) {
+        if (registryResult instanceof RegistryResult.Success<T> granted) {
             return granted.value();
         }
-        RegistryResult.Denied<T> denied = (RegistryResult.Denied<T>) registryResult;
-        throw new RequestRejectedException(code(denied.fault()), denied.message());
+        RegistryResult.Rejected<T> denied = (RegistryResult.Rejected<T>) registryResult;
+        throw new RequestRejectedException(code(denied.errorCode()), denied.message());
     }
 
-    private static ProblemCode code(RegistryResult.Fault fault) {
+    private static ProblemCode code(RegistryResult.ErrorCode fault) {
         return switch (fault) {
             case SUBJECT_NOT_FOUND -> ProblemCode.SUBJECT_NOT_FOUND;
             case VERSION_NOT_FOUND -> ProblemCode.VERSION_NOT_FOUND;

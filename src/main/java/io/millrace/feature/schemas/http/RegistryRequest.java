@@ -85,7 +85,7 @@ final class RegistryRequest {
         }
     }
 
-    static boolean isOn(ApiRequest request, String name) {
+    static boolean booleanParam(ApiRequest request, String name) {
         return request.queryParameter(name)
                 .map(value -> value.equalsIgnoreCase("true") || value.isEmpty())
                 .orElse(false);

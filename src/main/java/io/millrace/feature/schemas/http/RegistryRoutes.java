@@ -2,13 +2,13 @@ package io.millrace.feature.schemas.http;
 
 import io.millrace.feature.schemas.coordinator.RegistryMode;
 import io.millrace.feature.schemas.coordinator.SchemaContent;
+import io.millrace.feature.schemas.type.CompatibilityLevel;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.BodySchema;
 import io.millrace.http.MediaTypes;
 import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RouteTable;
-import io.millrace.feature.schemas.type.CompatibilityLevel;
 import java.util.Arrays;
 
 /**
@@ -24,19 +24,19 @@ final class RegistryRoutes {
 
     /** A schema as clients send it. */
     static final BodySchema SCHEMA = BodySchema.object()
-            .needs("schema", BodySchema.text())
+            .withRequired("schema", BodySchema.text())
             .with("schemaType", BodySchema.oneOf(SchemaContent.TYPES.toArray(String[]::new)))
             .with(
                     "references",
                     BodySchema.listOf(BodySchema.object()
-                            .needs("name", BodySchema.text())
-                            .needs("subject", BodySchema.text())
-                            .needs("version", BodySchema.number())))
-            .with("metadata", BodySchema.anything())
-            .with("ruleSet", BodySchema.anything())
+                            .withRequired("name", BodySchema.text())
+                            .withRequired("subject", BodySchema.text())
+                            .withRequired("version", BodySchema.number())))
+            .with("metadata", BodySchema.anyValue())
+            .with("ruleSet", BodySchema.anyValue())
             .with("id", BodySchema.number())
             .with("version", BodySchema.number())
-            .as(MEDIA_TYPES);
+            .withMediaTypes(MEDIA_TYPES);
 
     static final BodySchema CONFIG = BodySchema.object()
             .with(
@@ -46,18 +46,18 @@ final class RegistryRoutes {
                             .toArray(String[]::new)))
             .with("normalize", BodySchema.flag())
             .with("compatibilityGroup", BodySchema.text())
-            .with("defaultMetadata", BodySchema.anything())
-            .with("overrideMetadata", BodySchema.anything())
-            .with("defaultRuleSet", BodySchema.anything())
-            .with("overrideRuleSet", BodySchema.anything())
-            .as(MEDIA_TYPES);
+            .with("defaultMetadata", BodySchema.anyValue())
+            .with("overrideMetadata", BodySchema.anyValue())
+            .with("defaultRuleSet", BodySchema.anyValue())
+            .with("overrideRuleSet", BodySchema.anyValue())
+            .withMediaTypes(MEDIA_TYPES);
 
     static final BodySchema MODE = BodySchema.object()
-            .needs(
+            .withRequired(
                     "mode",
                     BodySchema.oneOf(
                             Arrays.stream(RegistryMode.values()).map(Enum::name).toArray(String[]::new)))
-            .as(MEDIA_TYPES);
+            .withMediaTypes(MEDIA_TYPES);
 
     private final RouteTable.Builder routes;
 
@@ -72,20 +72,20 @@ final class RegistryRoutes {
     }
 
     /** Adds a POST route that is read-only, or that rejects changes itself on a read-only broker. */
-    RegistryRoutes ask(
+    RegistryRoutes post(
             String path,
             RequiredPermissions requiredPermissions,
             BodySchema body,
             ApiHandler handler,
             String... query) {
         routes.post(path, requiredPermissions, handler, query)
-                .takes(body)
+                .body(body)
                 .inRegistry()
-                .asking();
+                .readOnly();
         routes.post(IN_CONTEXT + path, requiredPermissions, handler, query)
-                .takes(body)
+                .body(body)
                 .inRegistry()
-                .asking();
+                .readOnly();
         return this;
     }
 
@@ -95,9 +95,9 @@ final class RegistryRoutes {
             BodySchema body,
             ApiHandler handler,
             String... query) {
-        routes.put(path, requiredPermissions, handler, query).takes(body).inRegistry();
+        routes.put(path, requiredPermissions, handler, query).body(body).inRegistry();
         routes.put(IN_CONTEXT + path, requiredPermissions, handler, query)
-                .takes(body)
+                .body(body)
                 .inRegistry();
         return this;
     }

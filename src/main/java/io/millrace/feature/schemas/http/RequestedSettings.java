@@ -1,9 +1,9 @@
 package io.millrace.feature.schemas.http;
 
 import io.millrace.feature.schemas.coordinator.RegistrySettings;
+import io.millrace.feature.schemas.type.CompatibilityLevel;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
-import io.millrace.feature.schemas.type.CompatibilityLevel;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +20,7 @@ final class RequestedSettings {
      */
     static final String LEVEL_IN_REQUESTS = "compatibility";
 
-    private static final List<String> FOLLOWED = List.of(
+    private static final List<String> SUPPORTED = List.of(
             LEVEL_IN_REQUESTS,
             "normalize",
             RegistrySettings.COMPATIBILITY_GROUP,
@@ -33,7 +33,7 @@ final class RequestedSettings {
      * Configs of Confluent's registry that clients send by default, with the values that match this registry's
      * behavior.
      */
-    private static final Map<String, String> USUAL = Map.of(
+    private static final Map<String, String> FIXED_DEFAULTS = Map.of(
             "alias", "",
             "aliasForDeks", "",
             "compatibilityPolicy", "STRICT",
@@ -54,50 +54,50 @@ final class RequestedSettings {
                     ProblemCode.INVALID_COMPATIBILITY,
                     "The request body contains no configs. Example: {\"compatibility\": \"FULL\"}.");
         }
-        changes.replaceAll((setting, wanted) -> wanted == null ? null : checked(setting, wanted));
+        changes.replaceAll((setting, wanted) -> wanted == null ? null : validate(setting, wanted));
         return changes;
     }
 
-    private static @Nullable Object checked(String setting, Object wanted) {
+    private static @Nullable Object validate(String setting, Object wanted) {
         return switch (setting) {
             case RegistrySettings.COMPATIBILITY -> level(wanted.toString()).name();
             case "normalize" -> {
                 if (!(wanted instanceof Boolean)) {
-                    throw refused("The config normalize must be true or false, not " + wanted + ".");
+                    throw rejection("The config normalize must be true or false, not " + wanted + ".");
                 }
                 yield wanted;
             }
             case RegistrySettings.COMPATIBILITY_GROUP -> {
                 if (!(wanted instanceof String)) {
-                    throw refused(
+                    throw rejection(
                             "The config " + setting + " must be the name of a metadata property, not " + wanted + ".");
                 }
                 yield wanted;
             }
             case "defaultMetadata", "overrideMetadata" -> SchemaAttachments.metadata(setting, wanted);
             case "defaultRuleSet", "overrideRuleSet" -> SchemaAttachments.ruleSet(setting, wanted);
-            default -> usual(setting, wanted);
+            default -> requireDefault(setting, wanted);
         };
     }
 
-    private static Object usual(String setting, Object wanted) {
-        String usual = USUAL.get(setting);
+    private static Object requireDefault(String setting, Object wanted) {
+        String usual = FIXED_DEFAULTS.get(setting);
         if (usual == null) {
-            throw refused("Unknown config " + setting + ". Supported configs: " + String.join(", ", FOLLOWED) + ".");
+            throw rejection("Unknown config " + setting + ". Supported configs: " + String.join(", ", SUPPORTED) + ".");
         }
         if (!usual.equalsIgnoreCase(wanted.toString())) {
-            throw refused("This registry does not support setting " + setting + " to " + wanted
+            throw rejection("This registry does not support setting " + setting + " to " + wanted
                     + ". Remove it from the request.");
         }
         return wanted;
     }
 
-    private static RequestRejectedException refused(String detail) {
+    private static RequestRejectedException rejection(String detail) {
         return new RequestRejectedException(ProblemCode.NOT_PERMITTED, detail + " No changes were made.");
     }
 
     private static CompatibilityLevel level(String name) {
-        return CompatibilityLevel.named(name)
+        return CompatibilityLevel.fromName(name)
                 .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.INVALID_COMPATIBILITY,
                         "Unknown compatibility level '" + name + "'. Valid values: "

@@ -1,18 +1,18 @@
 package io.millrace.feature.schemas.http;
 
-import static io.millrace.http.RequiredPermissions.ASKED_BY_RESOURCE;
-import static io.millrace.http.RequiredPermissions.NOTHING;
+import static io.millrace.http.RequiredPermissions.CHECKED_BY_RESOURCE;
+import static io.millrace.http.RequiredPermissions.NONE;
 
 import io.millrace.feature.schemas.coordinator.SchemaCatalog;
 import io.millrace.feature.schemas.coordinator.SchemaContent;
 import io.millrace.feature.schemas.coordinator.SchemaVersion;
 import io.millrace.feature.schemas.coordinator.SubjectName;
+import io.millrace.feature.schemas.service.SchemaService;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.access.SubjectAccess;
-import io.millrace.feature.schemas.service.SchemaService;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -39,22 +39,22 @@ final class SchemaIdResource {
     void addTo(RegistryRoutes routes) {
         routes.get(
                         "/schemas/types",
-                        NOTHING,
+                        NONE,
                         request -> Future.succeededFuture(SchemaJson.reply(new JsonArray(SchemaContent.TYPES))))
                 .get(
                         "/schemas",
-                        ASKED_BY_RESOURCE,
+                        CHECKED_BY_RESOURCE,
                         this::list,
                         "subjectPrefix",
                         "deleted",
                         "latestOnly",
                         "offset",
                         "limit")
-                .get("/schemas/ids/{id}", ASKED_BY_RESOURCE, this::show, "subject", "format", "fetchMaxId")
-                .get("/schemas/ids/{id}/schema", ASKED_BY_RESOURCE, this::text, "subject", "format")
+                .get("/schemas/ids/{id}", CHECKED_BY_RESOURCE, this::show, "subject", "format", "fetchMaxId")
+                .get("/schemas/ids/{id}/schema", CHECKED_BY_RESOURCE, this::text, "subject", "format")
                 .get(
                         "/schemas/ids/{id}/subjects",
-                        ASKED_BY_RESOURCE,
+                        CHECKED_BY_RESOURCE,
                         this::subjects,
                         "subject",
                         "deleted",
@@ -62,24 +62,24 @@ final class SchemaIdResource {
                         "limit")
                 .get(
                         "/schemas/ids/{id}/versions",
-                        ASKED_BY_RESOURCE,
+                        CHECKED_BY_RESOURCE,
                         this::versions,
                         "subject",
                         "deleted",
                         "offset",
                         "limit")
-                .get("/schemas/guids/{guid}", ASKED_BY_RESOURCE, this::byGuid, "format")
-                .get("/schemas/guids/{guid}/ids", ASKED_BY_RESOURCE, this::idsOfGuid);
+                .get("/schemas/guids/{guid}", CHECKED_BY_RESOURCE, this::byGuid, "format")
+                .get("/schemas/guids/{guid}/ids", CHECKED_BY_RESOURCE, this::idsOfGuid);
     }
 
     private Future<ApiReply> list(ApiRequest request) {
-        boolean deleted = RegistryRequest.isOn(request, "deleted");
-        boolean latestOnly = RegistryRequest.isOn(request, "latestOnly");
+        boolean deleted = RegistryRequest.booleanParam(request, "deleted");
+        boolean latestOnly = RegistryRequest.booleanParam(request, "latestOnly");
         String prefix = request.queryParameter("subjectPrefix").orElse("");
-        return schemas.current().compose(view -> {
+        return schemas.currentView().compose(view -> {
             SchemaCatalog catalog = view.catalog();
             List<SchemaVersion> versions = SubjectResource.subjects(catalog, request, prefix, deleted).stream()
-                    .filter(subject -> SubjectAccess.sees(request.rights(), subject))
+                    .filter(subject -> SubjectAccess.canSee(request.permissions(), subject))
                     .map(catalog::versions)
                     .flatMap(all -> latestOnly ? all.newest(deleted).stream() : all.all(deleted).stream())
                     .toList();
@@ -104,18 +104,19 @@ final class SchemaIdResource {
      * Resolves an ID in the context of the subject in the query, or else in the context of the URL. Clients without
      * context support send an unqualified subject, so another context matches if it has that subject with this ID.
      */
-    private List<SchemaVersion> meant(ApiRequest request, SchemaCatalog catalog, int id) {
+    private List<SchemaVersion> resolveId(ApiRequest request, SchemaCatalog catalog, int id) {
         SubjectName context = RegistryRequest.context(request);
         SubjectName subject =
-                request.queryParameter("subject").map(context::sibling).orElse(context);
-        List<SchemaVersion> here = seen(request, catalog.withId(subject.context(), id));
+                request.queryParameter("subject").map(context::resolve).orElse(context);
+        List<SchemaVersion> here = visible(request, catalog.versionsById(subject.context(), id));
         if (subject.isContext()
                 || !subject.context().equals(SubjectName.DEFAULT_CONTEXT)
                 || !of(subject, here).isEmpty()) {
             return here;
         }
         return catalog.contexts().stream()
-                .map(other -> of(new SubjectName(other, subject.name()), seen(request, catalog.withId(other, id))))
+                .map(other ->
+                        of(new SubjectName(other, subject.name()), visible(request, catalog.versionsById(other, id))))
                 .filter(found -> !found.isEmpty())
                 .findFirst()
                 .orElse(here);
@@ -128,15 +129,15 @@ final class SchemaIdResource {
     }
 
     /** A caller who may see any subject of an ID may read its schema. */
-    private List<SchemaVersion> seen(ApiRequest request, List<SchemaVersion> versions) {
+    private List<SchemaVersion> visible(ApiRequest request, List<SchemaVersion> versions) {
         return versions.stream()
-                .filter(version -> SubjectAccess.sees(request.rights(), version.subject()))
+                .filter(version -> SubjectAccess.canSee(request.permissions(), version.subject()))
                 .toList();
     }
 
     private <T> Future<T> withId(ApiRequest request, Function<List<SchemaVersion>, T> answer) {
         int id = RegistryRequest.id(request);
-        List<SchemaVersion> known = meant(request, schemas.catalog(), id);
+        List<SchemaVersion> known = resolveId(request, schemas.catalog(), id);
         // If the named subject does not have this ID locally, the local replica may be stale.
         boolean isSure = request.queryParameter("subject")
                 .map(SubjectName::of)
@@ -145,10 +146,10 @@ final class SchemaIdResource {
                         .anyMatch(version -> version.subject().name().equals(subject.name())))
                 .orElse(!known.isEmpty());
         return !isSure
-                ? schemas.current().map(view -> {
-                    List<SchemaVersion> found = meant(request, view.catalog(), id);
+                ? schemas.currentView().map(view -> {
+                    List<SchemaVersion> found = resolveId(request, view.catalog(), id);
                     if (found.isEmpty()) {
-                        throw RegistryNotFound.in(
+                        throw RegistryNotFound.error(
                                 view, ProblemCode.SCHEMA_NOT_FOUND, "The schema with ID " + id + " does not exist.");
                     }
                     return answer.apply(found);
@@ -162,7 +163,7 @@ final class SchemaIdResource {
                         .compose(content -> VisibleReferences.formatted(request, schemas, version, content))
                         .map(content -> {
                             JsonObject json = SchemaJson.content(version, content);
-                            if (RegistryRequest.isOn(request, "fetchMaxId")) {
+                            if (RegistryRequest.booleanParam(request, "fetchMaxId")) {
                                 json.put(
                                         "maxId",
                                         schemas.catalog()
@@ -180,17 +181,18 @@ final class SchemaIdResource {
     }
 
     /** The subjects that use an ID can change, unlike its schema. */
-    private Future<List<SchemaVersion>> places(ApiRequest request) {
-        return schemas.current()
+    private Future<List<SchemaVersion>> usages(ApiRequest request) {
+        return schemas.currentView()
                 .compose(view -> withId(
                         request,
                         versions -> versions.stream()
-                                .filter(version -> !version.deleted() || RegistryRequest.isOn(request, "deleted"))
+                                .filter(version ->
+                                        !version.deleted() || RegistryRequest.booleanParam(request, "deleted"))
                                 .toList()));
     }
 
     private Future<ApiReply> subjects(ApiRequest request) {
-        return places(request)
+        return usages(request)
                 .map(versions -> versions.stream()
                         .map(version -> version.subject().toString())
                         .distinct()
@@ -200,8 +202,8 @@ final class SchemaIdResource {
     }
 
     private Future<ApiReply> versions(ApiRequest request) {
-        return places(request)
-                .map(versions -> SchemaJson.reply(SchemaJson.places(RegistryRequest.page(request, versions))));
+        return usages(request)
+                .map(versions -> SchemaJson.reply(SchemaJson.subjectVersions(RegistryRequest.page(request, versions))));
     }
 
     private Future<List<SchemaVersion>> withGuid(ApiRequest request) {
@@ -212,10 +214,10 @@ final class SchemaIdResource {
         } catch (IllegalArgumentException malformed) {
             throw new RequestRejectedException(ProblemCode.SCHEMA_NOT_FOUND, "Invalid schema GUID '" + text + "'.");
         }
-        return schemas.current().map(view -> {
-            List<SchemaVersion> found = seen(request, view.catalog().withGuid(guid));
+        return schemas.currentView().map(view -> {
+            List<SchemaVersion> found = visible(request, view.catalog().versionsByGuid(guid));
             if (found.isEmpty()) {
-                throw RegistryNotFound.in(
+                throw RegistryNotFound.error(
                         view, ProblemCode.SCHEMA_NOT_FOUND, "The schema with GUID " + guid + " does not exist.");
             }
             return found;

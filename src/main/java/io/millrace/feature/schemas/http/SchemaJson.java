@@ -63,7 +63,7 @@ final class SchemaJson {
     }
 
     /** Renders the subjects and versions that use a schema. */
-    static JsonArray places(List<SchemaVersion> versions) {
+    static JsonArray subjectVersions(List<SchemaVersion> versions) {
         JsonArray places = new JsonArray();
         versions.forEach(version -> places.add(
                 new JsonObject().put("subject", version.subject().toString()).put("version", version.version())));

@@ -1,18 +1,18 @@
 package io.millrace.feature.schemas.http;
 
-import static io.millrace.http.RequiredPermissions.NOTHING;
+import static io.millrace.http.RequiredPermissions.NONE;
 
 import io.millrace.common.Clock;
+import io.millrace.feature.schemas.service.Registrations;
+import io.millrace.feature.schemas.service.SchemaRegistryModule;
+import io.millrace.feature.schemas.service.SchemaService;
+import io.millrace.feature.schemas.type.SchemaType;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.access.SubjectAccess;
 import io.millrace.http.cluster.ForwardedRequests;
-import io.millrace.feature.schemas.type.SchemaType;
-import io.millrace.feature.schemas.service.Registrations;
-import io.millrace.feature.schemas.service.SchemaRegistryModule;
-import io.millrace.feature.schemas.service.SchemaService;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -60,7 +60,7 @@ public final class SchemaResource {
         settings.addTo(routes);
         settings.addTo(table);
         new SubjectListing(schemas).addTo(table);
-        addWhatClientsAskFirst(routes);
+        addDiscoveryRoutes(routes);
     }
 
     /** Registers an inline schema of a produce request unless it already exists, and returns its ID. */
@@ -80,16 +80,16 @@ public final class SchemaResource {
         return said.getInteger("id");
     }
 
-    private void addWhatClientsAskFirst(RegistryRoutes routes) {
+    private void addDiscoveryRoutes(RegistryRoutes routes) {
         JsonObject clusters =
                 new JsonObject().put("kafka-cluster", clusterId).put("schema-registry-cluster", clusterId);
         JsonObject id = new JsonObject()
                 .put("scope", new JsonObject().put("path", new JsonArray()).put("clusters", clusters))
                 .put("id", "");
-        routes.get("/v1/metadata/id", NOTHING, request -> Future.succeededFuture(SchemaJson.reply(id)))
+        routes.get("/v1/metadata/id", NONE, request -> Future.succeededFuture(SchemaJson.reply(id)))
                 .get(
                         "/v1/metadata/version",
-                        NOTHING,
+                        NONE,
                         request -> Future.succeededFuture(SchemaJson.reply(
                                 new JsonObject().put("version", version).put("commitId", ""))))
                 .get(
@@ -98,7 +98,7 @@ public final class SchemaResource {
                         request -> Future.succeededFuture(SchemaJson.reply(new JsonArray())))
                 .get(
                         "/associations/resources/{namespace}/{resource}",
-                        NOTHING,
+                        NONE,
                         request -> Future.succeededFuture(SchemaJson.reply(new JsonArray())));
     }
 }

@@ -1,6 +1,6 @@
 package io.millrace.feature.schemas.http;
 
-import static io.millrace.http.RequiredPermissions.ASKED_BY_RESOURCE;
+import static io.millrace.http.RequiredPermissions.CHECKED_BY_RESOURCE;
 import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.ALTER_CONFIGS;
@@ -9,12 +9,13 @@ import static io.millrace.security.access.Operation.DESCRIBE_CONFIGS;
 import io.millrace.feature.schemas.coordinator.RegistryMode;
 import io.millrace.feature.schemas.coordinator.RegistrySettings;
 import io.millrace.feature.schemas.coordinator.SchemaCatalog;
-import io.millrace.feature.schemas.coordinator.SchemaCommand.Configure;
+import io.millrace.feature.schemas.coordinator.SchemaCommand.DeleteConfig;
 import io.millrace.feature.schemas.coordinator.SchemaCommand.DeleteContext;
-import io.millrace.feature.schemas.coordinator.SchemaCommand.ForgetConfig;
-import io.millrace.feature.schemas.coordinator.SchemaCommand.ForgetMode;
+import io.millrace.feature.schemas.coordinator.SchemaCommand.DeleteMode;
 import io.millrace.feature.schemas.coordinator.SchemaCommand.SetMode;
+import io.millrace.feature.schemas.coordinator.SchemaCommand.UpdateConfig;
 import io.millrace.feature.schemas.coordinator.SubjectName;
+import io.millrace.feature.schemas.service.SchemaService;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
@@ -24,7 +25,6 @@ import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.access.SubjectAccess;
 import io.millrace.security.access.Operation;
-import io.millrace.feature.schemas.service.SchemaService;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -44,45 +44,45 @@ final class SettingResource {
     }
 
     void addTo(RegistryRoutes routes) {
-        ApiHandler configure = leader.byLeader("schema-configure", true, this::configure);
-        ApiHandler forgetConfig = leader.byLeader("schema-forget-config", false, this::forgetConfig);
-        ApiHandler setMode = leader.byLeader("schema-set-mode", true, this::setMode);
-        ApiHandler forgetMode = leader.byLeader("schema-forget-mode", false, this::forgetMode);
+        ApiHandler configure = leader.onLeader("schema-configure", true, this::configure);
+        ApiHandler forgetConfig = leader.onLeader("schema-forget-config", false, this::deleteConfig);
+        ApiHandler setMode = leader.onLeader("schema-set-mode", true, this::setMode);
+        ApiHandler forgetMode = leader.onLeader("schema-forget-mode", false, this::deleteMode);
         for (String of : new String[] {"", "/{subject}"}) {
-            routes.get("/config" + of, SubjectAccess.toSettings(DESCRIBE_CONFIGS), this::config, "defaultToGlobal")
-                    .put("/config" + of, SubjectAccess.toSettings(ALTER_CONFIGS), RegistryRoutes.CONFIG, configure)
-                    .delete("/config" + of, SubjectAccess.toSettings(ALTER_CONFIGS), forgetConfig)
-                    .get("/mode" + of, SubjectAccess.toSettings(DESCRIBE_CONFIGS), this::mode, "defaultToGlobal")
-                    .put("/mode" + of, SubjectAccess.toSettings(ALTER_CONFIGS), RegistryRoutes.MODE, setMode, "force")
-                    .delete("/mode" + of, SubjectAccess.toSettings(ALTER_CONFIGS), forgetMode, "recursive");
+            routes.get("/config" + of, SubjectAccess.toConfig(DESCRIBE_CONFIGS), this::config, "defaultToGlobal")
+                    .put("/config" + of, SubjectAccess.toConfig(ALTER_CONFIGS), RegistryRoutes.CONFIG, configure)
+                    .delete("/config" + of, SubjectAccess.toConfig(ALTER_CONFIGS), forgetConfig)
+                    .get("/mode" + of, SubjectAccess.toConfig(DESCRIBE_CONFIGS), this::mode, "defaultToGlobal")
+                    .put("/mode" + of, SubjectAccess.toConfig(ALTER_CONFIGS), RegistryRoutes.MODE, setMode, "force")
+                    .delete("/mode" + of, SubjectAccess.toConfig(ALTER_CONFIGS), forgetMode, "recursive");
         }
     }
 
     /** Adds the routes for managing contexts, which are not scoped to a context. */
     void addTo(RouteTable.Builder routes) {
-        routes.get("/contexts", ASKED_BY_RESOURCE, this::contexts, "offset", "limit", "contextPrefix")
+        routes.get("/contexts", CHECKED_BY_RESOURCE, this::contexts, "offset", "limit", "contextPrefix")
                 .inRegistry()
                 .delete(
                         "/contexts/{context}",
                         onCluster(ALTER),
-                        leader.byLeader("schema-delete-context", false, this::deleteContext))
+                        leader.onLeader("schema-delete-context", false, this::deleteContext))
                 .inRegistry();
     }
 
     private Future<ApiReply> config(ApiRequest request) {
         SubjectName scope = RegistryRequest.scope(request);
-        boolean inForce = scope.isContext() || RegistryRequest.isOn(request, "defaultToGlobal");
-        return schemas.current().map(view -> {
+        boolean inForce = scope.isContext() || RegistryRequest.booleanParam(request, "defaultToGlobal");
+        return schemas.currentView().map(view -> {
             RegistrySettings settings = view.catalog().settings();
             if (!inForce && settings.config(scope).isEmpty()) {
-                throw RegistryNotFound.in(
+                throw RegistryNotFound.error(
                         view,
                         ProblemCode.NO_COMPATIBILITY,
                         "Subject " + scope
                                 + " has no subject-level compatibility configured. Use defaultToGlobal=true to get the"
                                 + " effective level.");
             }
-            JsonObject json = new JsonObject(settings.configInForce(scope));
+            JsonObject json = new JsonObject(settings.effectiveConfig(scope));
             return SchemaJson.reply(json.put(
                     RegistrySettings.COMPATIBILITY,
                     settings.compatibility(scope).name()));
@@ -91,7 +91,7 @@ final class SettingResource {
 
     private Future<ApiReply> configure(ApiRequest request) {
         Map<String, @Nullable Object> changes = RequestedSettings.of(RegistryRequest.body(request));
-        return schemas.submit(new Configure(RegistryRequest.scope(request), changes))
+        return schemas.submit(new UpdateConfig(RegistryRequest.scope(request), changes))
                 .map(RegistryProblems::valueOf)
                 .map(SettingResource::asRequested);
     }
@@ -102,25 +102,25 @@ final class SettingResource {
         return SchemaJson.reply(level == null ? json : json.put(RequestedSettings.LEVEL_IN_REQUESTS, level));
     }
 
-    private Future<ApiReply> forgetConfig(ApiRequest request) {
-        return schemas.submit(new ForgetConfig(RegistryRequest.scope(request)))
+    private Future<ApiReply> deleteConfig(ApiRequest request) {
+        return schemas.submit(new DeleteConfig(RegistryRequest.scope(request)))
                 .map(RegistryProblems::valueOf)
                 .map(before -> SchemaJson.reply(new JsonObject(new LinkedHashMap<>(before))));
     }
 
     private Future<ApiReply> mode(ApiRequest request) {
         SubjectName scope = RegistryRequest.scope(request);
-        boolean inForce = scope.isContext() || RegistryRequest.isOn(request, "defaultToGlobal");
-        return schemas.current().map(view -> {
+        boolean inForce = scope.isContext() || RegistryRequest.booleanParam(request, "defaultToGlobal");
+        return schemas.currentView().map(view -> {
             RegistrySettings settings = view.catalog().settings();
             if (!inForce && settings.mode(scope).isEmpty()) {
-                throw RegistryNotFound.in(
+                throw RegistryNotFound.error(
                         view,
                         ProblemCode.NO_MODE,
                         "Subject " + scope
                                 + " has no subject-level mode configured. Use defaultToGlobal=true to get the effective mode.");
             }
-            return reply(settings.modeInForce(scope));
+            return reply(settings.effectiveMode(scope));
         });
     }
 
@@ -130,36 +130,37 @@ final class SettingResource {
 
     private Future<ApiReply> setMode(ApiRequest request) {
         String name = String.valueOf(RegistryRequest.body(request).get("mode"));
-        RegistryMode mode = RegistryMode.named(name)
+        RegistryMode mode = RegistryMode.fromName(name)
                 .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.INVALID_MODE,
                         "Unknown mode '" + name + "'. Valid values: " + Arrays.toString(RegistryMode.values()) + "."));
-        return schemas.submit(new SetMode(RegistryRequest.scope(request), mode, RegistryRequest.isOn(request, "force")))
+        return schemas.submit(new SetMode(
+                        RegistryRequest.scope(request), mode, RegistryRequest.booleanParam(request, "force")))
                 .map(RegistryProblems::valueOf)
                 .map(SettingResource::reply);
     }
 
-    private Future<ApiReply> forgetMode(ApiRequest request) {
-        return schemas.submit(
-                        new ForgetMode(RegistryRequest.scope(request), RegistryRequest.isOn(request, "recursive")))
+    private Future<ApiReply> deleteMode(ApiRequest request) {
+        return schemas.submit(new DeleteMode(
+                        RegistryRequest.scope(request), RegistryRequest.booleanParam(request, "recursive")))
                 .map(RegistryProblems::valueOf)
                 .map(SettingResource::reply);
     }
 
     /** A context is visible if any of its subjects is. The default context is always visible. */
-    private static boolean isSeen(ApiRequest request, SchemaCatalog catalog, SubjectName context) {
+    private static boolean isVisible(ApiRequest request, SchemaCatalog catalog, SubjectName context) {
         return context.equals(SubjectName.REGISTRY)
-                || request.rights().have(RoutePermission.onCluster(Operation.DESCRIBE))
+                || request.permissions().has(RoutePermission.onCluster(Operation.DESCRIBE))
                 || catalog.subjects(context, true).stream()
-                        .anyMatch(subject -> SubjectAccess.sees(request.rights(), subject));
+                        .anyMatch(subject -> SubjectAccess.canSee(request.permissions(), subject));
     }
 
     private Future<ApiReply> contexts(ApiRequest request) {
         String prefix = request.queryParameter("contextPrefix").orElse("");
-        return schemas.current()
+        return schemas.currentView()
                 .map(view -> view.catalog().contexts().stream()
                         .filter(context -> context.startsWith(prefix))
-                        .filter(context -> isSeen(request, view.catalog(), new SubjectName(context, "")))
+                        .filter(context -> isVisible(request, view.catalog(), new SubjectName(context, "")))
                         .toList())
                 .map(contexts -> SchemaJson.reply(new JsonArray(RegistryRequest.page(request, contexts))));
     }

@@ -1,16 +1,16 @@
 package io.millrace.feature.schemas.http;
 
-import static io.millrace.http.RequiredPermissions.ASKED_BY_RESOURCE;
+import static io.millrace.http.RequiredPermissions.CHECKED_BY_RESOURCE;
 
 import io.millrace.feature.schemas.coordinator.SchemaCatalog;
 import io.millrace.feature.schemas.coordinator.SchemaVersion;
 import io.millrace.feature.schemas.coordinator.SubjectName;
 import io.millrace.feature.schemas.coordinator.SubjectVersions;
+import io.millrace.feature.schemas.service.SchemaService;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.RouteTable;
 import io.millrace.http.access.SubjectAccess;
-import io.millrace.feature.schemas.service.SchemaService;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -22,7 +22,7 @@ import java.util.Locale;
  * request. Thread-safe because it has no mutable state.
  */
 final class SubjectListing {
-    private static final int USUAL_SIZE = 100;
+    private static final int DEFAULT_SIZE = 100;
     private static final int MAX_SIZE = 10_000;
 
     private final SchemaService schemas;
@@ -32,19 +32,19 @@ final class SubjectListing {
     }
 
     void addTo(RouteTable.Builder routes) {
-        routes.get("/admin/subjects", ASKED_BY_RESOURCE, this::list, "search", "deleted", "page", "page_size");
+        routes.get("/admin/subjects", CHECKED_BY_RESOURCE, this::list, "search", "deleted", "page", "page_size");
     }
 
     private Future<ApiReply> list(ApiRequest request) {
         String search = request.queryParameter("search").orElse("").toLowerCase(Locale.ROOT);
-        boolean deleted = request.querySwitch("deleted");
+        boolean deleted = request.queryFlag("deleted");
         long page = request.queryNumber("page", 1, 1, Integer.MAX_VALUE);
-        long size = request.queryNumber("page_size", USUAL_SIZE, 1, MAX_SIZE);
-        return schemas.current().map(view -> {
-            List<SubjectName> found = view.catalog().subjects(SubjectName.EVERYWHERE, deleted).stream()
+        long size = request.queryNumber("page_size", DEFAULT_SIZE, 1, MAX_SIZE);
+        return schemas.currentView().map(view -> {
+            List<SubjectName> found = view.catalog().subjects(SubjectName.GLOBAL, deleted).stream()
                     .filter(subject ->
                             subject.toString().toLowerCase(Locale.ROOT).contains(search))
-                    .filter(subject -> SubjectAccess.sees(request.rights(), subject))
+                    .filter(subject -> SubjectAccess.canSee(request.permissions(), subject))
                     .toList();
             JsonArray subjects = new JsonArray();
             found.stream()

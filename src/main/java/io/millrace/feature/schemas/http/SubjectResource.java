@@ -1,6 +1,6 @@
 package io.millrace.feature.schemas.http;
 
-import static io.millrace.http.RequiredPermissions.ASKED_BY_RESOURCE;
+import static io.millrace.http.RequiredPermissions.CHECKED_BY_RESOURCE;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
 import io.millrace.feature.schemas.coordinator.SchemaCatalog;
@@ -8,12 +8,12 @@ import io.millrace.feature.schemas.coordinator.SchemaContent;
 import io.millrace.feature.schemas.coordinator.SchemaVersion;
 import io.millrace.feature.schemas.coordinator.SubjectName;
 import io.millrace.feature.schemas.coordinator.SubjectVersions;
+import io.millrace.feature.schemas.service.RegistryView;
+import io.millrace.feature.schemas.service.SchemaService;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.access.SubjectAccess;
-import io.millrace.feature.schemas.service.RegistryView;
-import io.millrace.feature.schemas.service.SchemaService;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import java.util.List;
@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 /** Serves subjects and their versions. Thread-safe because it has no mutable state. */
 final class SubjectResource {
     /** Matches all contexts. This is the default prefix. */
-    private static final String EVERYTHING = ":*:";
+    private static final String ALL_CONTEXTS = ":*:";
 
     private final SchemaService schemas;
 
@@ -37,14 +37,14 @@ final class SubjectResource {
     void addTo(RegistryRoutes routes) {
         routes.get(
                         "/subjects",
-                        ASKED_BY_RESOURCE,
+                        CHECKED_BY_RESOURCE,
                         this::list,
                         "subjectPrefix",
                         "deleted",
                         "deletedOnly",
                         "offset",
                         "limit")
-                .ask(
+                .post(
                         "/subjects/{subject}",
                         SubjectAccess.toSubject(DESCRIBE),
                         RegistryRoutes.SCHEMA,
@@ -81,15 +81,15 @@ final class SubjectResource {
     }
 
     private Future<ApiReply> list(ApiRequest request) {
-        String prefix =
-                request.queryParameter("subjectPrefix").orElse(request.path().containsKey("context") ? "" : EVERYTHING);
-        boolean deletedOnly = RegistryRequest.isOn(request, "deletedOnly");
-        boolean deleted = deletedOnly || RegistryRequest.isOn(request, "deleted");
-        return schemas.current().map(view -> {
+        String prefix = request.queryParameter("subjectPrefix")
+                .orElse(request.path().containsKey("context") ? "" : ALL_CONTEXTS);
+        boolean deletedOnly = RegistryRequest.booleanParam(request, "deletedOnly");
+        boolean deleted = deletedOnly || RegistryRequest.booleanParam(request, "deleted");
+        return schemas.currentView().map(view -> {
             List<String> names = subjects(view.catalog(), request, prefix, deleted).stream()
                     .filter(subject -> !deletedOnly
                             || view.catalog().versions(subject).latest().isEmpty())
-                    .filter(subject -> SubjectAccess.sees(request.rights(), subject))
+                    .filter(subject -> SubjectAccess.canSee(request.permissions(), subject))
                     .map(SubjectName::toString)
                     .toList();
             return SchemaJson.reply(new JsonArray(RegistryRequest.page(request, names)));
@@ -98,11 +98,11 @@ final class SubjectResource {
 
     /** Returns the subjects with a prefix, in the context that the prefix or the URL selects, or in all contexts. */
     static List<SubjectName> subjects(SchemaCatalog catalog, ApiRequest request, String prefix, boolean deleted) {
-        boolean everywhere = prefix.startsWith(EVERYTHING);
+        boolean everywhere = prefix.startsWith(ALL_CONTEXTS);
         SubjectName wanted = everywhere
-                ? SubjectName.of(prefix.substring(EVERYTHING.length()))
-                : RegistryRequest.context(request).sibling(prefix);
-        SubjectName scope = everywhere ? SubjectName.EVERYWHERE : wanted.ofContext();
+                ? SubjectName.of(prefix.substring(ALL_CONTEXTS.length()))
+                : RegistryRequest.context(request).resolve(prefix);
+        SubjectName scope = everywhere ? SubjectName.GLOBAL : wanted.contextScope();
         return catalog.subjects(scope, deleted).stream()
                 .filter(subject -> subject.name().startsWith(wanted.name()))
                 .toList();
@@ -111,29 +111,29 @@ final class SubjectResource {
     private Future<ApiReply> lookUp(ApiRequest request) {
         SubjectName subject = RegistryRequest.subject(request);
         SchemaContent content =
-                VisibleReferences.checked(request, subject, RegistryRequest.content(RegistryRequest.body(request)));
-        boolean deleted = RegistryRequest.isOn(request, "deleted");
-        return schemas.current().compose(view -> {
-            seen(view, subject, deleted);
-            return schemas.find(subject, content, RegistryRequest.isOn(request, "normalize"), deleted)
+                VisibleReferences.authorize(request, subject, RegistryRequest.content(RegistryRequest.body(request)));
+        boolean deleted = RegistryRequest.booleanParam(request, "deleted");
+        return schemas.currentView().compose(view -> {
+            requireVersions(view, subject, deleted);
+            return schemas.find(subject, content, RegistryRequest.booleanParam(request, "normalize"), deleted)
                     .map(RegistryProblems::valueOf)
-                    .compose(found -> shown(found.orElseThrow(() -> RegistryNotFound.in(
+                    .compose(found -> versionReply(found.orElseThrow(() -> RegistryNotFound.error(
                             view,
                             ProblemCode.SCHEMA_NOT_FOUND,
                             "The schema is not registered under subject " + subject + "."))));
         });
     }
 
-    private Future<ApiReply> shown(SchemaVersion version) {
+    private Future<ApiReply> versionReply(SchemaVersion version) {
         return schemas.content(version).map(content -> SchemaJson.reply(SchemaJson.version(version, content)));
     }
 
     private Future<ApiReply> versions(ApiRequest request) {
         SubjectName subject = RegistryRequest.subject(request);
-        boolean deletedOnly = RegistryRequest.isOn(request, "deletedOnly");
-        boolean deleted = deletedOnly || RegistryRequest.isOn(request, "deleted");
-        return schemas.current().map(view -> {
-            List<Integer> numbers = seen(view, subject, deleted).all(deleted).stream()
+        boolean deletedOnly = RegistryRequest.booleanParam(request, "deletedOnly");
+        boolean deleted = deletedOnly || RegistryRequest.booleanParam(request, "deleted");
+        return schemas.currentView().map(view -> {
+            List<Integer> numbers = requireVersions(view, subject, deleted).all(deleted).stream()
                     .filter(version -> !deletedOnly || version.deleted())
                     .map(SchemaVersion::version)
                     .toList();
@@ -141,10 +141,11 @@ final class SubjectResource {
         });
     }
 
-    private static SubjectVersions seen(RegistryView view, SubjectName subject, boolean deleted) {
+    private static SubjectVersions requireVersions(RegistryView view, SubjectName subject, boolean deleted) {
         SubjectVersions versions = view.catalog().versions(subject);
         if (versions.newest(deleted).isEmpty()) {
-            throw RegistryNotFound.in(view, ProblemCode.SUBJECT_NOT_FOUND, "Subject " + subject + " does not exist.");
+            throw RegistryNotFound.error(
+                    view, ProblemCode.SUBJECT_NOT_FOUND, "Subject " + subject + " does not exist.");
         }
         return versions;
     }
@@ -152,20 +153,20 @@ final class SubjectResource {
     /** Returns the version in the path. */
     private static SchemaVersion version(RegistryView view, ApiRequest request) {
         SubjectName subject = RegistryRequest.subject(request);
-        boolean deleted = RegistryRequest.isOn(request, "deleted");
+        boolean deleted = RegistryRequest.booleanParam(request, "deleted");
         Optional<Integer> number = RegistryRequest.version(request);
-        SubjectVersions versions = seen(view, subject, deleted);
+        SubjectVersions versions = requireVersions(view, subject, deleted);
         return number.map(versions::find)
                 .orElseGet(() -> versions.newest(deleted))
                 .filter(version -> deleted || !version.deleted())
-                .orElseThrow(() -> RegistryNotFound.in(
+                .orElseThrow(() -> RegistryNotFound.error(
                         view,
                         ProblemCode.VERSION_NOT_FOUND,
                         "Version " + number.orElse(0) + " of subject " + subject + " does not exist."));
     }
 
     private Future<ApiReply> version(ApiRequest request) {
-        return schemas.current()
+        return schemas.currentView()
                 .map(view -> version(view, request))
                 .compose(version -> schemas.content(version)
                         .compose(content -> VisibleReferences.formatted(request, schemas, version, content))
@@ -173,7 +174,7 @@ final class SubjectResource {
     }
 
     private Future<ApiReply> text(ApiRequest request) {
-        return schemas.current()
+        return schemas.currentView()
                 .map(view -> version(view, request))
                 .compose(version -> schemas.content(version)
                         .compose(content -> VisibleReferences.formatted(request, schemas, version, content))
@@ -181,12 +182,12 @@ final class SubjectResource {
     }
 
     private Future<ApiReply> referrers(ApiRequest request) {
-        return schemas.current().map(view -> {
+        return schemas.currentView().map(view -> {
             SchemaVersion version = version(view, request);
             Set<Integer> ids = view.catalog().referrers(version.subject(), version.version()).stream()
                     .flatMap(referrer -> view.catalog().versions(referrer.subject()).find(referrer.version()).stream())
-                    .filter(referrer -> SubjectAccess.sees(request.rights(), referrer.subject()))
-                    .filter(referrer -> !referrer.deleted() || RegistryRequest.isOn(request, "deleted"))
+                    .filter(referrer -> SubjectAccess.canSee(request.permissions(), referrer.subject()))
+                    .filter(referrer -> !referrer.deleted() || RegistryRequest.booleanParam(request, "deleted"))
                     .map(SchemaVersion::id)
                     .collect(Collectors.toCollection(TreeSet::new));
             return SchemaJson.reply(new JsonArray(List.copyOf(ids)));
@@ -197,13 +198,14 @@ final class SubjectResource {
     private Future<ApiReply> withMetadata(ApiRequest request) {
         SubjectName subject = RegistryRequest.subject(request);
         Map<String, String> wanted = RegistryRequest.properties(request);
-        boolean deleted = RegistryRequest.isOn(request, "deleted");
-        return schemas.current().compose(view -> {
-            List<SchemaVersion> versions = seen(view, subject, deleted).all(deleted);
-            return shown(versions.stream()
+        boolean deleted = RegistryRequest.booleanParam(request, "deleted");
+        return schemas.currentView().compose(view -> {
+            List<SchemaVersion> versions =
+                    requireVersions(view, subject, deleted).all(deleted);
+            return versionReply(versions.stream()
                     .filter(version -> version.properties().entrySet().containsAll(wanted.entrySet()))
                     .reduce((older, newer) -> newer)
-                    .orElseThrow(() -> RegistryNotFound.in(
+                    .orElseThrow(() -> RegistryNotFound.error(
                             view,
                             ProblemCode.SCHEMA_NOT_FOUND,
                             "No version of subject " + subject + " matches the specified metadata.")));

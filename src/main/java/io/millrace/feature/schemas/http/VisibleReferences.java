@@ -3,13 +3,13 @@ package io.millrace.feature.schemas.http;
 import io.millrace.feature.schemas.coordinator.SchemaContent;
 import io.millrace.feature.schemas.coordinator.SchemaVersion;
 import io.millrace.feature.schemas.coordinator.SubjectName;
+import io.millrace.feature.schemas.service.SchemaService;
+import io.millrace.feature.schemas.type.SchemaReference;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.access.SubjectAccess;
-import io.millrace.feature.schemas.type.SchemaReference;
 import io.millrace.security.access.Access;
-import io.millrace.feature.schemas.service.SchemaService;
 import io.vertx.core.Future;
 import java.util.HashSet;
 import java.util.List;
@@ -25,9 +25,9 @@ final class VisibleReferences {
     private VisibleReferences() {}
 
     /** Returns a submitted schema after checking that all its references are visible to the caller. */
-    static SchemaContent checked(ApiRequest request, SubjectName subject, SchemaContent content) {
+    static SchemaContent authorize(ApiRequest request, SubjectName subject, SchemaContent content) {
         content.references().stream()
-                .filter(reference -> !isSeen(request, subject.sibling(reference.subject())))
+                .filter(reference -> !isVisible(request, subject.resolve(reference.subject())))
                 .findFirst()
                 .ifPresent(reference -> {
                     throw new RequestRejectedException(ProblemCode.INVALID_SCHEMA, missing(content.type(), reference));
@@ -43,36 +43,36 @@ final class VisibleReferences {
                 + ". Register it first.";
     }
 
-    private static boolean isSeen(ApiRequest request, SubjectName subject) {
-        return SubjectAccess.sees(request.rights(), subject);
+    private static boolean isVisible(ApiRequest request, SubjectName subject) {
+        return SubjectAccess.canSee(request.permissions(), subject);
     }
 
     /** Returns a schema in the format that the query requests, which may inline all its references. */
     static Future<SchemaContent> formatted(
             ApiRequest request, SchemaService schemas, SchemaVersion version, SchemaContent content) {
         String format = request.queryParameter("format").orElse("");
-        Future<Void> followed = format.isEmpty() || request.rights().access() == Access.EVERYTHING
+        Future<Void> followed = format.isEmpty() || request.permissions().access() == Access.ALLOW_ALL
                 ? Future.succeededFuture()
-                : follow(request, schemas, version.subject(), content, new HashSet<>());
+                : authorizeTransitively(request, schemas, version.subject(), content, new HashSet<>());
         return followed.compose(all -> schemas.formatted(version, content, format));
     }
 
-    private static Future<Void> follow(
+    private static Future<Void> authorizeTransitively(
             ApiRequest request,
             SchemaService schemas,
             SubjectName from,
             SchemaContent content,
             Set<SchemaReference> met) {
-        checked(request, from, content);
+        authorize(request, from, content);
         List<Future<Void>> next = content.references().stream()
                 .filter(reference -> met.add(new SchemaReference(
-                        "", from.sibling(reference.subject()).inFull(), reference.version())))
+                        "", from.resolve(reference.subject()).qualifiedName(), reference.version())))
                 .map(reference -> schemas.catalog()
-                        .versions(from.sibling(reference.subject()))
+                        .versions(from.resolve(reference.subject()))
                         .find(reference.version()))
                 .flatMap(Optional::stream)
                 .map(version -> schemas.content(version)
-                        .compose(found -> follow(request, schemas, version.subject(), found, met)))
+                        .compose(found -> authorizeTransitively(request, schemas, version.subject(), found, met)))
                 .toList();
         return Future.all(next).mapEmpty();
     }

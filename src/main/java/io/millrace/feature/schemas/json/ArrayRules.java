@@ -28,10 +28,10 @@ final class ArrayRules {
         if (json.path("uniqueItems").asBoolean() && !isUnique) {
             problems.add("at " + path + "/uniqueItems: the writer schema allows duplicate items.");
         }
-        if (json.has("contains") && !hasEnough(part, writerConstraints)) {
+        if (json.has("contains") && !meetsMinContains(part, writerConstraints)) {
             problems.add("at " + path + "/contains: the writer schema allows arrays with too few matching items.");
         }
-        if (json.path("maxContains").isNumber() && json.has("contains") && !hasFew(part, writerConstraints)) {
+        if (json.path("maxContains").isNumber() && json.has("contains") && !meetsMaxContains(part, writerConstraints)) {
             problems.add("at " + path + "/maxContains: the writer schema allows arrays with more matching items.");
         }
     }
@@ -47,10 +47,10 @@ final class ArrayRules {
         JsonNode own = json.path("prefixItems");
         JsonNode rest = json.get("unevaluatedItems");
         Evaluated said =
-                Evaluated.atLeast(part, alternative -> rest != null && rules.takes(alternative, writerConstraints));
+                Evaluated.atLeast(part, alternative -> rest != null && rules.accepts(alternative, writerConstraints));
         int last = Math.max(
                 Math.max(own.size(), said.elements()),
-                writerConstraints.ownElements()); // All later items have the same schema.
+                writerConstraints.prefixItemCount()); // All later items have the same schema.
         for (int index = 0; index <= last; index++) {
             int place = index;
             if (most.filter(count -> count.compareTo(BigDecimal.valueOf(place)) <= 0)
@@ -60,17 +60,18 @@ final class ArrayRules {
             JsonNode schema = index < own.size() ? own.get(index) : json.get("items");
             if (schema != null) {
                 String where = path + "/items" + (index < own.size() ? "/" + index : "");
-                problems.addAll(rules.within(part.at(schema), writerConstraints.element(index), where));
+                problems.addAll(rules.compareNested(part.at(schema), writerConstraints.element(index), where));
             }
             if (rest != null && !said.allElements() && index >= said.elements()) {
-                problems.addAll(
-                        rules.within(part.at(rest), writerConstraints.element(index), path + "/unevaluatedItems"));
+                problems.addAll(rules.compareNested(
+                        part.at(rest), writerConstraints.element(index), path + "/unevaluatedItems"));
             }
         }
     }
 
     /** Returns whether the writer schema guarantees enough items that match {@code contains}. */
-    private boolean hasEnough(Subschema part, WriterConstraints writerConstraints) throws SchemaMismatchException {
+    private boolean meetsMinContains(Subschema part, WriterConstraints writerConstraints)
+            throws SchemaMismatchException {
         Subschema wanted = part.at(part.json().get("contains"));
         BigDecimal least = count(part, "minContains", BigDecimal.ONE);
         if (least.signum() == 0) {
@@ -79,7 +80,7 @@ final class ArrayRules {
         for (Subschema known : writerConstraints.parts()) {
             if (known.json().has("contains")
                     && count(known, "minContains", BigDecimal.ONE).compareTo(least) >= 0
-                    && rules.takesWithin(
+                    && rules.acceptsNested(
                             wanted,
                             anyElement(writerConstraints)
                                     .and(known.at(known.json().get("contains"))))) {
@@ -89,15 +90,16 @@ final class ArrayRules {
         if (writerConstraints.largest("minItems").orElse(BigDecimal.ZERO).compareTo(least) < 0) {
             return false;
         }
-        for (int index = 0; index <= writerConstraints.ownElements(); index++) {
-            if (!rules.takesWithin(wanted, writerConstraints.element(index))) {
+        for (int index = 0; index <= writerConstraints.prefixItemCount(); index++) {
+            if (!rules.acceptsNested(wanted, writerConstraints.element(index))) {
                 return false;
             }
         }
         return true;
     }
 
-    private boolean hasFew(Subschema part, WriterConstraints writerConstraints) throws SchemaMismatchException {
+    private boolean meetsMaxContains(Subschema part, WriterConstraints writerConstraints)
+            throws SchemaMismatchException {
         Subschema wanted = part.at(part.json().get("contains"));
         BigDecimal most = part.json().get("maxContains").decimalValue();
         if (writerConstraints
@@ -110,7 +112,7 @@ final class ArrayRules {
             if (known.json().path("maxContains").isNumber()
                     && known.json().has("contains")
                     && known.json().get("maxContains").decimalValue().compareTo(most) <= 0
-                    && exclusions.takes(
+                    && exclusions.accepts(
                             known.at(known.json().get("contains")),
                             anyElement(writerConstraints).and(wanted))) {
                 return true;
@@ -121,7 +123,7 @@ final class ArrayRules {
 
     /** Returns the constraints that apply to all items, regardless of position. */
     private static WriterConstraints anyElement(WriterConstraints writerConstraints) throws SchemaMismatchException {
-        return writerConstraints.ownElements() == 0 ? writerConstraints.element(0) : WriterConstraints.ANYTHING;
+        return writerConstraints.prefixItemCount() == 0 ? writerConstraints.element(0) : WriterConstraints.ANYTHING;
     }
 
     private static BigDecimal count(Subschema part, String keyword, BigDecimal otherwise) {

@@ -16,21 +16,21 @@ final class CountedNodes extends JsonNodeFactory {
     private static final long serialVersionUID = 1L;
 
     /** Thrown when a document exceeds its access budget. */
-    static final class TooOften extends RuntimeException {
+    static final class BudgetExceededException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        TooOften() {
+        BudgetExceededException() {
             super("too many node visits", null, false, false);
         }
     }
 
-    private static final int LOOKS_BESIDE_SIZE = 50_000;
-    private static final int LOOKS_A_VALUE = 50;
+    private static final int BASE_ACCESSES = 50_000;
+    private static final int ACCESSES_PER_VALUE = 50;
 
-    private long left = LOOKS_BESIDE_SIZE;
+    private long remaining = BASE_ACCESSES;
 
     JsonNode copy(JsonNode node) {
-        left += LOOKS_A_VALUE;
+        remaining += ACCESSES_PER_VALUE;
         if (node.isObject()) {
             ObjectNode object = new CountedObject(this);
             node.properties().forEach(field -> object.set(field.getKey(), copy(field.getValue())));
@@ -44,9 +44,9 @@ final class CountedNodes extends JsonNodeFactory {
         return node;
     }
 
-    private void look() {
-        if (--left < 0) {
-            throw new TooOften();
+    private void countAccess() {
+        if (--remaining < 0) {
+            throw new BudgetExceededException();
         }
     }
 
@@ -62,26 +62,26 @@ final class CountedNodes extends JsonNodeFactory {
 
         @Override
         public JsonNode get(String name) {
-            nodes.look();
+            nodes.countAccess();
             return super.get(name);
         }
 
         @Override
         public Set<Map.Entry<String, JsonNode>> properties() {
-            nodes.look();
+            nodes.countAccess();
             return super.properties();
         }
 
         @Override
         @SuppressWarnings("deprecation") // The validator may still call it.
         public Iterator<Map.Entry<String, JsonNode>> fields() {
-            nodes.look();
+            nodes.countAccess();
             return super.fields();
         }
 
         @Override
         public Iterator<String> fieldNames() {
-            nodes.look();
+            nodes.countAccess();
             return super.fieldNames();
         }
     }
@@ -98,13 +98,13 @@ final class CountedNodes extends JsonNodeFactory {
 
         @Override
         public JsonNode get(int index) {
-            nodes.look();
+            nodes.countAccess();
             return super.get(index);
         }
 
         @Override
         public Iterator<JsonNode> elements() {
-            nodes.look();
+            nodes.countAccess();
             return super.elements();
         }
     }

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The JSON Schema drafts and their differences. {@link #modern} converts each schema to the 2020-12 form, so that no
+ * The JSON Schema drafts and their differences. {@link #toDraft2020} converts each schema to the 2020-12 form, so that no
  * other class needs to handle drafts.
  */
 enum Dialect {
@@ -69,18 +69,18 @@ enum Dialect {
     }
 
     /** Up to draft 7, the siblings of {@code $ref} are ignored. */
-    boolean refStandsAlone() {
+    boolean ignoresRefSiblings() {
         return compareTo(DRAFT_7) <= 0;
     }
 
     /**
      * Converts a schema to 2020-12 keywords, or returns it unchanged if none differ. Nested schemas are not converted.
      */
-    JsonNode modern(JsonNode schema) {
+    JsonNode toDraft2020(JsonNode schema) {
         if (!schema.isObject()) {
             return schema;
         }
-        if (refStandsAlone() && schema.path("$ref").isTextual()) {
+        if (ignoresRefSiblings() && schema.path("$ref").isTextual()) {
             return schema.size() == 1
                     ? schema
                     : JsonNodeFactory.instance.objectNode().set("$ref", schema.get("$ref"));
@@ -106,39 +106,39 @@ enum Dialect {
         return modern;
     }
 
-    private void elements(ObjectNode modern) {
+    private void elements(ObjectNode toDraft2020) {
         if (this == DRAFT_2020_12) {
             return;
         }
-        JsonNode others = modern.remove("additionalItems");
-        if (modern.path("items").isArray()) {
-            modern.set("prefixItems", modern.remove("items"));
+        JsonNode others = toDraft2020.remove("additionalItems");
+        if (toDraft2020.path("items").isArray()) {
+            toDraft2020.set("prefixItems", toDraft2020.remove("items"));
             if (others != null) {
-                modern.set("items", others);
+                toDraft2020.set("items", others);
             }
         }
     }
 
-    private static void dependencies(ObjectNode modern) {
-        JsonNode old = modern.remove("dependencies");
+    private static void dependencies(ObjectNode toDraft2020) {
+        JsonNode old = toDraft2020.remove("dependencies");
         if (old == null) {
             return;
         }
         old.properties().forEach(dependency -> {
             String keyword = dependency.getValue().isArray() ? "dependentRequired" : "dependentSchemas";
             ObjectNode all = JsonNodeFactory.instance.objectNode();
-            modern.path(keyword).properties().forEach(known -> all.set(known.getKey(), known.getValue()));
+            toDraft2020.path(keyword).properties().forEach(known -> all.set(known.getKey(), known.getValue()));
             all.putIfAbsent(dependency.getKey(), dependency.getValue());
-            modern.set(keyword, all);
+            toDraft2020.set(keyword, all);
         });
     }
 
     /** In draft 4, a boolean specifies whether a bound is exclusive. */
-    private static void bound(ObjectNode modern, String inclusive, String exclusive) {
-        if (modern.path(exclusive).isBoolean()) {
-            boolean isExclusive = modern.remove(exclusive).booleanValue();
-            if (isExclusive && modern.has(inclusive)) {
-                modern.set(exclusive, modern.remove(inclusive));
+    private static void bound(ObjectNode toDraft2020, String inclusive, String exclusive) {
+        if (toDraft2020.path(exclusive).isBoolean()) {
+            boolean isExclusive = toDraft2020.remove(exclusive).booleanValue();
+            if (isExclusive && toDraft2020.has(inclusive)) {
+                toDraft2020.set(exclusive, toDraft2020.remove(inclusive));
             }
         }
     }

@@ -16,9 +16,9 @@ final class DraftSchemas {
     static final String SITE = "://json-schema.org/";
 
     /** The meta-schemas by URI. There are about twenty. */
-    private static final Map<String, Optional<Resource>> KNOWN = new ConcurrentHashMap<>();
+    private static final Map<String, Optional<Resource>> CACHE = new ConcurrentHashMap<>();
 
-    private static final int MOST = 100;
+    private static final int MAX_CACHED = 100;
 
     private DraftSchemas() {}
 
@@ -26,11 +26,11 @@ final class DraftSchemas {
         if (!address.contains(SITE)) {
             return Optional.empty();
         }
-        Optional<Resource> known = KNOWN.get(address);
+        Optional<Resource> known = CACHE.get(address);
         if (known == null) {
             known = load(address);
-            if (KNOWN.size() < MOST) {
-                KNOWN.put(address, known);
+            if (CACHE.size() < MAX_CACHED) {
+                CACHE.put(address, known);
             }
         }
         return known;

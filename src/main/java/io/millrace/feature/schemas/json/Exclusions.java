@@ -25,7 +25,7 @@ final class Exclusions {
     private static boolean isImpossible(WriterConstraints writerConstraints, int depth) throws SchemaMismatchException {
         Set<JsonType> types = writerConstraints.types();
         if (types.isEmpty()
-                || writerConstraints.parts().stream().anyMatch(Subschema::isNothing)
+                || writerConstraints.parts().stream().anyMatch(Subschema::acceptsNone)
                 || writerConstraints.values().filter(values -> values.isEmpty()).isPresent()) {
             return true;
         }
@@ -61,8 +61,8 @@ final class Exclusions {
     }
 
     /** Returns whether the schema accepts every writer value under the exact rules. */
-    boolean takes(Subschema schema, WriterConstraints writerConstraints) throws SchemaMismatchException {
-        return proofs.takes(schema, writerConstraints);
+    boolean accepts(Subschema schema, WriterConstraints writerConstraints) throws SchemaMismatchException {
+        return proofs.accepts(schema, writerConstraints);
     }
 
     /** Returns whether no writer value can match the schema. */
@@ -72,7 +72,7 @@ final class Exclusions {
             return true;
         }
         for (Subschema part : both.parts()) {
-            if (part.json().has("not") && proofs.takes(part.at(part.json().get("not")), both)) {
+            if (part.json().has("not") && proofs.accepts(part.at(part.json().get("not")), both)) {
                 return true;
             }
         }
@@ -100,7 +100,7 @@ final class Exclusions {
         for (Subschema part : writerConstraints.parts()) {
             if (part.json().has("if")) {
                 Subschema condition = part.at(part.json().get("if"));
-                if (part.json().has("then") && proofs.takes(condition, writerConstraints)) {
+                if (part.json().has("then") && proofs.accepts(condition, writerConstraints)) {
                     more = more.and(part.at(part.json().get("then")));
                 } else if (part.json().has("else") && isExcluded(condition, writerConstraints)) {
                     more = more.and(part.at(part.json().get("else")));

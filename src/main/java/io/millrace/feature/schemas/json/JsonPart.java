@@ -15,7 +15,7 @@ record JsonPart(Shape shape, Reader reader) {
 
     void readAny(JsonNode value, Cell cell, int level) throws SchemaMismatchException {
         if (value.isNull() || value.isMissingNode()) {
-            cell.nothing(level);
+            cell.putNull(level);
         } else {
             reader.read(value, cell, level);
         }

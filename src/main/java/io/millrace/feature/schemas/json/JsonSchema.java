@@ -23,7 +23,7 @@ final class JsonSchema implements ParsedSchema {
     private final Subschema root;
     private final JsonValidator validator;
     private final List<SchemaReference> references;
-    private final RowFormat rows;
+    private final RowFormat rowFormat;
 
     JsonSchema(
             String canonical,
@@ -36,7 +36,7 @@ final class JsonSchema implements ParsedSchema {
         this.root = root;
         this.validator = validator;
         this.references = references;
-        this.rows = new JsonRows(root);
+        this.rowFormat = new JsonRows(root);
     }
 
     @Override
@@ -72,7 +72,7 @@ final class JsonSchema implements ParsedSchema {
     }
 
     @Override
-    public List<String> problemsReading(ParsedSchema writer) {
+    public List<String> incompatibilitiesWith(ParsedSchema writer) {
         return new JsonSchemaCompatibility().problems(root, ((JsonSchema) writer).root);
     }
 
@@ -86,13 +86,14 @@ final class JsonSchema implements ParsedSchema {
         } catch (SchemaMismatchException notJson) {
             return Outcome.refused(
                     Reason.INVALID_RECORD,
-                    "The data has a JSON schema but is not valid JSON: " + EmbeddedMessage.ended(notJson.getMessage()));
+                    "The data has a JSON schema but is not valid JSON: "
+                            + EmbeddedMessage.asSentence(notJson.getMessage()));
         }
     }
 
     @Override
-    public RowFormat rows(FramedPayload payload) {
-        return rows;
+    public RowFormat rowFormat(FramedPayload payload) {
+        return rowFormat;
     }
 
     @Override
@@ -105,7 +106,7 @@ final class JsonSchema implements ParsedSchema {
                     Reason.INVALID_RECORD,
                     "The value does not match the JSON schema"
                             + name().map(title -> " " + title).orElse("") + ": "
-                            + EmbeddedMessage.ended(misfit.getMessage()));
+                            + EmbeddedMessage.asSentence(misfit.getMessage()));
         }
     }
 }

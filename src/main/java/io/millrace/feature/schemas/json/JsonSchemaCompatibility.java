@@ -24,7 +24,7 @@ final class JsonSchemaCompatibility {
     private static final int MAX_DEPTH = 200;
     private static final List<String> CONDITION = List.of("if", "then", "else");
 
-    private record Question(Subschema reader, Set<Subschema> written) {}
+    private record Comparison(Subschema reader, Set<Subschema> written) {}
 
     /** The incompatibilities of a failed comparison, and the path at which they were reported. */
     private record Reasons(String path, List<String> problems) {
@@ -40,7 +40,7 @@ final class JsonSchemaCompatibility {
     private final boolean exact;
     private final JsonSchemaCompatibility proofs;
     private final AtomicInteger comparisons;
-    private final SchemaEquivalence meaning;
+    private final SchemaEquivalence equivalence;
     private final SchemaCases schemaCases;
     private final Exclusions exclusions;
     private final ScalarRules scalars = new ScalarRules();
@@ -48,16 +48,16 @@ final class JsonSchemaCompatibility {
     private final ArrayRules arrays;
 
     /** The comparisons in progress, each with its depth in the document. */
-    private final Map<Question, Integer> open = new HashMap<>();
+    private final Map<Comparison, Integer> inProgress = new HashMap<>();
     /**
      * The comparisons that were assumed to succeed while in progress, because recursive schemas are proved
      * coinductively.
      */
-    private final Set<Question> assumed = new HashSet<>();
+    private final Set<Comparison> assumed = new HashSet<>();
 
-    private final Set<Question> proved = new HashSet<>();
-    private final Map<Question, Reasons> refuted = new HashMap<>();
-    private boolean shaken;
+    private final Set<Comparison> proved = new HashSet<>();
+    private final Map<Comparison, Reasons> refuted = new HashMap<>();
+    private boolean assumptionRefuted;
     private int depth;
 
     JsonSchemaCompatibility() {
@@ -70,12 +70,12 @@ final class JsonSchemaCompatibility {
     }
 
     private JsonSchemaCompatibility(
-            boolean exact, AtomicInteger comparisons, SchemaEquivalence meaning, SchemaCases schemaCases) {
+            boolean exact, AtomicInteger comparisons, SchemaEquivalence equivalence, SchemaCases schemaCases) {
         this.exact = exact;
         this.comparisons = comparisons;
-        this.meaning = meaning;
+        this.equivalence = equivalence;
         this.schemaCases = schemaCases;
-        this.proofs = exact ? this : new JsonSchemaCompatibility(true, comparisons, meaning, schemaCases);
+        this.proofs = exact ? this : new JsonSchemaCompatibility(true, comparisons, equivalence, schemaCases);
         this.exclusions = new Exclusions(proofs);
         this.objects = new ObjectRules(this, exclusions, schemaCases, exact);
         this.arrays = new ArrayRules(this, exclusions);
@@ -83,20 +83,20 @@ final class JsonSchemaCompatibility {
 
     List<String> problems(Subschema reader, Subschema writer) {
         try {
-            List<String> problems = settled(reader, WriterConstraints.of(writer), "#");
+            List<String> problems = compareToFixpoint(reader, WriterConstraints.of(writer), "#");
             return problems.size() <= MAX_PROBLEMS ? problems : List.copyOf(problems.subList(0, MAX_PROBLEMS));
         } catch (SchemaMismatchException incomparable) {
-            return List.of("the schemas cannot be compared: " + EmbeddedMessage.ended(incomparable.getMessage()));
+            return List.of("the schemas cannot be compared: " + EmbeddedMessage.asSentence(incomparable.getMessage()));
         }
     }
 
     /** Repeats the comparison until no proof depends on a refuted assumption. */
-    private List<String> settled(Subschema reader, WriterConstraints writerConstraints, String path)
+    private List<String> compareToFixpoint(Subschema reader, WriterConstraints writerConstraints, String path)
             throws SchemaMismatchException {
         while (true) {
-            shaken = false;
+            assumptionRefuted = false;
             List<String> problems = compare(reader, writerConstraints, path);
-            if (!shaken) {
+            if (!assumptionRefuted) {
                 return problems;
             }
             proved.clear();
@@ -104,35 +104,37 @@ final class JsonSchemaCompatibility {
         }
     }
 
-    boolean takes(Subschema reader, WriterConstraints writerConstraints) throws SchemaMismatchException {
-        return (open.isEmpty() ? settled(reader, writerConstraints, "") : compare(reader, writerConstraints, ""))
+    boolean accepts(Subschema reader, WriterConstraints writerConstraints) throws SchemaMismatchException {
+        return (inProgress.isEmpty()
+                        ? compareToFixpoint(reader, writerConstraints, "")
+                        : compare(reader, writerConstraints, ""))
                 .isEmpty();
     }
 
     /** Returns the reasons why the reader schema rejects a property or item of the writer's values. */
-    List<String> within(Subschema reader, WriterConstraints part, String path) throws SchemaMismatchException {
+    List<String> compareNested(Subschema reader, WriterConstraints part, String path) throws SchemaMismatchException {
         depth++;
         List<String> problems = compare(reader, part, path);
         depth--;
         return problems;
     }
 
-    boolean takesWithin(Subschema reader, WriterConstraints part) throws SchemaMismatchException {
-        return within(reader, part, "").isEmpty();
+    boolean acceptsNested(Subschema reader, WriterConstraints part) throws SchemaMismatchException {
+        return compareNested(reader, part, "").isEmpty();
     }
 
     /** Returns the reasons why the reader schema rejects the writer's values. */
     List<String> compare(Subschema reader, WriterConstraints writerConstraints, String path)
             throws SchemaMismatchException {
-        if (reader.isAnything() || Exclusions.isImpossible(writerConstraints) || isAmong(reader, writerConstraints)) {
+        if (reader.acceptsAll() || Exclusions.isImpossible(writerConstraints) || isAmong(reader, writerConstraints)) {
             return List.of();
         }
-        Question question = new Question(reader, Set.copyOf(writerConstraints.parts()));
+        Comparison question = new Comparison(reader, Set.copyOf(writerConstraints.parts()));
         Reasons reasons = refuted.get(question);
         if (reasons != null) {
             return reasons.at(path);
         }
-        Integer before = open.get(question);
+        Integer before = inProgress.get(question);
         if (proved.contains(question) || (before != null && before < depth)) {
             if (before != null) {
                 assumed.add(question);
@@ -142,30 +144,30 @@ final class JsonSchemaCompatibility {
         if (before != null) {
             return List.of("at " + path + ": cannot determine whether the writer schema allows excluded values.");
         }
-        if (comparisons.incrementAndGet() > MAX_COMPARISONS || open.size() > MAX_DEPTH) {
+        if (comparisons.incrementAndGet() > MAX_COMPARISONS || inProgress.size() > MAX_DEPTH) {
             throw new SchemaMismatchException("they have too many nested alternatives");
         }
-        open.put(question, depth);
+        inProgress.put(question, depth);
         List<String> problems = new ArrayList<>();
         for (Subschema part : reader.parts()) {
             if (!isAmong(part, writerConstraints)) {
                 part(part, writerConstraints, path, problems);
             }
         }
-        List<String> left = problems.isEmpty() ? problems : byCases(reader, writerConstraints, path, problems);
-        open.remove(question);
+        List<String> left = problems.isEmpty() ? problems : compareByCases(reader, writerConstraints, path, problems);
+        inProgress.remove(question);
         if (left.isEmpty()) {
             proved.add(question);
         } else {
             refuted.put(question, new Reasons(path, left));
-            shaken |= assumed.contains(question);
+            assumptionRefuted |= assumed.contains(question);
         }
         return left;
     }
 
     private boolean isAmong(Subschema schema, WriterConstraints writerConstraints) throws SchemaMismatchException {
         for (Subschema part : writerConstraints.parts()) {
-            if (meaning.of(schema, part)) {
+            if (equivalence.areEquivalent(schema, part)) {
                 return true;
             }
         }
@@ -173,11 +175,12 @@ final class JsonSchemaCompatibility {
     }
 
     /** Returns whether the writer schema has equivalent constraints for the given keywords. */
-    boolean isKnown(Subschema part, List<String> keywords, WriterConstraints writerConstraints)
+    boolean hasEquivalent(Subschema part, List<String> keywords, WriterConstraints writerConstraints)
             throws SchemaMismatchException {
         Subschema wanted = schemaCases.only(part, keywords);
         for (Subschema known : writerConstraints.parts()) {
-            if (known.json().has(keywords.get(0)) && meaning.of(wanted, schemaCases.only(known, keywords))) {
+            if (known.json().has(keywords.get(0))
+                    && equivalence.areEquivalent(wanted, schemaCases.only(known, keywords))) {
                 return true;
             }
         }
@@ -185,11 +188,11 @@ final class JsonSchemaCompatibility {
     }
 
     /** Retries a failed comparison separately for each of the writer's alternatives. */
-    private List<String> byCases(
+    private List<String> compareByCases(
             Subschema reader, WriterConstraints writerConstraints, String path, List<String> problems)
             throws SchemaMismatchException {
         for (Subschema part : writerConstraints.parts()) {
-            for (String keyword : SchemaCases.DIVIDING) {
+            for (String keyword : SchemaCases.BRANCHING_KEYWORDS) {
                 List<Subschema> alternatives = schemaCases.of(part, keyword);
                 if (alternatives.isEmpty()) {
                     continue;
@@ -209,7 +212,7 @@ final class JsonSchemaCompatibility {
 
     private void part(Subschema part, WriterConstraints writerConstraints, String path, List<String> problems)
             throws SchemaMismatchException {
-        if (part.isNothing()) {
+        if (part.acceptsNone()) {
             problems.add("at " + path + ": the reader schema allows no value here.");
             return;
         }
@@ -243,7 +246,7 @@ final class JsonSchemaCompatibility {
             Subschema part, String keyword, WriterConstraints writerConstraints, String path, List<String> problems)
             throws SchemaMismatchException {
         JsonNode alternatives = part.json().path(keyword);
-        if (!alternatives.isArray() || isKnown(part, List.of(keyword), writerConstraints)) {
+        if (!alternatives.isArray() || hasEquivalent(part, List.of(keyword), writerConstraints)) {
             return;
         }
         int taken = -1;
@@ -265,7 +268,7 @@ final class JsonSchemaCompatibility {
                             + (closest.isEmpty() ? "." : ". The closest alternative fails " + closest.get(0)));
         }
         for (int index = 0; index < alternatives.size() && taken >= 0 && keyword.equals("oneOf"); index++) {
-            if (index != taken && fitsToo(part.at(alternatives.get(index)), writerConstraints)) {
+            if (index != taken && alsoMatches(part.at(alternatives.get(index)), writerConstraints)) {
                 problems.add("at " + path + "/oneOf: the writer schema allows values that match both alternatives "
                         + taken + " and " + index + ", but exactly one must match.");
                 return;
@@ -273,19 +276,19 @@ final class JsonSchemaCompatibility {
         }
     }
 
-    private boolean fitsToo(Subschema other, WriterConstraints writerConstraints) throws SchemaMismatchException {
-        return (exact || proofs.takes(other, writerConstraints)) && !exclusions.isExcluded(other, writerConstraints);
+    private boolean alsoMatches(Subschema other, WriterConstraints writerConstraints) throws SchemaMismatchException {
+        return (exact || proofs.accepts(other, writerConstraints)) && !exclusions.isExcluded(other, writerConstraints);
     }
 
     private void conditions(Subschema part, WriterConstraints writerConstraints, String path, List<String> problems)
             throws SchemaMismatchException {
         JsonNode json = part.json();
         if (json.has("not")
-                && !isKnown(part, List.of("not"), writerConstraints)
+                && !hasEquivalent(part, List.of("not"), writerConstraints)
                 && !exclusions.isExcluded(part.at(json.get("not")), writerConstraints)) {
             problems.add("at " + path + "/not: the writer schema allows values that are excluded here.");
         }
-        if (!json.has("if") || isKnown(part, CONDITION, writerConstraints)) {
+        if (!json.has("if") || hasEquivalent(part, CONDITION, writerConstraints)) {
             return;
         }
         Subschema condition = part.at(json.get("if"));
@@ -293,7 +296,7 @@ final class JsonSchemaCompatibility {
             WriterConstraints those = exclusions.withConsequences(writerConstraints.and(condition));
             problems.addAll(compare(part.at(json.get("then")), those, path + "/then"));
         }
-        if (json.has("else") && !proofs.takes(condition, writerConstraints)) {
+        if (json.has("else") && !proofs.accepts(condition, writerConstraints)) {
             WriterConstraints others = exclusions.withConsequences(writerConstraints.and(schemaCases.not(part, "if")));
             problems.addAll(compare(part.at(json.get("else")), others, path + "/else"));
         }

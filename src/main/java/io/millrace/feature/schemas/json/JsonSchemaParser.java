@@ -40,7 +40,7 @@ public final class JsonSchemaParser {
         JsonNode root = JsonTrees.parseSchema(text);
         if (!root.isObject() && !root.isBoolean()) {
             throw new SchemaMismatchException(
-                    "a schema must be an object or a boolean, but found " + JsonTrees.kind(root));
+                    "a schema must be an object or a boolean, but found " + JsonTrees.describe(root));
         }
         return root;
     }

@@ -11,7 +11,7 @@ import io.millrace.feature.schemas.type.Shape.Elements;
 import io.millrace.feature.schemas.type.Shape.Entries;
 import io.millrace.feature.schemas.type.Shape.Field;
 import io.millrace.feature.schemas.type.Shape.Fields;
-import io.millrace.feature.schemas.type.Shape.Plain;
+import io.millrace.feature.schemas.type.Shape.Primitive;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ import java.util.Set;
  */
 final class JsonShapes {
     /** The column for properties that the schema allows but does not declare. */
-    private static final String OTHERS = "other_properties";
+    private static final String ADDITIONAL_PROPERTIES = "other_properties";
 
     private final ColumnBudget budget = new ColumnBudget();
 
@@ -36,7 +36,7 @@ final class JsonShapes {
     private final Deque<Subschema> path = new ArrayDeque<>();
 
     JsonPart part(Subschema schema) throws SchemaMismatchException {
-        budget.take();
+        budget.addColumn();
         List<Subschema> parts = withChosen(schema.parts());
         if (parts.stream().anyMatch(path::contains) || path.size() >= ColumnBudget.MAX_DEPTH) {
             return json();
@@ -45,7 +45,7 @@ final class JsonShapes {
     }
 
     /** Maps a nested schema, tracking its owner to detect recursion. */
-    private JsonPart inside(Subschema owner, JsonNode schema) throws SchemaMismatchException {
+    private JsonPart nestedPart(Subschema owner, JsonNode schema) throws SchemaMismatchException {
         path.addLast(owner);
         JsonPart part = part(owner.at(schema));
         path.removeLast();
@@ -95,16 +95,16 @@ final class JsonShapes {
 
     private JsonPart part(List<Subschema> parts, Set<JsonType> types) throws SchemaMismatchException {
         if (types.equals(EnumSet.of(JsonType.BOOLEAN))) {
-            return new JsonPart(Plain.BOOLEAN, (value, cell, level) -> {
+            return new JsonPart(Primitive.BOOLEAN, (value, cell, level) -> {
                 require(value.isBoolean(), "true or false", value);
                 cell.put(level, value.booleanValue());
             });
         }
         if (types.equals(EnumSet.of(JsonType.INTEGER))) {
-            return new JsonPart(Plain.LONG, JsonShapes::whole);
+            return new JsonPart(Primitive.LONG, JsonShapes::readInteger);
         }
         if (!types.isEmpty() && JsonType.NUMBERS.containsAll(types)) {
-            return new JsonPart(Plain.DOUBLE, (value, cell, level) -> {
+            return new JsonPart(Primitive.DOUBLE, (value, cell, level) -> {
                 require(value.isNumber(), "a number", value);
                 if (Double.isInfinite(value.doubleValue())) {
                     throw new SchemaMismatchException("the number is out of range for a double column");
@@ -113,7 +113,7 @@ final class JsonShapes {
             });
         }
         if (types.equals(EnumSet.of(JsonType.STRING))) {
-            return new JsonPart(Plain.TEXT, (value, cell, level) -> {
+            return new JsonPart(Primitive.TEXT, (value, cell, level) -> {
                 require(value.isTextual(), "text", value);
                 cell.put(level, text(value.textValue()));
             });
@@ -126,16 +126,16 @@ final class JsonShapes {
 
     private static void require(boolean fits, String wanted, JsonNode value) throws SchemaMismatchException {
         if (!fits) {
-            throw new SchemaMismatchException("expected " + wanted + ", but found " + JsonTrees.kind(value));
+            throw new SchemaMismatchException("expected " + wanted + ", but found " + JsonTrees.describe(value));
         }
     }
 
-    private static void whole(JsonNode value, Cell cell, int level) throws SchemaMismatchException {
+    private static void readInteger(JsonNode value, Cell cell, int level) throws SchemaMismatchException {
         require(value.isNumber(), "an integer", value);
         try {
             cell.put(level, value.decimalValue().longValueExact());
         } catch (ArithmeticException notWhole) {
-            throw new SchemaMismatchException(JsonTrees.kind(value) + " is not a 64-bit integer");
+            throw new SchemaMismatchException(JsonTrees.describe(value) + " is not a 64-bit integer");
         }
     }
 
@@ -144,7 +144,7 @@ final class JsonShapes {
     }
 
     private static JsonPart json() {
-        return new JsonPart(Plain.TEXT, (value, cell, level) -> cell.put(level, text(value.toString())));
+        return new JsonPart(Primitive.TEXT, (value, cell, level) -> cell.put(level, text(value.toString())));
     }
 
     private JsonPart list(List<Subschema> parts) throws SchemaMismatchException {
@@ -154,7 +154,7 @@ final class JsonShapes {
                 return json(); // A tuple has a different type at each position.
             }
             if (part.json().path("items").isObject()) {
-                element = inside(part, part.json().get("items"));
+                element = nestedPart(part, part.json().get("items"));
             }
         }
         return elements(element);
@@ -171,7 +171,7 @@ final class JsonShapes {
                 }
             }
             if (value.isEmpty()) {
-                cell.empty(level);
+                cell.putEmpty(level);
             }
         });
     }
@@ -184,14 +184,14 @@ final class JsonShapes {
             for (Map.Entry<String, JsonNode> property :
                     part.json().path("properties").properties()) {
                 if (!named.containsKey(property.getKey())) {
-                    named.put(property.getKey(), inside(part, property.getValue()));
+                    named.put(property.getKey(), nestedPart(part, property.getValue()));
                 }
             }
             JsonNode additional = part.json().path("additionalProperties");
             isOpen &= !additional.isBoolean()
                     || additional.booleanValue()
                     || part.json().has("patternProperties");
-            others = additional.isObject() ? inside(part, additional) : others;
+            others = additional.isObject() ? nestedPart(part, additional) : others;
         }
         if (named.isEmpty()) {
             return others == null ? json() : entries(others);
@@ -199,13 +199,13 @@ final class JsonShapes {
         List<Field> fields = new ArrayList<>(named.size());
         named.forEach((name, value) -> fields.add(Field.named(name, value.shape())));
         if (isOpen) {
-            fields.add(Field.named(OTHERS, Plain.TEXT));
+            fields.add(Field.named(ADDITIONAL_PROPERTIES, Primitive.TEXT));
         }
         return new JsonPart(new Fields(fields), new ObjectReader(named, isOpen));
     }
 
     private static JsonPart entries(JsonPart part) {
-        return new JsonPart(new Entries(Plain.TEXT, part.shape()), (value, cell, level) -> {
+        return new JsonPart(new Entries(Primitive.TEXT, part.shape()), (value, cell, level) -> {
             require(value.isObject(), "an object", value);
             int elementLevel = level;
             for (Map.Entry<String, JsonNode> entry : value.properties()) {
@@ -218,7 +218,7 @@ final class JsonShapes {
                 elementLevel = cell.elementLevel();
             }
             if (value.isEmpty()) {
-                cell.empty(level);
+                cell.putEmpty(level);
             }
         });
     }
@@ -230,7 +230,7 @@ final class JsonShapes {
         @Override
         public void read(JsonNode value, Cell cell, int level) throws SchemaMismatchException {
             require(value.isObject(), "an object", value);
-            cell.fields(level);
+            cell.beginStruct(level);
             int index = 0;
             int found = 0;
             for (Map.Entry<String, JsonPart> property : named.entrySet()) {
@@ -243,7 +243,7 @@ final class JsonShapes {
                 }
             }
             if (isOpen && found == value.size()) {
-                cell.field(index).nothing(level);
+                cell.field(index).putNull(level);
             } else if (isOpen) {
                 ObjectNode others = JsonNodeFactory.instance.objectNode();
                 value.properties().stream()

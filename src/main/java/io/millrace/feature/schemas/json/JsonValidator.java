@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * the meta-schemas. Immutable and thread-safe.
  */
 final class JsonValidator {
-    private static final int MOST_PROBLEMS = 5;
+    private static final int MAX_PROBLEMS = 5;
 
     private static final SchemaRegistryConfig CONFIG = SchemaRegistryConfig.builder()
             .regularExpressionFactory(JsonValidator::expression)
@@ -42,10 +42,10 @@ final class JsonValidator {
                 builder -> builder.schemaRegistryConfig(CONFIG)
                         .schemas((String address) -> resources
                                 .file(address)
-                                .map(file -> known(file).toString())
+                                .map(file -> withKnownDraft(file).toString())
                                 .orElse(null)));
         try {
-            this.schema = registry.getSchema(SchemaLocation.of(Resources.HERE), known(root));
+            this.schema = registry.getSchema(SchemaLocation.of(Resources.DEFAULT_BASE_URI), withKnownDraft(root));
         } catch (SchemaException invalid) {
             throw new SchemaMismatchException(String.valueOf(invalid.getMessage()));
         }
@@ -54,7 +54,7 @@ final class JsonValidator {
     /**
      * Replaces {@code $schema} with the draft URI that the library recognizes, because users also declare custom ones.
      */
-    private static JsonNode known(JsonNode root) {
+    private static JsonNode withKnownDraft(JsonNode root) {
         String draft = Dialect.of(root).version().getDialectId();
         return root.has("$schema") && !root.path("$schema").asText().equals(draft)
                 ? ((ObjectNode) root.deepCopy()).put("$schema", draft)
@@ -74,7 +74,7 @@ final class JsonValidator {
                 .getSchema(SchemaLocation.of(version.getDialectId()));
         List<Error> errors = draft.validate(root);
         if (!errors.isEmpty()) {
-            throw new SchemaMismatchException(sentence(errors));
+            throw new SchemaMismatchException(errorMessage(errors));
         }
     }
 
@@ -82,9 +82,9 @@ final class JsonValidator {
         try {
             List<Error> errors = schema.validate(new CountedNodes().copy(document));
             if (!errors.isEmpty()) {
-                throw new SchemaMismatchException(sentence(errors));
+                throw new SchemaMismatchException(errorMessage(errors));
             }
-        } catch (CountedNodes.TooOften endless) {
+        } catch (CountedNodes.BudgetExceededException endless) {
             throw new SchemaMismatchException(
                     "validation would take too long because the schema evaluates each field too many times");
         } catch (SchemaException invalid) {
@@ -92,14 +92,14 @@ final class JsonValidator {
         }
     }
 
-    private static String sentence(List<Error> errors) {
+    private static String errorMessage(List<Error> errors) {
         String first = errors.stream()
-                .limit(MOST_PROBLEMS)
+                .limit(MAX_PROBLEMS)
                 .map(error -> {
                     String place = error.getInstanceLocation().toString();
                     return (place.isEmpty() ? "" : "at " + place + ": ") + error.getMessage();
                 })
                 .collect(Collectors.joining("; "));
-        return errors.size() <= MOST_PROBLEMS ? first : first + "; and " + (errors.size() - MOST_PROBLEMS) + " more";
+        return errors.size() <= MAX_PROBLEMS ? first : first + "; and " + (errors.size() - MAX_PROBLEMS) + " more";
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 final class JsonValueEquality {
     private JsonValueEquality() {}
 
-    static boolean of(JsonNode one, JsonNode other) {
+    static boolean areEqual(JsonNode one, JsonNode other) {
         return one.equals(JsonValueEquality::compare, other);
     }
 
@@ -19,6 +19,6 @@ final class JsonValueEquality {
     }
 
     static boolean isIn(List<JsonNode> values, JsonNode value) {
-        return values.stream().anyMatch(each -> of(each, value));
+        return values.stream().anyMatch(each -> areEqual(each, value));
     }
 }

@@ -66,18 +66,18 @@ final class Keywords {
     private Keywords() {}
 
     /** Returns whether a schema has no constraints. */
-    static boolean sayNothing(JsonNode schema) {
-        return said(schema).findAny().isEmpty();
+    static boolean isUnconstrained(JsonNode schema) {
+        return constraintKeywords(schema).findAny().isEmpty();
     }
 
     /** Returns whether a schema's only constraint is a reference. */
-    static boolean onlyRefer(JsonNode schema) {
+    static boolean isOnlyReference(JsonNode schema) {
         return schema.path("$ref").isTextual()
-                && said(schema).allMatch("$ref"::equals)
+                && constraintKeywords(schema).allMatch("$ref"::equals)
                 && UNCHECKED.stream().noneMatch(schema::has);
     }
 
-    private static Stream<String> said(JsonNode schema) {
+    private static Stream<String> constraintKeywords(JsonNode schema) {
         return schema.properties().stream().map(Map.Entry::getKey).filter(ALL::contains);
     }
 }

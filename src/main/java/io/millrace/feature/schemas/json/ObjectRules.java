@@ -33,12 +33,12 @@ final class ObjectRules {
         }
         for (Map.Entry<String, JsonNode> pattern :
                 json.path("patternProperties").properties()) {
-            matching(part.at(pattern.getValue()), pattern.getKey(), writerConstraints, path, problems);
+            checkPattern(part.at(pattern.getValue()), pattern.getKey(), writerConstraints, path, problems);
         }
-        others(part, writerConstraints, path, problems);
+        checkAdditional(part, writerConstraints, path, problems);
         required(part, writerConstraints, path, problems);
         dependencies(part, writerConstraints, path, problems);
-        if (json.has("propertyNames") && !takesNames(part, writerConstraints)) {
+        if (json.has("propertyNames") && !acceptsNames(part, writerConstraints)) {
             problems.add("at " + path + "/propertyNames: the writer schema allows other property names.");
         }
         int least = writerConstraints.required().size();
@@ -66,46 +66,47 @@ final class ObjectRules {
             throws SchemaMismatchException {
         WriterConstraints value = writerConstraints.property(name);
         String place = path + "/properties/" + name;
-        if (value.parts().isEmpty() && !schema.isAnything()) {
-            if (!rules.takesWithin(schema, value)) {
+        if (value.parts().isEmpty() && !schema.acceptsAll()) {
+            if (!rules.acceptsNested(schema, value)) {
                 problems.add("at " + place
                         + ": the property was added to an open content model, so existing data can have any value for"
                         + " it. The writer schema does not set additionalProperties: false.");
             }
         } else {
-            problems.addAll(rules.within(schema, value, place));
+            problems.addAll(rules.compareNested(schema, value, place));
         }
     }
 
     /** Checks all properties that may match the pattern. */
-    private void matching(
+    private void checkPattern(
             Subschema schema, String pattern, WriterConstraints writerConstraints, String path, List<String> problems)
             throws SchemaMismatchException {
         String place = path + "/patternProperties/" + pattern;
         Optional<Pattern> known = SafePattern.compile(pattern);
         for (String name : writerConstraints.properties()) {
             if (known.map(expression -> expression.matcher(name).find()).orElse(true)) {
-                problems.addAll(rules.within(schema, writerConstraints.property(name), place));
+                problems.addAll(rules.compareNested(schema, writerConstraints.property(name), place));
             }
         }
         if (writerConstraints.patterns().contains(pattern)) {
-            problems.addAll(rules.within(schema, writerConstraints.pattern(pattern), place));
+            problems.addAll(rules.compareNested(schema, writerConstraints.pattern(pattern), place));
             return;
         }
         for (String other : writerConstraints.patterns()) {
-            problems.addAll(rules.within(schema, writerConstraints.pattern(other), place));
+            problems.addAll(rules.compareNested(schema, writerConstraints.pattern(other), place));
         }
-        problems.addAll(rules.within(schema, writerConstraints.otherProperty(), place));
+        problems.addAll(rules.compareNested(schema, writerConstraints.additionalProperty(), place));
     }
 
     /** Checks all properties that the reader schema does not declare. */
-    private void others(Subschema part, WriterConstraints writerConstraints, String path, List<String> problems)
+    private void checkAdditional(
+            Subschema part, WriterConstraints writerConstraints, String path, List<String> problems)
             throws SchemaMismatchException {
         JsonNode json = part.json();
         if (json.has("additionalProperties")) {
             Evaluated named = Evaluated.atLeast(
                     schemaCases.only(part, List.of("properties", "patternProperties")), alternative -> false);
-            others(
+            checkAdditional(
                     part.at(json.get("additionalProperties")),
                     named,
                     writerConstraints,
@@ -113,9 +114,9 @@ final class ObjectRules {
                     problems);
         }
         if (json.has("unevaluatedProperties")) {
-            Evaluated said = Evaluated.atLeast(part, alternative -> rules.takes(alternative, writerConstraints));
+            Evaluated said = Evaluated.atLeast(part, alternative -> rules.accepts(alternative, writerConstraints));
             if (!said.allProperties()) {
-                others(
+                checkAdditional(
                         part.at(json.get("unevaluatedProperties")),
                         said,
                         writerConstraints,
@@ -125,24 +126,25 @@ final class ObjectRules {
         }
     }
 
-    private void others(
+    private void checkAdditional(
             Subschema schema, Evaluated named, WriterConstraints writerConstraints, String place, List<String> problems)
             throws SchemaMismatchException {
-        if (schema.isAnything()) {
+        if (schema.acceptsAll()) {
             return;
         }
         for (String name : writerConstraints.properties()) {
-            if (!named.hasProperty(name) && !rules.takesWithin(schema, writerConstraints.property(name))) {
+            if (!named.hasProperty(name) && !rules.acceptsNested(schema, writerConstraints.property(name))) {
                 problems.add("at " + place + ": the writer schema allows property " + name
                         + ", but the reader schema does not.");
             }
         }
         for (String pattern : writerConstraints.patterns()) {
-            if (!named.patterns().contains(pattern) && !rules.takesWithin(schema, writerConstraints.pattern(pattern))) {
+            if (!named.patterns().contains(pattern)
+                    && !rules.acceptsNested(schema, writerConstraints.pattern(pattern))) {
                 problems.add("at " + place + ": the writer schema allows properties that match " + pattern + ".");
             }
         }
-        if (!rules.takesWithin(schema, writerConstraints.otherProperty())) {
+        if (!rules.acceptsNested(schema, writerConstraints.additionalProperty())) {
             problems.add(
                     "at " + place + ": the writer schema allows additional properties that the reader schema rejects.");
         }
@@ -179,7 +181,7 @@ final class ObjectRules {
                 }
                 String place = path + "/" + keyword + "/" + name;
                 WriterConstraints those =
-                        exclusions.withConsequences(writerConstraints.and(schemaCases.having(part, name)));
+                        exclusions.withConsequences(writerConstraints.and(schemaCases.requiring(part, name)));
                 if (keyword.equals("dependentSchemas")) {
                     problems.addAll(rules.compare(part.at(dependency.getValue()), those, place));
                 } else if (!those.required().containsAll(texts(dependency.getValue()))) {
@@ -196,27 +198,27 @@ final class ObjectRules {
     }
 
     /** Returns whether every property name that the writer allows satisfies {@code propertyNames}. */
-    private boolean takesNames(Subschema part, WriterConstraints writerConstraints) throws SchemaMismatchException {
+    private boolean acceptsNames(Subschema part, WriterConstraints writerConstraints) throws SchemaMismatchException {
         Subschema allowed = part.at(part.json().get("propertyNames"));
         WriterConstraints name = WriterConstraints.of(schemaCases.name(part, "$comment", ""));
         for (Subschema known : writerConstraints.parts()) {
             JsonNode names = known.json().get("propertyNames");
             name = names == null ? name : name.and(known.at(names));
         }
-        if (rules.takesWithin(allowed, name)) {
+        if (rules.acceptsNested(allowed, name)) {
             return true;
         }
-        if (!Exclusions.isImpossible(writerConstraints.otherProperty())) {
+        if (!Exclusions.isImpossible(writerConstraints.additionalProperty())) {
             return false;
         }
         for (String property : writerConstraints.properties()) {
             if (!Exclusions.isImpossible(writerConstraints.property(property))
-                    && !rules.takesWithin(allowed, name.and(schemaCases.name(part, "const", property)))) {
+                    && !rules.acceptsNested(allowed, name.and(schemaCases.name(part, "const", property)))) {
                 return false;
             }
         }
         for (String pattern : writerConstraints.patterns()) {
-            if (!rules.takesWithin(allowed, name.and(schemaCases.name(part, "pattern", pattern)))) {
+            if (!rules.acceptsNested(allowed, name.and(schemaCases.name(part, "pattern", pattern)))) {
                 return false;
             }
         }

@@ -14,20 +14,20 @@ final class Resource {
     /** The anchor name for {@code "$recursiveAnchor": true}, which has none of its own. */
     static final String RECURSIVE = "";
 
-    private final String address;
+    private final String uri;
     private final JsonNode root;
     private final Dialect dialect;
     private final Map<String, JsonNode> anchors = new HashMap<>();
-    private final Set<String> dynamic = new HashSet<>();
+    private final Set<String> dynamicAnchors = new HashSet<>();
 
-    Resource(String address, JsonNode root, Dialect dialect) {
-        this.address = address;
+    Resource(String uri, JsonNode root, Dialect dialect) {
+        this.uri = uri;
         this.root = root;
         this.dialect = dialect;
     }
 
-    String address() {
-        return address;
+    String uri() {
+        return uri;
     }
 
     JsonNode root() {
@@ -44,7 +44,7 @@ final class Resource {
     }
 
     /** Returns the dynamic anchors, which a referencing schema may override. */
-    Set<String> dynamic() {
-        return dynamic;
+    Set<String> dynamicAnchors() {
+        return dynamicAnchors;
     }
 }

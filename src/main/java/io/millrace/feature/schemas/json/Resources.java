@@ -19,7 +19,7 @@ import java.util.Set;
  */
 final class Resources {
     /** The base URI of a schema that declares none. */
-    static final String HERE = "https://millrace.invalid/schema";
+    static final String DEFAULT_BASE_URI = "https://millrace.invalid/schema";
 
     /** Keywords whose value maps names to schemas. */
     private static final Set<String> MAPS =
@@ -28,7 +28,7 @@ final class Resources {
     /** Keywords whose value is data, even if it looks like a schema. */
     private static final Set<String> VALUES = Set.of("enum", "const", "default", "example", "examples");
 
-    private final Map<String, Resource> byAddress = new HashMap<>();
+    private final Map<String, Resource> byUri = new HashMap<>();
     /** The referenced documents by reference name. */
     private final Map<String, Resource> files = new LinkedHashMap<>();
 
@@ -37,23 +37,25 @@ final class Resources {
 
     /** @param referenced the referenced documents by reference name */
     Resources(JsonNode root, Map<String, JsonNode> referenced) {
-        referenced.forEach((name, file) -> files.put(name, file(resolve(HERE, name), file)));
-        this.main = file(HERE, root);
+        referenced.forEach((name, file) -> files.put(name, file(resolve(DEFAULT_BASE_URI, name), file)));
+        this.main = file(DEFAULT_BASE_URI, root);
     }
 
     private Resource file(String address, JsonNode root) {
-        Resource file = new Resource(own(address, root), root, Dialect.of(root));
-        byAddress.putIfAbsent(file.address(), file);
-        byAddress.putIfAbsent(address, file);
+        Resource file = new Resource(declaredUri(address, root), root, Dialect.of(root));
+        byUri.putIfAbsent(file.uri(), file);
+        byUri.putIfAbsent(address, file);
         byRoot.put(root, file);
         collect(root, file);
         return file;
     }
 
     /** Returns the URI that a document declares, or else the one that it was retrieved by. */
-    private static String own(String address, JsonNode root) {
+    private static String declaredUri(String address, JsonNode root) {
         JsonNode id = root.path(Dialect.of(root).idKeyword());
-        return id.isTextual() && !id.asText().startsWith("#") ? resolve(address, beforeHash(id.asText())) : address;
+        return id.isTextual() && !id.asText().startsWith("#")
+                ? resolve(address, withoutFragment(id.asText()))
+                : address;
     }
 
     private void collect(JsonNode schema, Resource within) {
@@ -63,17 +65,17 @@ final class Resources {
         Resource resource = within;
         Dialect dialect = within.dialect();
         JsonNode id = schema.path(dialect.idKeyword());
-        boolean isVoid = dialect.refStandsAlone() && schema.path("$ref").isTextual();
+        boolean isVoid = dialect.ignoresRefSiblings() && schema.path("$ref").isTextual();
         if (id.isTextual() && !isVoid) {
             String name = id.asText();
             int hash = name.indexOf('#');
             if (hash != 0 && !byRoot.containsKey(schema)) {
                 resource = new Resource(
-                        resolve(within.address(), beforeHash(name)),
+                        resolve(within.uri(), withoutFragment(name)),
                         schema,
                         schema.has("$schema") ? Dialect.of(schema) : dialect);
                 byRoot.put(schema, resource);
-                byAddress.putIfAbsent(resource.address(), resource);
+                byUri.putIfAbsent(resource.uri(), resource);
             }
             if (hash >= 0 && hash < name.length() - 1) {
                 resource.anchors().putIfAbsent(name.substring(hash + 1), schema);
@@ -97,11 +99,11 @@ final class Resources {
         }
         if (schema.path("$dynamicAnchor").isTextual() && resource.dialect() == Dialect.DRAFT_2020_12) {
             resource.anchors().putIfAbsent(schema.get("$dynamicAnchor").asText(), schema);
-            resource.dynamic().add(schema.get("$dynamicAnchor").asText());
+            resource.dynamicAnchors().add(schema.get("$dynamicAnchor").asText());
         }
         if (byRoot.containsKey(schema) && schema.path("$recursiveAnchor").asBoolean()) {
             resource.anchors().put(Resource.RECURSIVE, schema);
-            resource.dynamic().add(Resource.RECURSIVE);
+            resource.dynamicAnchors().add(Resource.RECURSIVE);
         }
     }
 
@@ -115,28 +117,28 @@ final class Resources {
     }
 
     /** Returns the resource whose root is this schema, or empty if the schema belongs to its enclosing resource. */
-    Optional<Resource> begunBy(JsonNode schema) {
+    Optional<Resource> rootedAt(JsonNode schema) {
         return Optional.ofNullable(byRoot.get(schema));
     }
 
     /** The target of a reference. */
-    record Place(Resource resource, JsonNode schema) {}
+    record Target(Resource resource, JsonNode schema) {}
 
     /** Resolves a reference relative to a resource. */
-    Place find(String reference, Resource from) throws SchemaMismatchException {
-        String file = beforeHash(reference);
+    Target find(String reference, Resource from) throws SchemaMismatchException {
+        String file = withoutFragment(reference);
         String place = reference.length() > file.length() ? reference.substring(file.length() + 1) : "";
         Resource resource = file.isEmpty()
                 ? from
-                : resource(resolve(from.address(), file), file)
+                : resource(resolve(from.uri(), file), file)
                         .orElseThrow(
                                 () -> new SchemaMismatchException(
                                         "$ref \"" + reference
                                                 + "\" is not among the schema's references. Register that schema first and add it as a reference"));
         String name = URLDecoder.decode(place.replace("+", "%2B"), StandardCharsets.UTF_8);
-        Place found = name.isEmpty() || name.startsWith("/")
+        Target found = name.isEmpty() || name.startsWith("/")
                 ? at(resource, name)
-                : new Place(
+                : new Target(
                         resource,
                         resource.anchors().getOrDefault(name, resource.root().path("")));
         if (found.schema().isMissingNode()) {
@@ -146,7 +148,7 @@ final class Resources {
     }
 
     /** Follows a JSON pointer, which may lead into an embedded resource. */
-    private Place at(Resource from, String pointer) {
+    private Target at(Resource from, String pointer) {
         Resource resource = from;
         JsonNode schema = from.root();
         for (String step :
@@ -155,12 +157,12 @@ final class Resources {
             schema = schema.isArray() ? schema.at("/" + step) : schema.path(name);
             resource = byRoot.getOrDefault(schema, resource);
         }
-        return new Place(resource, schema);
+        return new Target(resource, schema);
     }
 
     /** Finds a document by its declared URI, its reference name, or a URI that ends with that name. */
     private Optional<Resource> resource(String address, String written) {
-        return Optional.ofNullable(byAddress.get(address))
+        return Optional.ofNullable(byUri.get(address))
                 .or(() -> Optional.ofNullable(files.get(written)))
                 .or(() -> files.entrySet().stream()
                         .filter(each -> address.endsWith("/" + each.getKey())
@@ -177,7 +179,7 @@ final class Resources {
                 : resource(address, address).map(Resource::root);
     }
 
-    private static String beforeHash(String reference) {
+    private static String withoutFragment(String reference) {
         int hash = reference.indexOf('#');
         return hash < 0 ? reference : reference.substring(0, hash);
     }

@@ -19,7 +19,7 @@ final class ScalarRules {
         JsonNode json = part.json();
         Optional<List<JsonNode>> values = writerConstraints.values();
         if (values.isPresent()) {
-            listed(json, values.get(), path, problems);
+            checkEnumerated(json, values.get(), path, problems);
             return;
         }
         for (String keyword : new String[] {"enum", "const"}) {
@@ -60,7 +60,7 @@ final class ScalarRules {
     }
 
     /** Checks each value individually when the writer's values are enumerated. */
-    private static void listed(JsonNode json, List<JsonNode> values, String path, List<String> problems) {
+    private static void checkEnumerated(JsonNode json, List<JsonNode> values, String path, List<String> problems) {
         for (JsonNode value : values) {
             for (String keyword : new String[] {"enum", "const"}) {
                 if (json.has(keyword) && !JsonValueEquality.isIn(allowed(json, keyword), value)) {
@@ -69,7 +69,7 @@ final class ScalarRules {
                     return;
                 }
             }
-            Optional<String> refusing = refusing(json, value);
+            Optional<String> refusing = violatedKeyword(json, value);
             if (refusing.isPresent()) {
                 problems.add("at " + path + "/" + refusing.get() + ": the writer schema allows " + value
                         + ", which violates the constraint " + json.get(refusing.get()) + ".");
@@ -89,7 +89,7 @@ final class ScalarRules {
     }
 
     /** Returns the keyword that a number or string violates, if any. */
-    private static Optional<String> refusing(JsonNode json, JsonNode value) {
+    private static Optional<String> violatedKeyword(JsonNode json, JsonNode value) {
         if (value.isNumber()) {
             Bound exactly = new Bound("", Optional.of(value.decimalValue()), false, 1);
             Bound lower = Bound.lower(json);

@@ -16,17 +16,17 @@ import java.util.function.Supplier;
  */
 final class SchemaCases {
     /** The keywords that split a schema into one case per alternative. */
-    static final List<String> DIVIDING = List.of("anyOf", "oneOf", "type", "enum");
+    static final List<String> BRANCHING_KEYWORDS = List.of("anyOf", "oneOf", "type", "enum");
 
     private static final int MAX_VALUES = 50;
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     private record Key(Subschema part, Object what) {}
 
-    private final Map<Key, List<Subschema>> known = new HashMap<>();
+    private final Map<Key, List<Subschema>> cache = new HashMap<>();
 
     private Subschema one(Subschema part, Object what, Supplier<JsonNode> made) {
-        return known.computeIfAbsent(new Key(part, what), key -> List.of(part.instead(made.get())))
+        return cache.computeIfAbsent(new Key(part, what), key -> List.of(part.withJson(made.get())))
                 .get(0);
     }
 
@@ -41,10 +41,10 @@ final class SchemaCases {
                 || (keyword.equals("enum") && (alternatives.size() == 1 || alternatives.size() > MAX_VALUES))) {
             return List.of();
         }
-        return known.computeIfAbsent(new Key(part, keyword), key -> {
+        return cache.computeIfAbsent(new Key(part, keyword), key -> {
             List<Subschema> cases = new ArrayList<>();
             for (int index = 0; index < alternatives.size(); index++) {
-                cases.add(part.instead(one(part.json(), keyword, alternatives, index)));
+                cases.add(part.withJson(one(part.json(), keyword, alternatives, index)));
             }
             return cases;
         });
@@ -93,7 +93,7 @@ final class SchemaCases {
     }
 
     /** Returns a schema that requires the property. */
-    Subschema having(Subschema part, String field) {
+    Subschema requiring(Subschema part, String field) {
         return one(
                 part,
                 "having " + field,

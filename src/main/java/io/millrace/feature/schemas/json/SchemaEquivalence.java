@@ -25,7 +25,7 @@ final class SchemaEquivalence {
     private final Set<Pair> same = new HashSet<>();
     private final Set<Pair> different = new HashSet<>();
 
-    boolean of(Subschema one, Subschema other) throws SchemaMismatchException {
+    boolean areEquivalent(Subschema one, Subschema other) throws SchemaMismatchException {
         Set<Pair> assumed = new HashSet<>();
         boolean isSame = isSame(one, other, assumed);
         if (isSame) {
@@ -37,8 +37,8 @@ final class SchemaEquivalence {
     /** Recursive schemas are equivalent if nothing differs along the cycle. */
     private boolean isSame(Subschema written, Subschema otherWritten, Set<Pair> assumed)
             throws SchemaMismatchException {
-        Subschema one = behindReferences(written);
-        Subschema other = behindReferences(otherWritten);
+        Subschema one = dereference(written);
+        Subschema other = dereference(otherWritten);
         if (one.equals(other)) {
             return true;
         }
@@ -49,22 +49,22 @@ final class SchemaEquivalence {
         if (same.contains(pair) || !assumed.add(pair)) {
             return true;
         }
-        boolean isSame = saySame(one, other, assumed);
+        boolean isSame = haveSameKeywords(one, other, assumed);
         if (!isSame) {
             different.add(pair);
         }
         return isSame;
     }
 
-    private static Subschema behindReferences(Subschema schema) throws SchemaMismatchException {
+    private static Subschema dereference(Subschema schema) throws SchemaMismatchException {
         Subschema found = schema;
-        for (int step = 0; step < MAX_STEPS && Keywords.onlyRefer(found.json()); step++) {
+        for (int step = 0; step < MAX_STEPS && Keywords.isOnlyReference(found.json()); step++) {
             found = found.references().get(0);
         }
         return found;
     }
 
-    private boolean saySame(Subschema one, Subschema other, Set<Pair> assumed) throws SchemaMismatchException {
+    private boolean haveSameKeywords(Subschema one, Subschema other, Set<Pair> assumed) throws SchemaMismatchException {
         JsonNode left = one.json();
         JsonNode right = other.json();
         if (left.isBoolean() || right.isBoolean()) {

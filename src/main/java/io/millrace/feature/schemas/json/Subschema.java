@@ -39,11 +39,11 @@ final class Subschema {
 
     private Subschema in(Resource entered, JsonNode schema) {
         List<Resource> ways = scope;
-        if (!entered.dynamic().isEmpty() && !scope.contains(entered)) {
+        if (!entered.dynamicAnchors().isEmpty() && !scope.contains(entered)) {
             ways = new ArrayList<>(scope);
             ways.add(entered);
         }
-        return new Subschema(resources, entered, ways, schema, entered.dialect().modern(schema));
+        return new Subschema(resources, entered, ways, schema, entered.dialect().toDraft2020(schema));
     }
 
     /** Returns the schema in 2020-12 form. */
@@ -53,21 +53,21 @@ final class Subschema {
 
     /** Returns a schema nested in this one. */
     Subschema at(JsonNode part) {
-        return in(resources.begunBy(part).orElse(resource), part);
+        return in(resources.rootedAt(part).orElse(resource), part);
     }
 
     /** Returns another schema, given in 2020-12 form, in the context of this one. */
-    Subschema instead(JsonNode other) {
+    Subschema withJson(JsonNode other) {
         return new Subschema(resources, resource, scope, other, other);
     }
 
     /** Returns whether it accepts every document. */
-    boolean isAnything() {
-        return json.isBoolean() ? json.booleanValue() : Keywords.sayNothing(json);
+    boolean acceptsAll() {
+        return json.isBoolean() ? json.booleanValue() : Keywords.isUnconstrained(json);
     }
 
     /** Returns whether it accepts no document. */
-    boolean isNothing() {
+    boolean acceptsNone() {
         return json.isBoolean() && !json.booleanValue();
     }
 
@@ -77,7 +77,7 @@ final class Subschema {
         for (String keyword : Keywords.REFERENCES) {
             JsonNode reference = json.path(keyword);
             if (reference.isTextual()) {
-                Resources.Place place = resources.find(reference.asText(), resource);
+                Resources.Target place = resources.find(reference.asText(), resource);
                 if (!keyword.equals("$ref")) {
                     place = outermost(place, keyword.equals("$dynamicRef") ? fragment(reference) : Resource.RECURSIVE);
                 }
@@ -92,14 +92,14 @@ final class Subschema {
     }
 
     /** Resolves a dynamic anchor to the outermost resource in scope that defines it. */
-    private Resources.Place outermost(Resources.Place place, String name) {
-        if (!place.resource().dynamic().contains(name)) {
+    private Resources.Target outermost(Resources.Target place, String name) {
+        if (!place.resource().dynamicAnchors().contains(name)) {
             return place;
         }
         return scope.stream()
-                .filter(each -> each.dynamic().contains(name))
+                .filter(each -> each.dynamicAnchors().contains(name))
                 .findFirst()
-                .map(each -> new Resources.Place(each, each.anchors().getOrDefault(name, place.schema())))
+                .map(each -> new Resources.Target(each, each.anchors().getOrDefault(name, place.schema())))
                 .orElse(place);
     }
 

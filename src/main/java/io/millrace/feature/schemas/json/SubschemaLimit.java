@@ -16,10 +16,10 @@ import java.util.Set;
  * can double with each line of a schema, or be infinite, which would make validation impossible. Confined to one parse.
  */
 final class SubschemaLimit {
-    private static final int MOST = 2_000;
+    private static final int MAX_SUBSCHEMAS = 2_000;
     private static final int MAX_DEPTH = 200;
 
-    private static final long OPEN = -1;
+    private static final long IN_PROGRESS = -1;
 
     /** The in-place applicators, whose subschemas apply to the same value as their parent. */
     private static final Set<String> IN_PLACE =
@@ -63,13 +63,13 @@ final class SubschemaLimit {
 
     private long count(Subschema schema, int depth) throws SchemaMismatchException {
         Long known = counts.get(schema);
-        if (known != null && known == OPEN) {
+        if (known != null && known == IN_PROGRESS) {
             throw new SchemaMismatchException("a $ref is circular and resolves only to other references");
         }
         if (known != null || !schema.json().isObject()) {
             return known == null ? 1 : known;
         }
-        counts.put(schema, OPEN);
+        counts.put(schema, IN_PROGRESS);
         long count = 1;
         for (Subschema referred : schema.references()) {
             count += count(referred, depth + 1);
@@ -79,8 +79,8 @@ final class SubschemaLimit {
                 count += count(each, depth + 1);
             }
         }
-        if (count > MOST || depth > MAX_DEPTH) {
-            throw new SchemaMismatchException("more than " + MOST
+        if (count > MAX_SUBSCHEMAS || depth > MAX_DEPTH) {
+            throw new SchemaMismatchException("more than " + MAX_SUBSCHEMAS
                     + " subschemas apply to the same value through nested references and alternatives");
         }
         counts.put(schema, count);

@@ -140,7 +140,7 @@ record WriterConstraints(List<Subschema> parts) {
         for (Subschema part : parts) {
             JsonNode own = part.json().path("properties").get(name);
             boolean isNamed = own != null;
-            value = value.andIfThere(part, own);
+            value = value.andIfPresent(part, own);
             for (Map.Entry<String, JsonNode> each :
                     part.json().path("patternProperties").properties()) {
                 Optional<Boolean> matches = SafePattern.compile(each.getKey())
@@ -148,7 +148,7 @@ record WriterConstraints(List<Subschema> parts) {
                 isNamed |= matches.orElse(true); // An unsupported pattern may match.
                 value = matches.orElse(false) ? value.and(part.at(each.getValue())) : value;
             }
-            value = isNamed ? value : value.andIfThere(part, part.json().get("additionalProperties"));
+            value = isNamed ? value : value.andIfPresent(part, part.json().get("additionalProperties"));
             JsonNode rest = part.json().get("unevaluatedProperties");
             if (rest != null && !Evaluated.atMost(part).hasProperty(name)) {
                 value = value.and(part.at(rest));
@@ -157,7 +157,7 @@ record WriterConstraints(List<Subschema> parts) {
         return value;
     }
 
-    private WriterConstraints andIfThere(Subschema part, @Nullable JsonNode schema) throws SchemaMismatchException {
+    private WriterConstraints andIfPresent(Subschema part, @Nullable JsonNode schema) throws SchemaMismatchException {
         return schema == null ? this : and(part.at(schema));
     }
 
@@ -165,16 +165,17 @@ record WriterConstraints(List<Subschema> parts) {
     WriterConstraints pattern(String pattern) throws SchemaMismatchException {
         WriterConstraints value = ANYTHING;
         for (Subschema part : parts) {
-            value = value.andIfThere(part, part.json().path("patternProperties").get(pattern));
+            value = value.andIfPresent(
+                    part, part.json().path("patternProperties").get(pattern));
         }
         return value;
     }
 
     /** Returns the constraints on undeclared properties. */
-    WriterConstraints otherProperty() throws SchemaMismatchException {
+    WriterConstraints additionalProperty() throws SchemaMismatchException {
         WriterConstraints value = ANYTHING;
         for (Subschema part : parts) {
-            value = value.andIfThere(part, part.json().get("additionalProperties"));
+            value = value.andIfPresent(part, part.json().get("additionalProperties"));
             JsonNode rest = part.json().get("unevaluatedProperties");
             if (rest != null && !Evaluated.atMost(part).allProperties()) {
                 value = value.and(part.at(rest));
@@ -184,7 +185,7 @@ record WriterConstraints(List<Subschema> parts) {
     }
 
     /** Returns the number of leading items that have their own schemas. */
-    int ownElements() throws SchemaMismatchException {
+    int prefixItemCount() throws SchemaMismatchException {
         int own = parts.stream()
                 .mapToInt(part -> part.json().path("prefixItems").size())
                 .max()
@@ -199,7 +200,7 @@ record WriterConstraints(List<Subschema> parts) {
         WriterConstraints value = ANYTHING;
         for (Subschema part : parts) {
             JsonNode own = part.json().path("prefixItems");
-            value = value.andIfThere(
+            value = value.andIfPresent(
                     part, index < own.size() ? own.get(index) : part.json().get("items"));
             JsonNode rest = part.json().get("unevaluatedItems");
             if (rest != null) {

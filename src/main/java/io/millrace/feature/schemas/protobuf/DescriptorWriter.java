@@ -9,7 +9,6 @@ import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.MethodDescriptorProto;
 import com.google.protobuf.DescriptorProtos.ServiceDescriptorProto;
-import io.millrace.feature.schemas.type.SchemaMismatchException;
 import io.millrace.feature.schemas.protobuf.ProtoFile.Constant;
 import io.millrace.feature.schemas.protobuf.ProtoFile.Enumeration;
 import io.millrace.feature.schemas.protobuf.ProtoFile.Extend;
@@ -23,6 +22,7 @@ import io.millrace.feature.schemas.protobuf.ProtoFile.Oneof;
 import io.millrace.feature.schemas.protobuf.ProtoFile.Range;
 import io.millrace.feature.schemas.protobuf.ProtoFile.Reserved;
 import io.millrace.feature.schemas.protobuf.ProtoFile.Service;
+import io.millrace.feature.schemas.type.SchemaMismatchException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -89,7 +89,7 @@ final class DescriptorWriter {
     }
 
     private DescriptorProto message(String scope, Message message) throws SchemaMismatchException {
-        String name = TypeScopes.inside(scope, message.name());
+        String name = TypeScopes.qualify(scope, message.name());
         DescriptorProto.Builder descriptor = DescriptorProto.newBuilder().setName(message.name());
         OptionWriter.write(message.options(), descriptor::getOptionsBuilder);
         for (Message nested : message.messages()) {
@@ -125,7 +125,7 @@ final class DescriptorWriter {
     }
 
     /** A field or a group's field, with its declaration order in the message. */
-    private record Member(int place, FieldDescriptorProto.Builder field) {}
+    private record Member(int declarationIndex, FieldDescriptorProto.Builder field) {}
 
     private void members(String scope, Message message, DescriptorProto.Builder descriptor)
             throws SchemaMismatchException {
@@ -140,7 +140,7 @@ final class DescriptorWriter {
             members.subList(before, members.size())
                     .forEach(member -> member.field().setOneofIndex(index));
         }
-        members.sort(Comparator.comparingInt(Member::place));
+        members.sort(Comparator.comparingInt(Member::declarationIndex));
         for (Member member : members) {
             if (member.field().getProto3Optional()) { // A synthetic oneof tracks its presence.
                 member.field().setOneofIndex(descriptor.getOneofDeclCount());
@@ -163,11 +163,11 @@ final class DescriptorWriter {
             if (field.isMap()) {
                 descriptor.addNestedType(fields.mapEntry(scope, field));
             }
-            members.add(new Member(field.place(), fields.field(scope, field)));
+            members.add(new Member(field.declarationIndex(), fields.field(scope, field)));
         }
         for (Group group : groups) {
             descriptor.addNestedType(message(scope, group.message()));
-            members.add(new Member(group.place(), fields.group(scope, group)));
+            members.add(new Member(group.declarationIndex(), fields.group(scope, group)));
         }
     }
 
@@ -216,11 +216,11 @@ final class DescriptorWriter {
                     .addMethodBuilder()
                     .setName(method.name())
                     .setInputType(message(method.request()))
-                    .setOutputType(message(method.answer()));
+                    .setOutputType(message(method.response()));
             if (method.streamsRequests()) {
                 written.setClientStreaming(true);
             }
-            if (method.streamsAnswers()) {
+            if (method.streamsResponses()) {
                 written.setServerStreaming(true);
             }
             OptionWriter.write(method.options(), written::getOptionsBuilder);

@@ -4,12 +4,12 @@ import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto.Label;
 import com.google.protobuf.DescriptorProtos.MessageOptions;
-import io.millrace.feature.schemas.type.SchemaMismatchException;
 import io.millrace.feature.schemas.protobuf.ProtoFile.Field;
 import io.millrace.feature.schemas.protobuf.ProtoFile.Group;
 import io.millrace.feature.schemas.protobuf.ProtoFile.Message;
 import io.millrace.feature.schemas.protobuf.ProtoFile.Option;
 import io.millrace.feature.schemas.protobuf.ProtoFile.Value;
+import io.millrace.feature.schemas.type.SchemaMismatchException;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -50,7 +50,7 @@ final class FieldWriter {
         if (field.isMap()) {
             descriptor
                     .setType(FieldDescriptorProto.Type.TYPE_MESSAGE)
-                    .setTypeName("." + TypeScopes.inside(scope, entryName(field.name())));
+                    .setTypeName("." + TypeScopes.qualify(scope, entryName(field.name())));
         } else {
             setType(descriptor, scope, field.type());
         }
@@ -72,7 +72,7 @@ final class FieldWriter {
             descriptor.setType(scalar);
             return;
         }
-        TypeNames.Named named = types.resolve(scope, type)
+        TypeNames.ResolvedType named = types.resolve(scope, type)
                 .orElseThrow(() -> new SchemaMismatchException("field " + descriptor.getName() + " of " + scope
                         + " has undefined type " + type + ". Check for a missing import"));
         descriptor.setType(named.type()).setTypeName(named.fullName());
@@ -104,7 +104,7 @@ final class FieldWriter {
                 .setJsonName(jsonName(name))
                 .setLabel(label(group.label()))
                 .setType(FieldDescriptorProto.Type.TYPE_GROUP)
-                .setTypeName("." + TypeScopes.inside(scope, group.message().name()));
+                .setTypeName("." + TypeScopes.qualify(scope, group.message().name()));
         setOptions(descriptor, group.options());
         return descriptor;
     }

@@ -34,7 +34,7 @@ final class MessageJsonReader {
         Descriptor type = message.getDescriptorForType();
         if (!value.isObject()) {
             throw new SchemaMismatchException(
-                    "expected a message " + type.getFullName() + ", but found " + JsonTrees.kind(value));
+                    "expected a message " + type.getFullName() + ", but found " + JsonTrees.describe(value));
         }
         Map<String, FieldDescriptor> names = new HashMap<>();
         type.getFields().forEach(field -> names.put(field.getJsonName(), field));
@@ -57,7 +57,7 @@ final class MessageJsonReader {
     }
 
     private void field(Message.Builder message, FieldDescriptor field, JsonNode value) throws SchemaMismatchException {
-        if (value.isNull() && !wellKnown.takesNull(field)) {
+        if (value.isNull() && !wellKnown.acceptsNull(field)) {
             return;
         }
         if (field.getRealContainingOneof() != null && message.hasOneof(field.getRealContainingOneof())) {
@@ -84,7 +84,7 @@ final class MessageJsonReader {
 
     private static void expect(boolean fits, String wanted, JsonNode value) throws SchemaMismatchException {
         if (!fits) {
-            throw new SchemaMismatchException("expected " + wanted + ", but found " + JsonTrees.kind(value));
+            throw new SchemaMismatchException("expected " + wanted + ", but found " + JsonTrees.describe(value));
         }
     }
 

@@ -16,7 +16,7 @@ import io.millrace.feature.schemas.type.Shape.Elements;
 import io.millrace.feature.schemas.type.Shape.Entries;
 import io.millrace.feature.schemas.type.Shape.Field;
 import io.millrace.feature.schemas.type.Shape.Fields;
-import io.millrace.feature.schemas.type.Shape.Plain;
+import io.millrace.feature.schemas.type.Shape.Primitive;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +37,7 @@ final class MessageShapes {
 
     private static final long MICROS_IN_SECOND = 1_000_000;
     /** Leaves headroom for the nanos field. */
-    private static final long MOST_SECONDS = Long.MAX_VALUE / MICROS_IN_SECOND - 3_000;
+    private static final long MAX_SECONDS = Long.MAX_VALUE / MICROS_IN_SECOND - 3_000;
 
     private final FileDescriptor file;
     private final ColumnBudget budget = new ColumnBudget();
@@ -51,7 +51,7 @@ final class MessageShapes {
 
     MessagePart message(Descriptor type) throws SchemaMismatchException {
         if (type.getFullName().equals("google.protobuf.Timestamp")) {
-            return new MessagePart(Plain.INSTANT, MessageShapes::timestamp);
+            return new MessagePart(Primitive.INSTANT, MessageShapes::timestamp);
         }
         if (WellKnownWriter.WRAPPERS.contains(type.getFullName())) {
             FieldDescriptor wrapped = type.findFieldByNumber(1);
@@ -64,7 +64,7 @@ final class MessageShapes {
                 || type.getFields().isEmpty()
                 || path.contains(type)
                 || path.size() >= ColumnBudget.MAX_DEPTH) {
-            return new MessagePart(Plain.TEXT, this::json);
+            return new MessagePart(Primitive.TEXT, this::json);
         }
         path.addLast(type);
         MessagePart part = fields(type);
@@ -84,12 +84,12 @@ final class MessageShapes {
         }
         return new MessagePart(new Fields(fields), (value, cell, level) -> {
             Message message = (Message) value;
-            cell.fields(level);
+            cell.beginStruct(level);
             for (int index = 0; index < descriptors.size(); index++) {
                 FieldDescriptor field = descriptors.get(index);
                 Cell place = cell.field(index);
                 if (!field.isRepeated() && field.hasPresence() && !message.hasField(field)) {
-                    place.nothing(level);
+                    place.putNull(level);
                     continue;
                 }
                 try {
@@ -102,7 +102,7 @@ final class MessageShapes {
     }
 
     private MessagePart field(FieldDescriptor field) throws SchemaMismatchException {
-        budget.take();
+        budget.addColumn();
         if (field.isMapField()) {
             return map(field);
         }
@@ -117,7 +117,7 @@ final class MessageShapes {
                 elementLevel = cell.elementLevel();
             }
             if (((List<?>) value).isEmpty()) {
-                cell.empty(level);
+                cell.putEmpty(level);
             }
         });
     }
@@ -139,7 +139,7 @@ final class MessageShapes {
                 elementLevel = cell.elementLevel();
             }
             if (entries.isEmpty()) {
-                cell.empty(level);
+                cell.putEmpty(level);
             }
         });
     }
@@ -147,26 +147,29 @@ final class MessageShapes {
     private MessagePart single(FieldDescriptor field) throws SchemaMismatchException {
         return switch (field.getType()) {
             case INT32, SINT32, SFIXED32 ->
-                new MessagePart(Plain.INT, (value, cell, level) -> cell.put(level, (long) (Integer) value));
+                new MessagePart(Primitive.INT, (value, cell, level) -> cell.put(level, (long) (Integer) value));
             case UINT32, FIXED32 ->
                 new MessagePart(
-                        Plain.LONG, (value, cell, level) -> cell.put(level, Integer.toUnsignedLong((Integer) value)));
+                        Primitive.LONG,
+                        (value, cell, level) -> cell.put(level, Integer.toUnsignedLong((Integer) value)));
             case INT64, SINT64, SFIXED64 ->
-                new MessagePart(Plain.LONG, (value, cell, level) -> cell.put(level, (long) (Long) value));
+                new MessagePart(Primitive.LONG, (value, cell, level) -> cell.put(level, (long) (Long) value));
             case UINT64, FIXED64 ->
                 new MessagePart(UNSIGNED, (value, cell, level) -> unsigned((Long) value, cell, level));
-            case FLOAT -> new MessagePart(Plain.FLOAT, (value, cell, level) -> cell.put(level, (double) (Float) value));
+            case FLOAT ->
+                new MessagePart(Primitive.FLOAT, (value, cell, level) -> cell.put(level, (double) (Float) value));
             case DOUBLE ->
-                new MessagePart(Plain.DOUBLE, (value, cell, level) -> cell.put(level, (double) (Double) value));
+                new MessagePart(Primitive.DOUBLE, (value, cell, level) -> cell.put(level, (double) (Double) value));
             case BOOL ->
-                new MessagePart(Plain.BOOLEAN, (value, cell, level) -> cell.put(level, (boolean) (Boolean) value));
-            case STRING -> new MessagePart(Plain.TEXT, (value, cell, level) -> cell.put(level, text((String) value)));
+                new MessagePart(Primitive.BOOLEAN, (value, cell, level) -> cell.put(level, (boolean) (Boolean) value));
+            case STRING ->
+                new MessagePart(Primitive.TEXT, (value, cell, level) -> cell.put(level, text((String) value)));
             case BYTES ->
                 new MessagePart(
-                        Plain.BYTES, (value, cell, level) -> cell.put(level, ((ByteString) value).toByteArray()));
+                        Primitive.BYTES, (value, cell, level) -> cell.put(level, ((ByteString) value).toByteArray()));
             case ENUM ->
                 new MessagePart(
-                        Plain.TEXT, (value, cell, level) -> cell.put(level, constant((EnumValueDescriptor) value)));
+                        Primitive.TEXT, (value, cell, level) -> cell.put(level, constant((EnumValueDescriptor) value)));
             case MESSAGE, GROUP -> message(field.getMessageType());
         };
     }
@@ -191,8 +194,8 @@ final class MessageShapes {
     private static void timestamp(Object value, Cell cell, int level) throws SchemaMismatchException {
         Message message = (Message) value;
         long seconds = number(message, 1);
-        if (seconds > MOST_SECONDS || seconds < -MOST_SECONDS) {
-            throw SchemaMismatchException.ofMoment();
+        if (seconds > MAX_SECONDS || seconds < -MAX_SECONDS) {
+            throw SchemaMismatchException.timestampOutOfRange();
         }
         cell.put(level, seconds * MICROS_IN_SECOND + Math.floorDiv(number(message, 2), 1_000));
     }

@@ -15,7 +15,7 @@ import java.util.Map;
  */
 final class OptionReader {
     /** Confluent Schema Registry orders options by field number, except for these. */
-    private static final Map<String, Integer> PLACES = Map.of("optimize_for", 275, "jstype", 25);
+    private static final Map<String, Integer> SORT_OVERRIDES = Map.of("optimize_for", 275, "jstype", 25);
 
     private OptionReader() {}
 
@@ -23,7 +23,7 @@ final class OptionReader {
         List<Option> read = new ArrayList<>();
         options.getAllFields().entrySet().stream()
                 .filter(field -> !field.getKey().getName().equals("uninterpreted_option"))
-                .sorted(Comparator.comparingInt(field -> place(field.getKey())))
+                .sorted(Comparator.comparingInt(field -> sortKey(field.getKey())))
                 .forEach(field -> {
                     List<?> values =
                             field.getKey().isRepeated() ? (List<?>) field.getValue() : List.of(field.getValue());
@@ -32,8 +32,8 @@ final class OptionReader {
         return read;
     }
 
-    private static int place(FieldDescriptor option) {
-        return PLACES.getOrDefault(option.getName(), 10 * option.getNumber());
+    private static int sortKey(FieldDescriptor option) {
+        return SORT_OVERRIDES.getOrDefault(option.getName(), 10 * option.getNumber());
     }
 
     private static Value value(Object value) {

@@ -5,9 +5,9 @@ import com.google.protobuf.DescriptorProtos.UninterpretedOption;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.millrace.feature.schemas.type.SchemaMismatchException;
 import io.millrace.feature.schemas.protobuf.ProtoFile.Option;
 import io.millrace.feature.schemas.protobuf.ProtoFile.Value;
+import io.millrace.feature.schemas.type.SchemaMismatchException;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -69,9 +69,9 @@ record ProtoFile(
 
     /**
      * @param label the label as written, or empty
-     * @param place the declaration order in the message, counting groups and {@code oneof} members
+     * @param declarationIndex the declaration order in the message, counting groups and {@code oneof} members
      */
-    record Field(String label, String type, String name, int number, List<Option> options, int place) {
+    record Field(String label, String type, String name, int number, List<Option> options, int declarationIndex) {
         boolean isMap() {
             return type.startsWith("map<");
         }
@@ -80,7 +80,7 @@ record ProtoFile(
     record Oneof(String name, List<Option> options, List<Field> fields, List<Group> groups) {}
 
     /** A group, which declares a field and its message type together. */
-    record Group(String label, int number, Message message, List<Option> options, int place) {}
+    record Group(String label, int number, Message message, List<Option> options, int declarationIndex) {}
 
     /** One {@code reserved} statement. */
     record Reserved(List<Range> ranges, List<String> names) {}
@@ -102,7 +102,7 @@ record ProtoFile(
             String name,
             boolean streamsRequests,
             String request,
-            boolean streamsAnswers,
-            String answer,
+            boolean streamsResponses,
+            String response,
             List<Option> options) {}
 }

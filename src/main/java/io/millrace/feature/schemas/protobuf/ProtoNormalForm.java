@@ -61,11 +61,11 @@ final class ProtoNormalForm {
     }
 
     private String full(String scope, String name) {
-        return types.resolve(scope, name).map(TypeNames.Named::fullName).orElse(name);
+        return types.resolve(scope, name).map(TypeNames.ResolvedType::fullName).orElse(name);
     }
 
     private Message message(String scope, Message message) {
-        String name = TypeScopes.inside(scope, message.name());
+        String name = TypeScopes.qualify(scope, message.name());
         return new Message(
                 message.name(),
                 reserved(message.reserved()),
@@ -121,7 +121,7 @@ final class ProtoNormalForm {
         } else {
             type = valueType(scope, type);
             for (Message entry : nested) {
-                if (isMapEntry(entry) && type.equals("." + TypeScopes.inside(scope, entry.name()))) {
+                if (isMapEntry(entry) && type.equals("." + TypeScopes.qualify(scope, entry.name()))) {
                     type = "map<" + entry.fields().get(0).type() + ", "
                             + valueType(scope, entry.fields().get(1).type()) + ">";
                 }
@@ -197,8 +197,8 @@ final class ProtoNormalForm {
                                 method.name(),
                                 method.streamsRequests(),
                                 full(file.packageName(), method.request()),
-                                method.streamsAnswers(),
-                                full(file.packageName(), method.answer()),
+                                method.streamsResponses(),
+                                full(file.packageName(), method.response()),
                                 options(method.options())))
                         .toList());
     }

@@ -1,9 +1,9 @@
 package io.millrace.feature.schemas.protobuf;
 
-import io.millrace.feature.schemas.type.SchemaMismatchException;
 import io.millrace.feature.schemas.protobuf.ProtoFile.Option;
 import io.millrace.feature.schemas.protobuf.ProtoFile.Value;
 import io.millrace.feature.schemas.protobuf.ProtoTokens.Kind;
+import io.millrace.feature.schemas.type.SchemaMismatchException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -76,7 +76,7 @@ final class ProtoOptionParser {
         }
         if (tokens.is("{") || tokens.is("<") || tokens.is("[")) {
             if (++depth > MAX_DEPTH) {
-                throw tokens.fault("values are nested more than " + MAX_DEPTH + " levels deep");
+                throw tokens.error("values are nested more than " + MAX_DEPTH + " levels deep");
             }
             Value value = tokens.is("[") ? elements() : fields();
             depth--;
@@ -86,7 +86,7 @@ final class ProtoOptionParser {
         if (tokens.kind() != Kind.NAME && tokens.kind() != Kind.NUMBER) {
             throw tokens.unexpected("a value");
         }
-        String word = tokens.word();
+        String word = tokens.token();
         tokens.advance();
         return new Value.Word(sign + word);
     }

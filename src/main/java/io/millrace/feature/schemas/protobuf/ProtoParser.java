@@ -1,6 +1,5 @@
 package io.millrace.feature.schemas.protobuf;
 
-import io.millrace.feature.schemas.type.SchemaMismatchException;
 import io.millrace.feature.schemas.protobuf.ProtoFile.Enumeration;
 import io.millrace.feature.schemas.protobuf.ProtoFile.Extend;
 import io.millrace.feature.schemas.protobuf.ProtoFile.Import;
@@ -9,6 +8,7 @@ import io.millrace.feature.schemas.protobuf.ProtoFile.Method;
 import io.millrace.feature.schemas.protobuf.ProtoFile.Option;
 import io.millrace.feature.schemas.protobuf.ProtoFile.Service;
 import io.millrace.feature.schemas.protobuf.ProtoTokens.Kind;
+import io.millrace.feature.schemas.type.SchemaMismatchException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -52,8 +52,8 @@ final class ProtoParser {
         tokens.advance();
         tokens.expect("=");
         boolean known = isEdition
-                ? tokens.word().matches("20[0-9][0-9]")
-                : tokens.word().equals(ProtoFile.PROTO2) || tokens.word().equals(ProtoFile.PROTO3);
+                ? tokens.token().matches("20[0-9][0-9]")
+                : tokens.token().equals(ProtoFile.PROTO2) || tokens.token().equals(ProtoFile.PROTO3);
         if (!known) {
             throw tokens.unexpected(isEdition ? "an edition such as \"2023\"" : "\"proto2\" or \"proto3\"");
         }
@@ -65,10 +65,10 @@ final class ProtoParser {
         if (tokens.skip(";")) {
             return;
         }
-        switch (tokens.kind() == Kind.NAME ? tokens.word() : "") {
+        switch (tokens.kind() == Kind.NAME ? tokens.token() : "") {
             case "package" -> {
                 if (!packageName.isEmpty()) {
-                    throw tokens.fault("multiple package definitions: the package is already " + packageName);
+                    throw tokens.error("multiple package definitions: the package is already " + packageName);
                 }
                 tokens.advance();
                 packageName = options.dottedName("a package name");
@@ -80,7 +80,7 @@ final class ProtoParser {
             case "enum" -> enums.add(types.enumeration());
             case "extend" -> extensions.add(types.extend());
             case "service" -> services.add(service());
-            case "syntax", "edition" -> throw tokens.fault("syntax or edition must be the first statement in the file");
+            case "syntax", "edition" -> throw tokens.error("syntax or edition must be the first statement in the file");
             default -> throw tokens.unexpected("message, enum, import, option, package, service or extend");
         }
     }

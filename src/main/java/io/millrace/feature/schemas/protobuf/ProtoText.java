@@ -213,7 +213,8 @@ final class ProtoText {
             options.append('}');
         }
         return "rpc " + method.name() + " (" + (method.streamsRequests() ? "stream " : "") + method.request()
-                + ") returns (" + (method.streamsAnswers() ? "stream " : "") + method.answer() + ")" + options + ";\n";
+                + ") returns (" + (method.streamsResponses() ? "stream " : "") + method.response() + ")" + options
+                + ";\n";
     }
 
     private static String statement(Option option) {

@@ -20,7 +20,7 @@ final class ProtoTokens {
     private int lineStart;
 
     private Kind kind = Kind.END;
-    private String word = "";
+    private String token = "";
     private int wordLine;
     private int wordColumn;
 
@@ -34,13 +34,13 @@ final class ProtoTokens {
     }
 
     /** Returns the current token, or its value if it is a string literal. */
-    String word() {
-        return word;
+    String token() {
+        return token;
     }
 
     /** Returns whether the current token is the given identifier or symbol. */
     boolean is(String expected) {
-        return kind != Kind.TEXT && kind != Kind.END && word.equals(expected);
+        return kind != Kind.TEXT && kind != Kind.END && token.equals(expected);
     }
 
     /** Consumes the current token if it is the expected one. */
@@ -63,49 +63,49 @@ final class ProtoTokens {
         if (kind != wanted) {
             throw unexpected(what);
         }
-        String taken = word;
+        String taken = token;
         advance();
         return taken;
     }
 
     SchemaMismatchException unexpected(String wanted) {
-        return fault("expected " + wanted + ", but found "
-                + (kind == Kind.END ? "the end of the file" : "\"" + word + "\""));
+        return error("expected " + wanted + ", but found "
+                + (kind == Kind.END ? "the end of the file" : "\"" + token + "\""));
     }
 
     /** Creates an error at the position of the current token. */
-    SchemaMismatchException fault(String problem) {
+    SchemaMismatchException error(String problem) {
         return new SchemaMismatchException("line " + wordLine + ", column " + wordColumn + ": " + problem);
     }
 
     void advance() throws SchemaMismatchException {
-        skipBlanks();
+        skipWhitespace();
         wordLine = line;
         wordColumn = position - lineStart + 1;
         if (position == source.length()) {
             kind = Kind.END;
-            word = "";
+            token = "";
             return;
         }
         char first = source.charAt(position);
         if (first == '"' || first == '\'') {
             kind = Kind.TEXT;
-            word = new String(quoted(first), StandardCharsets.UTF_8);
+            token = new String(quoted(first), StandardCharsets.UTF_8);
         } else if (isLetter(first)) {
             kind = Kind.NAME;
-            word = run(false);
+            token = scanWord(false);
         } else if (isDigit(first)
                 || (first == '.' && position + 1 < source.length() && isDigit(source.charAt(position + 1)))) {
             kind = Kind.NUMBER;
-            word = run(true);
+            token = scanWord(true);
         } else {
             kind = Kind.SYMBOL;
-            word = String.valueOf(first);
+            token = String.valueOf(first);
             position++;
         }
     }
 
-    private void skipBlanks() throws SchemaMismatchException {
+    private void skipWhitespace() throws SchemaMismatchException {
         while (position < source.length()) {
             char next = source.charAt(position);
             if (next == '\n') {
@@ -148,7 +148,7 @@ final class ProtoTokens {
     }
 
     /** Scans letters and digits, and in numbers also decimal points and exponent signs. */
-    private String run(boolean isNumber) {
+    private String scanWord(boolean isNumber) {
         int start = position;
         boolean isHexadecimal = isNumber && source.regionMatches(true, start, "0x", 0, 2);
         while (position < source.length()) {
@@ -177,7 +177,7 @@ final class ProtoTokens {
             }
         }
         if (position == source.length() || source.charAt(position) != quote) {
-            throw fault("unterminated string");
+            throw error("unterminated string");
         }
         position++;
         return bytes.toByteArray();
@@ -196,11 +196,11 @@ final class ProtoTokens {
         } else if (next == 'u' || next == 'U') {
             int character = digits(next == 'u' ? 4 : 8, 16);
             if (!Character.isValidCodePoint(character)) {
-                throw fault("invalid Unicode escape \\" + next + Integer.toHexString(character));
+                throw error("invalid Unicode escape \\" + next + Integer.toHexString(character));
             }
             bytes.writeBytes(Character.toString(character).getBytes(StandardCharsets.UTF_8));
         } else {
-            throw fault("invalid escape sequence \\" + next + " in a string");
+            throw error("invalid escape sequence \\" + next + " in a string");
         }
     }
 
@@ -213,7 +213,7 @@ final class ProtoTokens {
             value = value * radix + Character.digit(source.charAt(position++), radix);
         }
         if (position == start) {
-            throw fault("expected hex digits after \\x or \\u");
+            throw error("expected hex digits after \\x or \\u");
         }
         return value;
     }

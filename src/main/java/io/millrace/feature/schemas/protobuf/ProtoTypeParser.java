@@ -1,6 +1,5 @@
 package io.millrace.feature.schemas.protobuf;
 
-import io.millrace.feature.schemas.type.SchemaMismatchException;
 import io.millrace.feature.schemas.protobuf.ProtoFile.Constant;
 import io.millrace.feature.schemas.protobuf.ProtoFile.Enumeration;
 import io.millrace.feature.schemas.protobuf.ProtoFile.Extend;
@@ -13,6 +12,7 @@ import io.millrace.feature.schemas.protobuf.ProtoFile.Option;
 import io.millrace.feature.schemas.protobuf.ProtoFile.Range;
 import io.millrace.feature.schemas.protobuf.ProtoFile.Reserved;
 import io.millrace.feature.schemas.protobuf.ProtoTokens.Kind;
+import io.millrace.feature.schemas.type.SchemaMismatchException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -36,7 +36,7 @@ final class ProtoTypeParser {
 
     private Message body(String name) throws SchemaMismatchException {
         if (++depth > MAX_DEPTH) {
-            throw tokens.fault("messages are nested more than " + MAX_DEPTH + " levels deep");
+            throw tokens.error("messages are nested more than " + MAX_DEPTH + " levels deep");
         }
         Message message = new Message(
                 name,
@@ -63,7 +63,7 @@ final class ProtoTypeParser {
         if (tokens.skip(";")) {
             return place;
         }
-        String word = tokens.kind() == Kind.NAME ? tokens.word() : "";
+        String word = tokens.kind() == Kind.NAME ? tokens.token() : "";
         switch (word) {
             case "message" -> message.messages().add(message());
             case "enum" -> message.enums().add(enumeration());
@@ -91,13 +91,13 @@ final class ProtoTypeParser {
             if (tokens.is("option")) {
                 oneof.options().add(options.statement());
             } else if (tokens.is("optional") || tokens.is("required") || tokens.is("repeated") || tokens.is("map")) {
-                throw tokens.fault("fields in a oneof cannot be maps or have labels, but found " + tokens.word());
+                throw tokens.error("fields in a oneof cannot be maps or have labels, but found " + tokens.token());
             } else if (!tokens.skip(";")) {
                 place = member(oneof.fields(), oneof.groups(), place);
             }
         }
         if (oneof.fields().isEmpty() && oneof.groups().isEmpty()) {
-            throw tokens.fault("oneof " + oneof.name() + " must have at least one field");
+            throw tokens.error("oneof " + oneof.name() + " must have at least one field");
         }
         message.oneofs().add(oneof);
         return place;
@@ -107,7 +107,7 @@ final class ProtoTypeParser {
     private int member(List<Field> fields, List<Group> groups, int place) throws SchemaMismatchException {
         String label = "";
         if (tokens.is("optional") || tokens.is("required") || tokens.is("repeated")) {
-            label = tokens.word();
+            label = tokens.token();
             tokens.advance();
         }
         if (tokens.skip("group")) {
@@ -119,7 +119,7 @@ final class ProtoTypeParser {
         }
         String type = tokens.is("map") ? mapType() : options.typeName();
         if (type.startsWith("map<") && !label.isEmpty()) {
-            throw tokens.fault("a map field cannot be " + label);
+            throw tokens.error("a map field cannot be " + label);
         }
         String name = tokens.take(Kind.NAME, "a field name");
         fields.add(new Field(label, type, name, fieldNumber(), options.inBrackets(), place));
@@ -146,7 +146,7 @@ final class ProtoTypeParser {
 
     private int number(int least, int most) throws SchemaMismatchException {
         boolean isNegative = tokens.skip("-");
-        long number = wholeNumber(tokens.kind() == Kind.NUMBER ? tokens.word() : "");
+        long number = wholeNumber(tokens.kind() == Kind.NUMBER ? tokens.token() : "");
         number = isNegative ? -number : number;
         if (number < least || number > most) {
             throw tokens.unexpected("a number from " + least + " to " + most);
@@ -172,7 +172,7 @@ final class ProtoTypeParser {
         Reserved reserved = new Reserved(new ArrayList<>(), new ArrayList<>());
         do {
             if (tokens.kind() == Kind.TEXT || tokens.kind() == Kind.NAME) {
-                reserved.names().add(tokens.word());
+                reserved.names().add(tokens.token());
                 tokens.advance();
             } else {
                 reserved.ranges().add(range(Integer.MIN_VALUE, Integer.MAX_VALUE));

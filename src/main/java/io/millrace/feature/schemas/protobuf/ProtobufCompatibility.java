@@ -18,13 +18,13 @@ import java.util.Set;
  * singular or a field becoming required. Confined to one comparison.
  */
 final class ProtobufCompatibility {
-    private static final int MOST_PROBLEMS = 20;
+    private static final int MAX_PROBLEMS = 20;
 
     private record Pair(Descriptor reader, Descriptor writer) {}
 
     private final List<String> problems = new ArrayList<>();
     private final Set<Pair> seen = new HashSet<>();
-    private final Deque<Pair> open = new ArrayDeque<>();
+    private final Deque<Pair> pending = new ArrayDeque<>();
 
     List<String> problems(FileDescriptor reader, FileDescriptor writer) {
         if (!reader.getPackage().equals(writer.getPackage())) {
@@ -34,8 +34,8 @@ final class ProtobufCompatibility {
                             + named(writer.getPackage()) + " in the writer schema");
         }
         messages(reader.getMessageTypes(), writer.getMessageTypes());
-        while (!open.isEmpty() && problems.size() < MOST_PROBLEMS) {
-            Pair next = open.removeFirst();
+        while (!pending.isEmpty() && problems.size() < MAX_PROBLEMS) {
+            Pair next = pending.removeFirst();
             fields(next.reader(), next.writer());
             messages(next.reader().getNestedTypes(), next.writer().getNestedTypes());
         }
@@ -47,7 +47,7 @@ final class ProtobufCompatibility {
     }
 
     private void problem(String path, String what) {
-        if (problems.size() < MOST_PROBLEMS) {
+        if (problems.size() < MAX_PROBLEMS) {
             problems.add((path.isEmpty() ? "" : "at " + path + ": ") + what + ".");
         }
     }
@@ -69,7 +69,7 @@ final class ProtobufCompatibility {
     private void compareLater(Descriptor reader, Descriptor writer) {
         Pair pair = new Pair(reader, writer);
         if (reader != writer && seen.add(pair)) {
-            open.add(pair);
+            pending.add(pair);
         }
     }
 
@@ -136,7 +136,7 @@ final class ProtobufCompatibility {
         FieldKind read = FieldKind.of(reader);
         FieldKind written = FieldKind.of(writer);
         if (read != written) {
-            problem(path(reader), "writer type " + described(writer) + " cannot be read as " + described(reader));
+            problem(path(reader), "writer type " + describe(writer) + " cannot be read as " + describe(reader));
         } else if (read == FieldKind.MAP) {
             field(entryField(reader, 1), entryField(writer, 1));
             field(entryField(reader, 2), entryField(writer, 2));
@@ -146,7 +146,7 @@ final class ProtobufCompatibility {
             if (localName(readType).equals(localName(writtenType))) {
                 compareLater(readType, writtenType);
             } else {
-                problem(path(reader), "writer type " + described(writer) + " cannot be read as " + described(reader));
+                problem(path(reader), "writer type " + describe(writer) + " cannot be read as " + describe(reader));
             }
         } else if (read != FieldKind.TEXT && writer.isRepeated() && !reader.isRepeated()) {
             problem(
@@ -163,7 +163,7 @@ final class ProtobufCompatibility {
         return map.getMessageType().findFieldByNumber(number);
     }
 
-    private static String described(FieldDescriptor field) {
+    private static String describe(FieldDescriptor field) {
         if (field.isMapField()) {
             return "map";
         }

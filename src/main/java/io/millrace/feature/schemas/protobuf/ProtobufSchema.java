@@ -42,7 +42,7 @@ final class ProtobufSchema implements ParsedSchema {
     private final String canonical;
 
     /** The row formats by message type, created on first use. */
-    private final Map<Descriptor, RowFormat> rows = new ConcurrentHashMap<>();
+    private final Map<Descriptor, RowFormat> rowFormat = new ConcurrentHashMap<>();
 
     private final Map<Descriptor, RowFormat> rowsWithoutIndexes = new ConcurrentHashMap<>();
 
@@ -100,7 +100,7 @@ final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
-    public List<String> problemsReading(ParsedSchema writer) {
+    public List<String> incompatibilitiesWith(ParsedSchema writer) {
         return new ProtobufCompatibility().problems(linked, ((ProtobufSchema) writer).linked);
     }
 
@@ -116,18 +116,18 @@ final class ProtobufSchema implements ParsedSchema {
                     .map(Outcome::done)
                     .orElseGet(() -> Outcome.refused(
                             Reason.INVALID_RECORD,
-                            "The data cannot be decoded with " + described() + ": " + unreadable.getMessage()));
+                            "The data cannot be decoded with " + describe() + ": " + unreadable.getMessage()));
         }
     }
 
     /** A payload without message indexes, as KafkaJS writes it, holds the first message. */
     @Override
-    public RowFormat rows(FramedPayload framed) throws SchemaMismatchException {
+    public RowFormat rowFormat(FramedPayload framed) throws SchemaMismatchException {
         ByteBuffer indexes = framed.headerIndexes();
         ByteBuffer bytes = (indexes == null ? framed.payload() : indexes).duplicate();
         try {
             Descriptor type = MessageIndexes.read(linked, bytes);
-            return rows.computeIfAbsent(type, message -> new MessageRows(message, linked, true));
+            return rowFormat.computeIfAbsent(type, message -> new MessageRows(message, linked, true));
         } catch (SchemaMismatchException noWay) {
             if (withoutIndexes(framed.payload(), JsonForm.PLAIN).isEmpty()) {
                 throw noWay;
@@ -179,7 +179,7 @@ final class ProtobufSchema implements ParsedSchema {
         } catch (SchemaMismatchException misfit) {
             return Outcome.refused(
                     Reason.INVALID_RECORD,
-                    "The value does not match " + described() + ": " + EmbeddedMessage.ended(misfit.getMessage()));
+                    "The value does not match " + describe() + ": " + EmbeddedMessage.asSentence(misfit.getMessage()));
         }
     }
 
@@ -199,7 +199,7 @@ final class ProtobufSchema implements ParsedSchema {
                                 .toList())));
     }
 
-    private String described() {
+    private String describe() {
         return "the Protobuf schema" + name().map(name -> " " + name).orElse("");
     }
 }

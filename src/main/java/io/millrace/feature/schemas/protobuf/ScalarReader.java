@@ -34,15 +34,17 @@ final class ScalarReader {
     static Object value(FieldDescriptor field, JsonNode value) throws SchemaMismatchException {
         return switch (field.getType()) {
             case INT32, SINT32, SFIXED32 ->
-                whole(value, BigInteger.valueOf(Integer.MIN_VALUE), BigInteger.valueOf(Integer.MAX_VALUE))
+                readInteger(value, BigInteger.valueOf(Integer.MIN_VALUE), BigInteger.valueOf(Integer.MAX_VALUE))
                         .intValue();
             case INT64, SINT64, SFIXED64 ->
-                whole(value, BigInteger.valueOf(Long.MIN_VALUE), BigInteger.valueOf(Long.MAX_VALUE))
+                readInteger(value, BigInteger.valueOf(Long.MIN_VALUE), BigInteger.valueOf(Long.MAX_VALUE))
                         .longValue();
-            case UINT32, FIXED32 -> whole(value, BigInteger.ZERO, MAX_UINT32).intValue();
-            case UINT64, FIXED64 -> whole(value, BigInteger.ZERO, MAX_UINT64).longValue();
-            case FLOAT -> (float) fraction(value);
-            case DOUBLE -> fraction(value);
+            case UINT32, FIXED32 ->
+                readInteger(value, BigInteger.ZERO, MAX_UINT32).intValue();
+            case UINT64, FIXED64 ->
+                readInteger(value, BigInteger.ZERO, MAX_UINT64).longValue();
+            case FLOAT -> (float) readDouble(value);
+            case DOUBLE -> readDouble(value);
             case BOOL -> {
                 expect(value.isBoolean(), "true or false", value);
                 yield value.booleanValue();
@@ -52,18 +54,19 @@ final class ScalarReader {
                 yield value.textValue();
             }
             case BYTES -> bytes(value);
-            case ENUM -> constant(field.getEnumType(), value);
+            case ENUM -> readEnum(field.getEnumType(), value);
             case MESSAGE, GROUP -> throw new IllegalArgumentException(field.getFullName() + " is a message");
         };
     }
 
     private static void expect(boolean fits, String wanted, JsonNode value) throws SchemaMismatchException {
         if (!fits) {
-            throw new SchemaMismatchException("expected " + wanted + ", but found " + JsonTrees.kind(value));
+            throw new SchemaMismatchException("expected " + wanted + ", but found " + JsonTrees.describe(value));
         }
     }
 
-    private static BigInteger whole(JsonNode value, BigInteger least, BigInteger most) throws SchemaMismatchException {
+    private static BigInteger readInteger(JsonNode value, BigInteger least, BigInteger most)
+            throws SchemaMismatchException {
         String wanted = "an integer from " + least + " to " + most;
         expect(value.isNumber() || value.isTextual(), wanted, value);
         try {
@@ -73,16 +76,16 @@ final class ScalarReader {
             expect(whole.compareTo(least) >= 0 && whole.compareTo(most) <= 0, wanted, value);
             return whole;
         } catch (ArithmeticException | NumberFormatException notWhole) {
-            throw new SchemaMismatchException("expected " + wanted + ", but found " + JsonTrees.kind(value));
+            throw new SchemaMismatchException("expected " + wanted + ", but found " + JsonTrees.describe(value));
         }
     }
 
-    private static double fraction(JsonNode value) throws SchemaMismatchException {
+    private static double readDouble(JsonNode value) throws SchemaMismatchException {
         expect(value.isNumber() || value.isTextual(), "a number", value);
         try {
             return value.isNumber() ? value.doubleValue() : Double.parseDouble(value.textValue());
         } catch (NumberFormatException notNumber) {
-            throw new SchemaMismatchException("expected a number, but found " + JsonTrees.kind(value));
+            throw new SchemaMismatchException("expected a number, but found " + JsonTrees.describe(value));
         }
     }
 
@@ -93,11 +96,11 @@ final class ScalarReader {
             String text = value.textValue().replace('-', '+').replace('_', '/');
             return ByteString.copyFrom(Base64.getDecoder().decode(text));
         } catch (IllegalArgumentException notBase64) {
-            throw new SchemaMismatchException("expected Base64-encoded bytes, but found " + JsonTrees.kind(value));
+            throw new SchemaMismatchException("expected Base64-encoded bytes, but found " + JsonTrees.describe(value));
         }
     }
 
-    private static EnumValueDescriptor constant(EnumDescriptor type, JsonNode value) throws SchemaMismatchException {
+    private static EnumValueDescriptor readEnum(EnumDescriptor type, JsonNode value) throws SchemaMismatchException {
         if (value.isNull()) {
             return type.getValues().get(0); // The only value of NullValue. Other enums do not get here with null.
         }
@@ -110,7 +113,7 @@ final class ScalarReader {
         EnumValueDescriptor named = value.isTextual() ? type.findValueByName(value.textValue()) : null;
         if (named == null) {
             throw new SchemaMismatchException(
-                    JsonTrees.kind(value) + " is not a value of enum " + type.getFullName() + ". Valid values: "
+                    JsonTrees.describe(value) + " is not a value of enum " + type.getFullName() + ". Valid values: "
                             + Names.list(type.getValues().stream()
                                     .map(EnumValueDescriptor::getName)
                                     .toList()));

@@ -18,7 +18,7 @@ import java.util.Set;
  */
 final class TypeNames {
     /** @param fullName the name with a leading dot */
-    record Named(String fullName, FieldDescriptorProto.Type type) {}
+    record ResolvedType(String fullName, FieldDescriptorProto.Type type) {}
 
     private final Map<String, FieldDescriptorProto.Type> types = new HashMap<>();
     private final Set<String> packages = new HashSet<>();
@@ -71,7 +71,7 @@ final class TypeNames {
      *
      * @param scope the full name of the enclosing message, or the package
      */
-    Optional<Named> resolve(String scope, String name) {
+    Optional<ResolvedType> resolve(String scope, String name) {
         if (name.startsWith(".")) {
             return find(name.substring(1));
         }
@@ -79,7 +79,7 @@ final class TypeNames {
         String first = end < 0 ? name : name.substring(0, end);
         String around = scope;
         while (!around.isEmpty()) {
-            Optional<Named> found = find(around + "." + name);
+            Optional<ResolvedType> found = find(around + "." + name);
             // The scope that defines the first component must also define the rest of the name.
             if (found.isPresent() || (end >= 0 && hasInside(around + "." + first))) {
                 return found;
@@ -93,7 +93,7 @@ final class TypeNames {
         return types.get(fullName) == FieldDescriptorProto.Type.TYPE_MESSAGE || packages.contains(fullName);
     }
 
-    private Optional<Named> find(String fullName) {
-        return Optional.ofNullable(types.get(fullName)).map(type -> new Named("." + fullName, type));
+    private Optional<ResolvedType> find(String fullName) {
+        return Optional.ofNullable(types.get(fullName)).map(type -> new ResolvedType("." + fullName, type));
     }
 }

@@ -4,7 +4,7 @@ package io.millrace.feature.schemas.protobuf;
 final class TypeScopes {
     private TypeScopes() {}
 
-    static String inside(String scope, String name) {
+    static String qualify(String scope, String name) {
         return scope.isEmpty() ? name : scope + "." + name;
     }
 }

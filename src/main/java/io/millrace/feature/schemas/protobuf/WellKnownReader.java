@@ -35,7 +35,7 @@ final class WellKnownReader {
     }
 
     /** Returns whether null is a value of this field rather than its absence. */
-    boolean takesNull(FieldDescriptor field) {
+    boolean acceptsNull(FieldDescriptor field) {
         return switch (field.getJavaType()) {
             case MESSAGE -> field.getMessageType().getFullName().equals("google.protobuf.Value");
             case ENUM -> field.getEnumType().getFullName().equals("google.protobuf.NullValue");
@@ -115,7 +115,8 @@ final class WellKnownReader {
 
     private void any(Message.Builder message, JsonNode value) throws SchemaMismatchException {
         if (!(value instanceof ObjectNode object)) {
-            throw new SchemaMismatchException("expected an object with \"@type\", but found " + JsonTrees.kind(value));
+            throw new SchemaMismatchException(
+                    "expected an object with \"@type\", but found " + JsonTrees.describe(value));
         }
         if (object.isEmpty()) {
             return;
@@ -136,7 +137,7 @@ final class WellKnownReader {
 
     private void struct(Message.Builder message, JsonNode value) throws SchemaMismatchException {
         if (!value.isObject()) {
-            throw new SchemaMismatchException("expected an object, but found " + JsonTrees.kind(value));
+            throw new SchemaMismatchException("expected an object, but found " + JsonTrees.describe(value));
         }
         FieldDescriptor entries = field(message, 1);
         for (Map.Entry<String, JsonNode> entry : value.properties()) {
@@ -149,7 +150,7 @@ final class WellKnownReader {
 
     private void elements(Message.Builder message, JsonNode value) throws SchemaMismatchException {
         if (!value.isArray()) {
-            throw new SchemaMismatchException("expected an array, but found " + JsonTrees.kind(value));
+            throw new SchemaMismatchException("expected an array, but found " + JsonTrees.describe(value));
         }
         for (JsonNode element : value) {
             message.addRepeatedField(field(message, 1), messages.value(field(message, 1), element));

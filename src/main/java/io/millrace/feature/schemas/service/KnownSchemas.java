@@ -17,23 +17,23 @@ import org.slf4j.LoggerFactory;
 final class KnownSchemas implements SchemaLookup {
     private static final Logger log = LoggerFactory.getLogger(KnownSchemas.class);
 
-    private final SchemaRegistryReplica copy;
+    private final SchemaRegistryReplica replica;
     private final ParsedSchemas parsed;
     private final Predicate<SubjectName> subjects;
 
-    KnownSchemas(SchemaRegistryReplica copy, ParsedSchemas parsed) {
-        this(copy, parsed, subject -> true);
+    KnownSchemas(SchemaRegistryReplica replica, ParsedSchemas parsed) {
+        this(replica, parsed, subject -> true);
     }
 
-    private KnownSchemas(SchemaRegistryReplica copy, ParsedSchemas parsed, Predicate<SubjectName> subjects) {
+    private KnownSchemas(SchemaRegistryReplica replica, ParsedSchemas parsed, Predicate<SubjectName> subjects) {
         this.subjects = subjects;
-        this.copy = copy;
+        this.replica = replica;
         this.parsed = parsed;
     }
 
     @Override
-    public SchemaLookup seenBy(Predicate<SubjectName> some) {
-        return new KnownSchemas(copy, parsed, subjects.and(some));
+    public SchemaLookup restrictedTo(Predicate<SubjectName> some) {
+        return new KnownSchemas(replica, parsed, subjects.and(some));
     }
 
     private Optional<SchemaVersion> first(List<SchemaVersion> versions) {
@@ -46,12 +46,12 @@ final class KnownSchemas implements SchemaLookup {
     }
 
     private Optional<SchemaVersion> withId(int id) {
-        return first(copy.catalog().withId(SubjectName.DEFAULT_CONTEXT, id));
+        return first(replica.catalog().versionsById(SubjectName.DEFAULT_CONTEXT, id));
     }
 
     @Override
-    public Optional<ParsedSchema> known(int id) {
-        return withId(id).flatMap(parsed::atHand);
+    public Optional<ParsedSchema> cached(int id) {
+        return withId(id).flatMap(parsed::cached);
     }
 
     @Override
@@ -61,13 +61,13 @@ final class KnownSchemas implements SchemaLookup {
 
     @Override
     public Future<Optional<ParsedSchema>> find(UUID guid) {
-        return find(() -> first(copy.catalog().withGuid(guid)));
+        return find(() -> first(replica.catalog().versionsByGuid(guid)));
     }
 
     private Future<Optional<ParsedSchema>> find(Supplier<Optional<SchemaVersion>> version) {
         return version.get()
                 .map(Future::succeededFuture)
-                .orElseGet(() -> copy.catchUp().map(caughtUp -> version.get().orElse(null)))
+                .orElseGet(() -> replica.catchUp().map(caughtUp -> version.get().orElse(null)))
                 .compose(found -> found == null ? Future.succeededFuture(Optional.empty()) : parse(found));
     }
 
@@ -84,10 +84,10 @@ final class KnownSchemas implements SchemaLookup {
 
     @Override
     public Future<Optional<Latest>> latest(String subject) {
-        return copy.catchUp()
+        return replica.catchUp()
                 .map(caughtUp -> Optional.of(SubjectName.of(subject))
                         .filter(subjects)
-                        .flatMap(name -> copy.catalog().versions(name).latest()))
+                        .flatMap(name -> replica.catalog().versions(name).latest()))
                 .compose(latest -> latest.isEmpty()
                         ? Future.succeededFuture(Optional.empty())
                         : parse(latest.get())

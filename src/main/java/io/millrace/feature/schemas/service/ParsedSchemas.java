@@ -4,16 +4,16 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.feature.schemas.coordinator.SchemaCatalog.Referent;
+import io.millrace.feature.schemas.coordinator.SchemaCatalog.SubjectVersion;
 import io.millrace.feature.schemas.coordinator.SchemaContent;
 import io.millrace.feature.schemas.coordinator.SchemaVersion;
 import io.millrace.feature.schemas.coordinator.SubjectName;
+import io.millrace.feature.schemas.format.SchemaFormats;
 import io.millrace.feature.schemas.type.ParsedSchema;
 import io.millrace.feature.schemas.type.ReferenceLookup;
 import io.millrace.feature.schemas.type.SchemaReference;
 import io.millrace.feature.schemas.type.SchemaText;
 import io.millrace.feature.schemas.type.SchemaType;
-import io.millrace.feature.schemas.format.SchemaFormats;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
 import java.util.HashMap;
@@ -32,25 +32,25 @@ final class ParsedSchemas {
     private static final long MAX_CHARS = 4 << 20;
 
     /** The minimum weight of an entry. At least the last thousand small schemas stay cached. */
-    private static final int LEAST_CHARS = 2_000;
+    private static final int MIN_ENTRY_CHARS = 2_000;
 
     /** Above the parsers' own limit, so that the parser reports the error. */
     private static final int MAX_REFERENCED = 1_100;
 
-    private final SchemaRegistryReplica copy;
+    private final SchemaRegistryReplica replica;
     private final SchemaTexts texts;
     private final WorkerExecutor workers;
-    private final Cache<Key, ParsedSchema> recent = CacheBuilder.newBuilder()
+    private final Cache<Key, ParsedSchema> cache = CacheBuilder.newBuilder()
             .maximumWeight(MAX_CHARS)
             .weigher((Key key, ParsedSchema schema) ->
-                    LEAST_CHARS + schema.canonical().length())
+                    MIN_ENTRY_CHARS + schema.canonical().length())
             .build();
 
     /** The same text can mean something else in another context because of its references. */
     private record Key(String context, String type, UUID guid, boolean registered) {}
 
-    ParsedSchemas(SchemaRegistryReplica copy, SchemaTexts texts, WorkerExecutor workers) {
-        this.copy = copy;
+    ParsedSchemas(SchemaRegistryReplica replica, SchemaTexts texts, WorkerExecutor workers) {
+        this.replica = replica;
         this.texts = texts;
         this.workers = workers;
     }
@@ -60,13 +60,13 @@ final class ParsedSchemas {
     }
 
     /** Returns a registered schema if it is in the cache. */
-    Optional<ParsedSchema> atHand(SchemaVersion version) {
-        return Optional.ofNullable(recent.getIfPresent(key(version)));
+    Optional<ParsedSchema> cached(SchemaVersion version) {
+        return Optional.ofNullable(cache.getIfPresent(key(version)));
     }
 
     /** Parses a registered schema. */
     Future<Outcome<ParsedSchema>> of(SchemaVersion version) {
-        return atHand(version)
+        return cached(version)
                 .map(schema -> Future.succeededFuture(Outcome.done(schema)))
                 .orElseGet(() -> texts.of(version).compose(content -> parse(key(version), version.subject(), content)));
     }
@@ -74,12 +74,12 @@ final class ParsedSchemas {
     /** Parses a schema that is to be registered under a subject or checked against it. */
     Future<Outcome<ParsedSchema>> of(SubjectName subject, SchemaContent content) {
         Key key = new Key(subject.context(), content.type(), content.guid(), false);
-        ParsedSchema known = recent.getIfPresent(key);
+        ParsedSchema known = cache.getIfPresent(key);
         return known != null ? Future.succeededFuture(Outcome.done(known)) : parse(key, subject, content);
     }
 
     private Future<Outcome<ParsedSchema>> parse(Key key, SubjectName subject, SchemaContent content) {
-        Optional<SchemaType> type = SchemaType.named(content.type());
+        Optional<SchemaType> type = SchemaType.fromName(content.type());
         if (type.isEmpty()) {
             return Future.succeededFuture(Outcome.refused(
                     Reason.INVALID_REQUEST,
@@ -90,7 +90,7 @@ final class ParsedSchemas {
                 .compose(found -> workers.executeBlocking(
                         () -> {
                             ReferenceLookup lookup =
-                                    reference -> Optional.ofNullable(found.get(place(subject, reference)));
+                                    reference -> Optional.ofNullable(found.get(resolveReference(subject, reference)));
                             return key.registered()
                                     ? SchemaFormats.parseRegistered(text, lookup)
                                     : SchemaFormats.parse(text, lookup);
@@ -98,7 +98,7 @@ final class ParsedSchemas {
                         false))
                 .onSuccess(outcome -> {
                     if (outcome instanceof Outcome.Done<ParsedSchema> done) {
-                        recent.put(key, done.value());
+                        cache.put(key, done.value());
                     }
                 });
     }
@@ -106,50 +106,50 @@ final class ParsedSchemas {
     // ---- references
 
     /** Another registry may have stored a reference to "latest" instead of a fixed version. */
-    private Referent place(SubjectName from, SchemaReference reference) {
-        SubjectName subject = from.sibling(reference.subject());
+    private SubjectVersion resolveReference(SubjectName from, SchemaReference reference) {
+        SubjectName subject = from.resolve(reference.subject());
         int version = reference.version() != SchemaReference.LATEST
                 ? reference.version()
-                : copy.catalog()
+                : replica.catalog()
                         .versions(subject)
                         .latest()
                         .map(SchemaVersion::version)
                         .orElse(SchemaReference.LATEST);
-        return new Referent(subject, version);
+        return new SubjectVersion(subject, version);
     }
 
     /** Loads all transitive references, for parsers that need them up front. */
-    private Future<Map<Referent, SchemaText>> referenced(SubjectName from, List<SchemaReference> references) {
-        Map<Referent, SchemaText> found = new HashMap<>();
+    private Future<Map<SubjectVersion, SchemaText>> referenced(SubjectName from, List<SchemaReference> references) {
+        Map<SubjectVersion, SchemaText> found = new HashMap<>();
         return references.isEmpty()
                 ? Future.succeededFuture(found)
-                : step(found, places(from, references)).map(done -> found);
+                : loadReferences(found, resolveReferences(from, references)).map(done -> found);
     }
 
-    private Set<Referent> places(SubjectName from, List<SchemaReference> references) {
-        Set<Referent> places = new LinkedHashSet<>();
-        references.forEach(reference -> places.add(place(from, reference)));
+    private Set<SubjectVersion> resolveReferences(SubjectName from, List<SchemaReference> references) {
+        Set<SubjectVersion> places = new LinkedHashSet<>();
+        references.forEach(reference -> places.add(resolveReference(from, reference)));
         return places;
     }
 
-    private Future<Void> step(Map<Referent, SchemaText> found, Set<Referent> wanted) {
+    private Future<Void> loadReferences(Map<SubjectVersion, SchemaText> found, Set<SubjectVersion> wanted) {
         List<SchemaVersion> versions = wanted.stream()
                 .filter(place -> !found.containsKey(place))
-                .flatMap(place -> copy.catalog().versions(place.subject()).find(place.version()).stream())
+                .flatMap(place -> replica.catalog().versions(place.subject()).find(place.version()).stream())
                 .toList();
         if (versions.isEmpty() || found.size() > MAX_REFERENCED) {
             return Future.succeededFuture();
         }
         List<Future<SchemaContent>> contents = versions.stream().map(texts::of).toList();
         return Future.all(contents).compose(all -> {
-            Set<Referent> next = new LinkedHashSet<>();
+            Set<SubjectVersion> next = new LinkedHashSet<>();
             for (int index = 0; index < versions.size(); index++) {
                 SchemaVersion version = versions.get(index);
                 SchemaContent content = contents.get(index).result();
-                found.put(new Referent(version.subject(), version.version()), text(version.subject(), content));
-                next.addAll(places(version.subject(), content.references()));
+                found.put(new SubjectVersion(version.subject(), version.version()), text(version.subject(), content));
+                next.addAll(resolveReferences(version.subject(), content.references()));
             }
-            return step(found, next);
+            return loadReferences(found, next);
         });
     }
 
@@ -157,8 +157,8 @@ final class ParsedSchemas {
     private static SchemaText text(SubjectName subject, SchemaContent content) {
         List<SchemaReference> references = content.references().stream()
                 .map(reference -> new SchemaReference(
-                        reference.name(), subject.sibling(reference.subject()).inFull(), reference.version()))
+                        reference.name(), subject.resolve(reference.subject()).qualifiedName(), reference.version()))
                 .toList();
-        return new SchemaText(SchemaType.named(content.type()).orElse(SchemaType.AVRO), content.text(), references);
+        return new SchemaText(SchemaType.fromName(content.type()).orElse(SchemaType.AVRO), content.text(), references);
     }
 }

@@ -3,9 +3,9 @@ package io.millrace.feature.schemas.service;
 import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
 import io.millrace.feature.schemas.coordinator.RegistryResult;
-import io.millrace.feature.schemas.coordinator.RegistryResult.Denied;
-import io.millrace.feature.schemas.coordinator.RegistryResult.Fault;
-import io.millrace.feature.schemas.coordinator.RegistryResult.Granted;
+import io.millrace.feature.schemas.coordinator.RegistryResult.ErrorCode;
+import io.millrace.feature.schemas.coordinator.RegistryResult.Rejected;
+import io.millrace.feature.schemas.coordinator.RegistryResult.Success;
 import io.millrace.feature.schemas.coordinator.SchemaCatalog;
 import io.millrace.feature.schemas.coordinator.SchemaCommand;
 import io.millrace.feature.schemas.coordinator.SchemaCommand.Register;
@@ -13,11 +13,11 @@ import io.millrace.feature.schemas.coordinator.SchemaContent;
 import io.millrace.feature.schemas.coordinator.SchemaRegistry;
 import io.millrace.feature.schemas.coordinator.SchemaVersion;
 import io.millrace.feature.schemas.coordinator.SubjectName;
+import io.millrace.feature.schemas.service.SchemaService.Candidate;
 import io.millrace.feature.schemas.type.Compatibility;
 import io.millrace.feature.schemas.type.CompatibilityLevel;
 import io.millrace.feature.schemas.type.EarlierVersion;
 import io.millrace.feature.schemas.type.ParsedSchema;
-import io.millrace.feature.schemas.service.SchemaService.Candidate;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -36,30 +36,30 @@ import java.util.concurrent.ConcurrentHashMap;
  * requests in flight.
  */
 public final class Registrations {
-    private static final long PATIENCE_NANOS = 20_000_000_000L;
+    private static final long TIMEOUT_NANOS = 20_000_000_000L;
 
     /** The number of versions parsed and checked per batch. */
-    private static final int AT_ONCE = 100;
+    private static final int BATCH_SIZE = 100;
 
     private final Vertx vertx;
     private final Clock clock;
-    private final SchemaRegistryReplica copy;
+    private final SchemaRegistryReplica replica;
     private final SchemaService schemas;
     private final ParsedSchemas parsed;
     private final WorkerExecutor workers;
     /** The completion of the most recently requested registration, by subject. */
-    private final ConcurrentHashMap<SubjectName, Future<Void>> turns = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<SubjectName, Future<Void>> pendingBySubject = new ConcurrentHashMap<>();
 
     Registrations(
             Vertx vertx,
             Clock clock,
-            SchemaRegistryReplica copy,
+            SchemaRegistryReplica replica,
             SchemaService schemas,
             ParsedSchemas parsed,
             WorkerExecutor workers) {
         this.vertx = vertx;
         this.clock = clock;
-        this.copy = copy;
+        this.replica = replica;
         this.schemas = schemas;
         this.parsed = parsed;
         this.workers = workers;
@@ -78,7 +78,7 @@ public final class Registrations {
             SubjectName subject, SchemaContent content, int id, int version, boolean normalize) {
         Promise<Void> turn = ((ContextInternal) vertx.getOrCreateContext()).promise();
         Promise<Void> done = Promise.promise();
-        Future<Void> before = turns.put(subject, done.future());
+        Future<Void> before = pendingBySubject.put(subject, done.future());
         if (before == null) {
             turn.complete();
         } else {
@@ -87,41 +87,41 @@ public final class Registrations {
         return turn.future()
                 .compose(now -> registerNow(subject, content, id, version, normalize))
                 .onComplete(over -> {
-                    turns.remove(subject, done.future());
+                    pendingBySubject.remove(subject, done.future());
                     done.complete();
                 });
     }
 
     private Future<RegistryResult<Stored>> registerNow(
             SubjectName subject, SchemaContent content, int id, int version, boolean normalize) {
-        long deadlineNanos = clock.nowNanos() + PATIENCE_NANOS;
-        return copy.catchUp()
+        long deadlineNanos = clock.nowNanos() + TIMEOUT_NANOS;
+        return replica.catchUp()
                 .compose(caughtUp -> schemas.withText(subject, content))
                 .compose(whole -> schemas.canonical(subject, whole, normalize))
-                .compose(registryResult -> registryResult instanceof Granted<Candidate> granted
+                .compose(registryResult -> registryResult instanceof Success<Candidate> granted
                         ? attempt(subject, granted.value(), id, version, deadlineNanos)
-                        : Future.succeededFuture(((Denied<Candidate>) registryResult).as()));
+                        : Future.succeededFuture(((Rejected<Candidate>) registryResult).cast()));
     }
 
     private Future<RegistryResult<Stored>> attempt(
             SubjectName subject, Candidate sent, int id, int version, long deadlineNanos) {
-        SchemaCatalog catalog = copy.catalog();
-        long basis = SchemaRegistry.basis(catalog, subject);
-        boolean imported = catalog.settings().modeInForce(subject).takesIds();
-        return schemas.completed(subject, sent.content())
+        SchemaCatalog catalog = replica.catalog();
+        long basis = SchemaRegistry.fingerprint(catalog, subject);
+        boolean imported = catalog.settings().effectiveMode(subject).acceptsClientIds();
+        return schemas.withInherited(subject, sent.content())
                 .compose(complete -> {
-                    Candidate candidate = sent.with(complete);
+                    Candidate candidate = sent.withContent(complete);
                     return imported || id != SchemaCommand.ANY || version != SchemaCommand.ANY
-                            ? place(subject, candidate, id, version, basis, imported)
+                            ? checkAndWrite(subject, candidate, id, version, basis, imported)
                             : schemas.find(subject, candidate, false)
                                     .compose(found -> found.isPresent()
-                                            ? Future.succeededFuture(new Granted<>(stored(found.get(), complete)))
-                                            : place(subject, candidate, id, version, basis, false));
+                                            ? Future.succeededFuture(new Success<>(stored(found.get(), complete)))
+                                            : checkAndWrite(subject, candidate, id, version, basis, false));
                 })
-                .compose(registryResult -> registryResult instanceof Denied<Stored> denied
-                                && denied.fault() == Fault.OUTDATED
+                .compose(registryResult -> registryResult instanceof Rejected<Stored> denied
+                                && denied.errorCode() == ErrorCode.OUTDATED
                                 && clock.nowNanos() < deadlineNanos
-                        ? copy.catchUp().compose(caughtUp -> attempt(subject, sent, id, version, deadlineNanos))
+                        ? replica.catchUp().compose(caughtUp -> attempt(subject, sent, id, version, deadlineNanos))
                         : Future.succeededFuture(registryResult));
     }
 
@@ -130,31 +130,35 @@ public final class Registrations {
     }
 
     /** Checks a schema's compatibility, unless it is imported or already registered, and writes it. */
-    private Future<RegistryResult<Stored>> place(
+    private Future<RegistryResult<Stored>> checkAndWrite(
             SubjectName subject, Candidate candidate, int id, int version, long basis, boolean imported) {
         boolean unasked = imported
-                || copy.catalog()
+                || replica.catalog()
                         .versions(subject)
                         .find(candidate.content(), false)
                         .isPresent();
-        return complaints(subject, candidate.schema(), unasked ? List.of() : compared(subject, candidate.content()))
+        return checkCompatibility(
+                        subject,
+                        candidate.schema(),
+                        unasked ? List.of() : versionsToCheck(subject, candidate.content()))
                 .compose(complaints -> complaints.isEmpty()
                         ? schemas.submit(new Register(subject, candidate.content(), id, version, basis))
-                        : Future.succeededFuture(new Denied<>(Fault.INCOMPATIBLE, incompatible(subject, complaints))))
+                        : Future.succeededFuture(
+                                new Rejected<>(ErrorCode.INCOMPATIBLE, incompatible(subject, complaints))))
                 .map(registryResult -> registryResult.map(
                         registered -> new Stored(registered.id(), registered.version(), candidate.content())));
     }
 
-    private static String incompatible(SubjectName subject, List<String> complaints) {
+    private static String incompatible(SubjectName subject, List<String> checkCompatibility) {
         return "The schema is incompatible with an earlier schema for subject \"" + subject + "\": "
-                + String.join(" ", complaints);
+                + String.join(" ", checkCompatibility);
     }
 
     // ---- compatibility
 
     /** Returns the versions that a new version must be compatible with, oldest first. */
-    private List<SchemaVersion> compared(SubjectName subject, SchemaContent content) {
-        SchemaCatalog catalog = copy.catalog();
+    private List<SchemaVersion> versionsToCheck(SubjectName subject, SchemaContent content) {
+        SchemaCatalog catalog = replica.catalog();
         CompatibilityLevel level = catalog.settings().compatibility(subject);
         Optional<String> group = catalog.settings().compatibilityGroup(subject);
         List<SchemaVersion> versions = catalog.versions(subject).all(false).stream()
@@ -167,26 +171,29 @@ public final class Registrations {
     }
 
     /** Returns the errors that would prevent registration; empty if there are none. */
-    public Future<RegistryResult<List<String>>> complaints(
+    public Future<RegistryResult<List<String>>> checkCompatibility(
             SubjectName subject, SchemaContent content, boolean normalize) {
-        return schemas.completed(subject, content)
-                .compose(complete -> complaints(subject, content, normalize, compared(subject, complete)));
+        return schemas.withInherited(subject, content)
+                .compose(complete ->
+                        checkCompatibility(subject, content, normalize, versionsToCheck(subject, complete)));
     }
 
     /**
      * Returns a schema's incompatibilities with the given versions at the subject's compatibility level; empty if there
      * are none.
      */
-    public Future<RegistryResult<List<String>>> complaints(
+    public Future<RegistryResult<List<String>>> checkCompatibility(
             SubjectName subject, SchemaContent content, boolean normalize, List<SchemaVersion> against) {
         return schemas.canonical(subject, content, normalize)
-                .compose(registryResult -> registryResult instanceof Granted<Candidate> granted
-                        ? complaints(subject, granted.value().schema(), against).map(Granted::new)
-                        : Future.succeededFuture(((Denied<Candidate>) registryResult).as()));
+                .compose(registryResult -> registryResult instanceof Success<Candidate> granted
+                        ? checkCompatibility(subject, granted.value().schema(), against)
+                                .map(Success::new)
+                        : Future.succeededFuture(((Rejected<Candidate>) registryResult).cast()));
     }
 
-    private Future<List<String>> complaints(SubjectName subject, ParsedSchema candidate, List<SchemaVersion> against) {
-        CompatibilityLevel level = copy.catalog().settings().compatibility(subject);
+    private Future<List<String>> checkCompatibility(
+            SubjectName subject, ParsedSchema candidate, List<SchemaVersion> against) {
+        CompatibilityLevel level = replica.catalog().settings().compatibility(subject);
         if (against.isEmpty() || level == CompatibilityLevel.NONE) {
             return Future.succeededFuture(List.of());
         }
@@ -203,22 +210,22 @@ public final class Registrations {
             CompatibilityLevel level,
             ParsedSchema candidate,
             List<SchemaVersion> against,
-            Promise<List<String>> complaints) {
-        int from = Math.max(0, against.size() - AT_ONCE);
-        earlier(against.subList(from, against.size()))
+            Promise<List<String>> checkCompatibility) {
+        int from = Math.max(0, against.size() - BATCH_SIZE);
+        parseEarlier(against.subList(from, against.size()))
                 .compose(versions ->
                         workers.executeBlocking(() -> Compatibility.problems(level, candidate, versions), false))
                 .onComplete(compared -> {
                     if (compared.succeeded() && compared.result().isEmpty() && level.transitive() && from > 0) {
-                        compare(level, candidate, against.subList(0, from), complaints);
+                        compare(level, candidate, against.subList(0, from), checkCompatibility);
                     } else {
-                        complaints.handle(compared);
+                        checkCompatibility.handle(compared);
                     }
                 });
     }
 
     /** Skips versions that no longer parse, because no client could read with them either. */
-    private Future<List<EarlierVersion>> earlier(List<SchemaVersion> versions) {
+    private Future<List<EarlierVersion>> parseEarlier(List<SchemaVersion> versions) {
         List<Future<Outcome<ParsedSchema>>> all =
                 versions.stream().map(parsed::of).toList();
         return Future.all(all).map(done -> {

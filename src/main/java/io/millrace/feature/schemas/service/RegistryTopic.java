@@ -1,10 +1,10 @@
 package io.millrace.feature.schemas.service;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.GroupConfig.InternalTopic;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.service.InternalTopicService;
 import io.vertx.core.Future;
 
@@ -12,18 +12,18 @@ import io.vertx.core.Future;
 final class RegistryTopic {
     private final SchemaLog log;
     private final InternalTopicService topics;
-    private final InternalTopic wanted;
+    private final InternalTopic topicSpec;
 
-    RegistryTopic(SchemaLog log, InternalTopicService topics, InternalTopic wanted) {
+    RegistryTopic(SchemaLog log, InternalTopicService topics, InternalTopic topicSpec) {
         this.log = log;
         this.topics = topics;
-        this.wanted = wanted;
+        this.topicSpec = topicSpec;
     }
 
     Future<Outcome<Integer>> leader() {
-        return topics.ensure(SchemaLog.TOPIC, wanted).map(outcome -> {
+        return topics.ensure(SchemaLog.TOPIC, topicSpec).map(outcome -> {
             if (outcome instanceof Outcome.Refused<TopicRegistration> refused) {
-                OperationError why = refused.refusal();
+                OperationError why = refused.error();
                 return Outcome.refused(why.reason(), SchemaLog.TOPIC + " could not be created: " + why.message());
             }
             return log.leader()

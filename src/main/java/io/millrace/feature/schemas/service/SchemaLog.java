@@ -1,20 +1,20 @@
 package io.millrace.feature.schemas.service;
 
+import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.log.record.RecordSlice;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.OperationError.Reason;
-import io.millrace.common.Outcome;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
-import io.millrace.partition.waiting.PartitionSnapshot;
-import io.millrace.cluster.rpc.PeerCalls;
-import io.millrace.log.record.RecordSlice;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.FetchIsolation;
 import io.millrace.partition.service.FetchService;
 import io.millrace.partition.service.FetchedPartition;
+import io.millrace.partition.waiting.PartitionSnapshot;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -26,17 +26,18 @@ public final class SchemaLog {
     /** The registry's topic. It has the conventional name, so that another registry's topic is picked up. */
     public static final String TOPIC = InternalTopics.SCHEMAS;
 
-    private static final int PATIENCE_MS = 3_000;
+    private static final int TIMEOUT_MS = 3_000;
     private static final int READ_BYTES = 1 << 20;
 
-    private final FetchService own;
+    private final FetchService fetchService;
     private final HostedPartitions partitions;
     private final ClusterView cluster;
     private final PeerCalls peers;
     private final int nodeId;
 
-    public SchemaLog(FetchService own, HostedPartitions partitions, ClusterView cluster, PeerCalls peers, int nodeId) {
-        this.own = own;
+    public SchemaLog(
+            FetchService fetchService, HostedPartitions partitions, ClusterView cluster, PeerCalls peers, int nodeId) {
+        this.fetchService = fetchService;
         this.partitions = partitions;
         this.cluster = cluster;
         this.peers = peers;
@@ -45,7 +46,7 @@ public final class SchemaLog {
 
     /** Starts serving requests from other brokers. */
     public Future<Void> serve() {
-        return peers.serve(SchemaLogRpc.KIND, this::readHere);
+        return peers.serve(SchemaLogRpc.KIND, this::readLocally);
     }
 
     Optional<TopicRegistration> topic() {
@@ -64,33 +65,33 @@ public final class SchemaLog {
     }
 
     /** Reads committed batches from an offset, waiting at most {@code maxWaitMs} for the first. */
-    Future<Outcome<SchemaLogRpc.Found>> read(long offset, int maxWaitMs) {
-        return ask(new SchemaLogRpc.Question(offset, READ_BYTES, maxWaitMs));
+    Future<Outcome<SchemaLogRpc.Response>> read(long offset, int maxWaitMs) {
+        return send(new SchemaLogRpc.Request(offset, READ_BYTES, maxWaitMs));
     }
 
     /** Returns the high watermark. */
-    Future<Outcome<Long>> end() {
-        return ask(new SchemaLogRpc.Question(SchemaLogRpc.AT_END, 1, 0))
-                .map(outcome -> outcome.map(SchemaLogRpc.Found::highWatermark));
+    Future<Outcome<Long>> highWatermark() {
+        return send(new SchemaLogRpc.Request(SchemaLogRpc.AT_END, 1, 0))
+                .map(outcome -> outcome.map(SchemaLogRpc.Response::highWatermark));
     }
 
     /** Reads the batch that contains an offset. */
-    Future<Outcome<SchemaLogRpc.Found>> readOne(long offset) {
-        return ask(new SchemaLogRpc.Question(offset, 1, 0));
+    Future<Outcome<SchemaLogRpc.Response>> readBatch(long offset) {
+        return send(new SchemaLogRpc.Request(offset, 1, 0));
     }
 
-    private Future<Outcome<SchemaLogRpc.Found>> ask(SchemaLogRpc.Question question) {
+    private Future<Outcome<SchemaLogRpc.Response>> send(SchemaLogRpc.Request question) {
         Optional<Integer> leader = leader();
         if (leader.isEmpty()) {
             return Future.succeededFuture(
                     Outcome.refused(Reason.LEADER_NOT_AVAILABLE, TOPIC + " currently has no leader. Retry shortly."));
         }
         return leader.get() == nodeId
-                ? readHere(question)
-                : peers.call(leader.get(), SchemaLogRpc.KIND, question, question.maxWaitMs() + PATIENCE_MS);
+                ? readLocally(question)
+                : peers.call(leader.get(), SchemaLogRpc.KIND, question, question.maxWaitMs() + TIMEOUT_MS);
     }
 
-    private Future<Outcome<SchemaLogRpc.Found>> readHere(SchemaLogRpc.Question question) {
+    private Future<Outcome<SchemaLogRpc.Response>> readLocally(SchemaLogRpc.Request question) {
         Optional<HostedPartition> hosted = topic().flatMap(topic -> partitions.find(topic.id(), 0));
         if (hosted.isEmpty()) {
             return Future.succeededFuture(
@@ -101,15 +102,16 @@ public final class SchemaLog {
                 ? snapshot.highWatermark().offset()
                 : Math.max(question.offset(), snapshot.logStartOffset());
         PartitionRead read = new PartitionRead(topic().orElseThrow().id(), TOPIC, 0, from, question.maxBytes(), -1, -1);
-        return own.fetch(new FetchCommand(
+        return fetchService
+                .fetch(new FetchCommand(
                         FetchIsolation.HIGH_WATERMARK, 1, question.maxBytes(), question.maxWaitMs(), List.of(read)))
                 .map(outcomes -> inMemory(outcomes.get(0)));
     }
 
     /** Copies the fetched batches into memory and closes the slice. */
-    private static Outcome<SchemaLogRpc.Found> inMemory(Outcome<FetchedPartition> outcome) {
+    private static Outcome<SchemaLogRpc.Response> inMemory(Outcome<FetchedPartition> outcome) {
         if (!(outcome instanceof Outcome.Done<FetchedPartition> done)) {
-            return outcome.map(unused -> SchemaLogRpc.Found.NOTHING);
+            return outcome.map(unused -> SchemaLogRpc.Response.EMPTY);
         }
         try (RecordSlice slice = done.value().records()) {
             ByteBuffer bytes = ByteBuffer.allocate(slice.sizeBytes());
@@ -117,7 +119,7 @@ public final class SchemaLog {
             while (bytes.hasRemaining() && count > 0) {
                 count = slice.read(bytes, bytes.position());
             }
-            return Outcome.done(new SchemaLogRpc.Found(done.value().highWatermark(), bytes.flip()));
+            return Outcome.done(new SchemaLogRpc.Response(done.value().highWatermark(), bytes.flip()));
         } catch (IOException failure) {
             return Outcome.refused(Reason.STORAGE_ERROR, "Failed to read " + TOPIC + ": " + failure.getMessage());
         }

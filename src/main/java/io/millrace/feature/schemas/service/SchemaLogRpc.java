@@ -16,8 +16,8 @@ import java.nio.ByteBuffer;
  * </pre>
  */
 final class SchemaLogRpc {
-    static final PeerRequest<Question, Found> KIND =
-            new PeerRequest<>("schema-log", 1, new QuestionCodec(), new FoundCodec());
+    static final PeerRequest<Request, Response> KIND =
+            new PeerRequest<>("schema-log", 1, new RequestCodec(), new ResponseCodec());
 
     /** The offset that denotes the log end, where there is nothing to read. */
     static final long AT_END = -1;
@@ -26,30 +26,30 @@ final class SchemaLogRpc {
 
     private SchemaLogRpc() {}
 
-    record Question(long offset, int maxBytes, int maxWaitMs) {}
+    record Request(long offset, int maxBytes, int maxWaitMs) {}
 
     /** Whole batches; the first may begin before the requested offset. */
-    record Found(long highWatermark, ByteBuffer batches) {
-        static final Found NOTHING = new Found(0, ByteBuffer.allocate(0));
+    record Response(long highWatermark, ByteBuffer batches) {
+        static final Response EMPTY = new Response(0, ByteBuffer.allocate(0));
     }
 
-    private static final class QuestionCodec implements PeerCodec<Question> {
+    private static final class RequestCodec implements PeerCodec<Request> {
         @Override
-        public void write(DataOutput out, Question question) throws IOException {
+        public void write(DataOutput out, Request question) throws IOException {
             out.writeLong(question.offset());
             out.writeInt(question.maxBytes());
             out.writeInt(question.maxWaitMs());
         }
 
         @Override
-        public Question read(DataInput in) throws IOException {
-            return new Question(in.readLong(), in.readInt(), in.readInt());
+        public Request read(DataInput in) throws IOException {
+            return new Request(in.readLong(), in.readInt(), in.readInt());
         }
     }
 
-    private static final class FoundCodec implements PeerCodec<Found> {
+    private static final class ResponseCodec implements PeerCodec<Response> {
         @Override
-        public void write(DataOutput out, Found found) throws IOException {
+        public void write(DataOutput out, Response found) throws IOException {
             out.writeLong(found.highWatermark());
             out.writeInt(found.batches().remaining());
             out.write(
@@ -59,7 +59,7 @@ final class SchemaLogRpc {
         }
 
         @Override
-        public Found read(DataInput in) throws IOException {
+        public Response read(DataInput in) throws IOException {
             long highWatermark = in.readLong();
             int sizeBytes = in.readInt();
             if (sizeBytes < 0 || sizeBytes > MAX_BYTES) {
@@ -67,7 +67,7 @@ final class SchemaLogRpc {
             }
             byte[] batches = new byte[sizeBytes];
             in.readFully(batches);
-            return new Found(highWatermark, ByteBuffer.wrap(batches));
+            return new Response(highWatermark, ByteBuffer.wrap(batches));
         }
     }
 }

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 /** Looks up the writer schemas of records in the default context. Implementations must be thread-safe. */
 public interface SchemaLookup {
     /** Returns a cached schema without waiting; empty if it must be fetched first or does not exist. */
-    Optional<ParsedSchema> known(int id);
+    Optional<ParsedSchema> cached(int id);
 
     /**
      * Returns the schema with an ID; empty if it does not exist or is unreadable. Concurrent lookups of an unknown ID
@@ -25,7 +25,7 @@ public interface SchemaLookup {
     Future<Optional<Latest>> latest(String subject);
 
     /** Returns a lookup restricted to the given subjects. An ID that belongs only to other subjects is not found. */
-    SchemaLookup seenBy(Predicate<SubjectName> subjects);
+    SchemaLookup restrictedTo(Predicate<SubjectName> subjects);
 
     /** The newest version of a subject. Immutable. */
     record Latest(int id, int version, ParsedSchema schema) {}

@@ -1,12 +1,12 @@
 package io.millrace.feature.schemas.service;
 
 import io.millrace.common.Clock;
-import io.millrace.common.memory.HeapAccount;
 import io.millrace.common.config.GroupConfig.InternalTopic;
+import io.millrace.common.memory.HeapAccount;
 import io.millrace.coordinator.runtime.CoordinatorDirectory;
 import io.millrace.feature.schemas.coordinator.SchemaEvent;
-import io.millrace.partition.service.ProduceValidator;
 import io.millrace.metadata.service.InternalTopicService;
+import io.millrace.partition.service.ProduceValidator;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 

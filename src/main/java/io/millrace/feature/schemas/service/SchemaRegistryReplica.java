@@ -1,11 +1,11 @@
 package io.millrace.feature.schemas.service;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.common.memory.HeapAccount;
 import io.millrace.feature.schemas.coordinator.SchemaCatalog;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -29,9 +29,9 @@ import org.slf4j.LoggerFactory;
 final class SchemaRegistryReplica {
     private static final Logger log = LoggerFactory.getLogger(SchemaRegistryReplica.class);
 
-    private static final int NEWS_WAIT_MS = 10_000;
+    private static final int FETCH_MAX_WAIT_MS = 10_000;
     private static final long RETRY_MS = 100;
-    private static final long PATIENCE_MS = 5_000;
+    private static final long TIMEOUT_MS = 5_000;
 
     private final Vertx vertx;
     private final Context context;
@@ -42,15 +42,15 @@ final class SchemaRegistryReplica {
     private volatile SchemaCatalog catalog = new SchemaCatalog();
 
     /** Read by any thread, written on the context. */
-    private volatile @Nullable TopicId followed;
+    private volatile @Nullable TopicId followedTopicId;
 
     private long nextOffset;
     /** Incremented for each log that is followed, to detect responses for an earlier one. */
-    private int turn;
+    private int generation;
 
     private final List<Waiter> arriving = new ArrayList<>();
     private final List<Waiter> waiting = new ArrayList<>();
-    private boolean asking;
+    private boolean isRequestInFlight;
 
     private static final class Waiter {
         private final Promise<Boolean> caughtUp;
@@ -77,8 +77,8 @@ final class SchemaRegistryReplica {
     /** Starts following the current topic, unless it is already followed. */
     private void follow() {
         TopicId topic = topic();
-        if (!Objects.equals(topic, followed)) {
-            followed = topic;
+        if (!Objects.equals(topic, followedTopicId)) {
+            followedTopicId = topic;
             begin();
         }
     }
@@ -88,24 +88,24 @@ final class SchemaRegistryReplica {
     }
 
     private void begin() {
-        turn++;
+        generation++;
         nextOffset = 0;
         catalog = new SchemaCatalog();
-        account();
-        if (followed != null) {
-            read(turn);
+        updateHeapUsage();
+        if (followedTopicId != null) {
+            read(generation);
         }
     }
 
     private void read(int ofTurn) {
         follow();
-        if (ofTurn != turn) {
+        if (ofTurn != generation) {
             return;
         }
-        schemas.read(nextOffset, NEWS_WAIT_MS)
+        schemas.read(nextOffset, FETCH_MAX_WAIT_MS)
                 .onComplete(answer -> context.runOnContext(ignored -> {
-                    if (ofTurn == turn) {
-                        take(
+                    if (ofTurn == generation) {
+                        handleResponse(
                                 ofTurn,
                                 answer.succeeded()
                                         ? answer.result()
@@ -114,10 +114,10 @@ final class SchemaRegistryReplica {
                 }));
     }
 
-    private void take(int ofTurn, Outcome<SchemaLogRpc.Found> answer) {
-        if (!(answer instanceof Outcome.Done<SchemaLogRpc.Found> done)) {
+    private void handleResponse(int ofTurn, Outcome<SchemaLogRpc.Response> answer) {
+        if (!(answer instanceof Outcome.Done<SchemaLogRpc.Response> done)) {
             Reason reason =
-                    ((Outcome.Refused<SchemaLogRpc.Found>) answer).refusal().reason();
+                    ((Outcome.Refused<SchemaLogRpc.Response>) answer).error().reason();
             if (reason == Reason.OFFSET_OUT_OF_RANGE) {
                 log.warn(
                         "{} now ends before offset {}, which was already read. Reloading it from the beginning",
@@ -129,7 +129,7 @@ final class SchemaRegistryReplica {
             }
             return;
         }
-        SchemaLogRpc.Found found = done.value();
+        SchemaLogRpc.Response found = done.value();
         if (!found.batches().hasRemaining()) {
             advance(
                     ofTurn,
@@ -142,8 +142,8 @@ final class SchemaRegistryReplica {
                 .onComplete(applied -> context.runOnContext(ignored -> {
                     if (applied.failed()) {
                         log.error("Failed to read {}. Retrying", SchemaLog.TOPIC, applied.cause());
-                        vertx.setTimer(PATIENCE_MS, timer -> read(ofTurn));
-                    } else if (ofTurn == turn) {
+                        vertx.setTimer(TIMEOUT_MS, timer -> read(ofTurn));
+                    } else if (ofTurn == generation) {
                         advance(ofTurn, applied.result());
                     }
                 }));
@@ -151,17 +151,17 @@ final class SchemaRegistryReplica {
 
     private void advance(int ofTurn, long offset) {
         nextOffset = offset;
-        account();
-        wake();
+        updateHeapUsage();
+        completeWaiters();
         read(ofTurn);
     }
 
     /** Counts the catalog twice: any broker can become the registry's coordinator, which has a catalog of its own. */
-    private void account() {
+    private void updateHeapUsage() {
         heap.add(2 * catalog.heapBytes() - heap.usedBytes());
     }
 
-    private void wake() {
+    private void completeWaiters() {
         waiting.removeIf(waiter -> {
             boolean reached = waiter.offset <= nextOffset;
             if (reached) {
@@ -179,44 +179,44 @@ final class SchemaRegistryReplica {
      * @return whether it caught up; false if the log was unreadable for too long
      */
     Future<Boolean> catchUp() {
-        if (followed == null && topic() == null) {
+        if (followedTopicId == null && topic() == null) {
             return Future.succeededFuture(true);
         }
         Promise<Boolean> caughtUp = ((ContextInternal) vertx.getOrCreateContext()).promise();
-        long timer = vertx.setTimer(PATIENCE_MS, late -> caughtUp.tryComplete(false));
+        long timer = vertx.setTimer(TIMEOUT_MS, late -> caughtUp.tryComplete(false));
         context.runOnContext(ignored -> {
             follow();
-            if (followed == null) {
+            if (followedTopicId == null) {
                 caughtUp.tryComplete(true);
             } else {
                 arriving.add(new Waiter(caughtUp));
-                askForEnd();
+                requestHighWatermark();
             }
         });
         return caughtUp.future().onComplete(done -> vertx.cancelTimer(timer));
     }
 
     /** Keeps one request in flight, shared by all callers that were waiting when it was sent. */
-    private void askForEnd() {
-        if (asking || arriving.isEmpty()) {
+    private void requestHighWatermark() {
+        if (isRequestInFlight || arriving.isEmpty()) {
             return;
         }
-        asking = true;
+        isRequestInFlight = true;
         List<Waiter> group = List.copyOf(arriving);
         arriving.clear();
-        schemas.end()
+        schemas.highWatermark()
                 .onComplete(answer -> context.runOnContext(ignored -> {
-                    asking = false;
+                    isRequestInFlight = false;
                     if (answer.succeeded() && answer.result() instanceof Outcome.Done<Long> end) {
                         group.forEach(waiter -> waiter.offset = end.value());
                         waiting.addAll(group);
-                        wake();
-                        askForEnd();
+                        completeWaiters();
+                        requestHighWatermark();
                     } else {
                         group.stream()
                                 .filter(waiter -> !waiter.caughtUp.future().isComplete())
                                 .forEach(arriving::add);
-                        vertx.setTimer(RETRY_MS, timer -> askForEnd());
+                        vertx.setTimer(RETRY_MS, timer -> requestHighWatermark());
                     }
                 }));
     }

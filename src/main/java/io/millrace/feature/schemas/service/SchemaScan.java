@@ -2,19 +2,19 @@ package io.millrace.feature.schemas.service;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
-import io.millrace.common.OperationError.RecordFault;
+import io.millrace.common.OperationError.RecordError;
 import io.millrace.common.config.SchemaChecks;
 import io.millrace.feature.schemas.coordinator.SchemaCatalog;
 import io.millrace.feature.schemas.coordinator.SchemaVersion;
 import io.millrace.feature.schemas.coordinator.SubjectName;
-import io.millrace.log.record.CorruptRecordException;
-import io.millrace.log.record.RecordBatch;
-import io.millrace.log.record.RecordHeader;
-import io.millrace.log.record.RecordReader;
 import io.millrace.feature.schemas.type.FramedPayload;
 import io.millrace.feature.schemas.type.ParsedSchema;
 import io.millrace.feature.schemas.type.SchemaTag;
 import io.millrace.feature.schemas.type.WireFormat;
+import io.millrace.log.record.CorruptRecordException;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.record.RecordHeader;
+import io.millrace.log.record.RecordReader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -27,13 +27,13 @@ import org.jspecify.annotations.Nullable;
  * One scan of a produce request for records that do not reference a schema registered for their topic. Not thread-safe.
  */
 final class SchemaScan {
-    private static final int MAX_FAULTS = 100;
+    private static final int MAX_RECORD_ERRORS = 100;
 
     private final String topic;
     private final SchemaChecks checks;
     private final SchemaCatalog catalog;
     private final SchemaLookup lookup;
-    private final List<RecordFault> faults = new ArrayList<>(0);
+    private final List<RecordError> recordErrors = new ArrayList<>(0);
     private final Set<Integer> unparsed = new LinkedHashSet<>(0);
 
     SchemaScan(String topic, SchemaChecks checks, SchemaCatalog catalog, SchemaLookup lookup) {
@@ -59,13 +59,14 @@ final class SchemaScan {
 
     private void read(RecordBatch batch) {
         try (RecordReader reader = RecordReader.open(batch)) {
-            for (int index = 0; faults.size() < MAX_FAULTS && reader.next(); index++) {
+            for (int index = 0; recordErrors.size() < MAX_RECORD_ERRORS && reader.next(); index++) {
                 List<RecordHeader> headers = reader.headers();
                 if (checks.keys()) {
-                    look(index, "key", reader.key(), header(headers, WireFormat.KEY_HEADER), checks.keySubject());
+                    checkPayload(
+                            index, "key", reader.key(), header(headers, WireFormat.KEY_HEADER), checks.keySubject());
                 }
                 if (checks.values()) {
-                    look(
+                    checkPayload(
                             index,
                             "value",
                             reader.value(),
@@ -87,18 +88,18 @@ final class SchemaScan {
         return null;
     }
 
-    private void look(
+    private void checkPayload(
             int index,
             String part,
             @Nullable ByteBuffer payload,
             @Nullable ByteBuffer header,
-            SchemaChecks.Subject strategy) {
+            SchemaChecks.SubjectNameStrategy strategy) {
         if (payload == null) {
             return;
         }
         Optional<SchemaTag> tag = WireFormat.read(payload, header).map(FramedPayload::tag);
         if (tag.isEmpty()) {
-            fault(index, "has a " + part + " without a schema ID");
+            addError(index, "has a " + part + " without a schema ID");
             return;
         }
         List<SchemaVersion> versions = versions(tag.get());
@@ -108,7 +109,7 @@ final class SchemaScan {
                         .anyMatch(version -> !version.deleted()
                                 && version.subject().toString().equals(subject.get()));
         if (!registered) {
-            fault(
+            addError(
                     index,
                     "has a " + part + " with schema " + tag.get() + ", which is not registered under "
                             + subject.map(name -> "subject " + name).orElse("the subject for its record name"));
@@ -117,30 +118,31 @@ final class SchemaScan {
 
     private List<SchemaVersion> versions(SchemaTag tag) {
         return tag instanceof SchemaTag.Id id
-                ? catalog.withId(SubjectName.DEFAULT_CONTEXT, id.id())
-                : catalog.withGuid(((SchemaTag.Guid) tag).guid());
+                ? catalog.versionsById(SubjectName.DEFAULT_CONTEXT, id.id())
+                : catalog.versionsByGuid(((SchemaTag.Guid) tag).guid());
     }
 
     /** Returns the subject that a schema must be registered under; empty while the schema's name is unknown. */
-    private Optional<String> subject(String part, List<SchemaVersion> versions, SchemaChecks.Subject strategy) {
-        if (strategy == SchemaChecks.Subject.TOPIC_NAME) {
+    private Optional<String> subject(
+            String part, List<SchemaVersion> versions, SchemaChecks.SubjectNameStrategy strategy) {
+        if (strategy == SchemaChecks.SubjectNameStrategy.TOPIC_NAME) {
             return Optional.of(topic + "-" + part);
         }
         Optional<Integer> id = versions.stream().map(SchemaVersion::id).findFirst();
-        Optional<ParsedSchema> schema = id.flatMap(lookup::known);
+        Optional<ParsedSchema> schema = id.flatMap(lookup::cached);
         if (schema.isEmpty()) {
             id.ifPresent(unparsed::add);
         }
         return schema.flatMap(ParsedSchema::name)
-                .map(name -> strategy == SchemaChecks.Subject.RECORD_NAME ? name : topic + "-" + name);
+                .map(name -> strategy == SchemaChecks.SubjectNameStrategy.RECORD_NAME ? name : topic + "-" + name);
     }
 
-    private void fault(int index, String what) {
-        faults.add(new RecordFault(index, "record " + index + " of the batch " + what));
+    private void addError(int index, String what) {
+        recordErrors.add(new RecordError(index, "record " + index + " of the batch " + what));
     }
 
-    boolean isClean() {
-        return faults.isEmpty();
+    boolean isValid() {
+        return recordErrors.isEmpty();
     }
 
     /** Ids whose schemas have to be parsed before their subject is known. */
@@ -148,11 +150,11 @@ final class SchemaScan {
         return unparsed;
     }
 
-    OperationError refusal() {
+    OperationError error() {
         return new OperationError(
                 Reason.INVALID_RECORD,
                 topic + " accepts only records with registered schemas: "
-                        + faults.get(0).message() + ".",
-                faults);
+                        + recordErrors.get(0).message() + ".",
+                recordErrors);
     }
 }

@@ -6,9 +6,9 @@ import io.millrace.coordinator.runtime.CoordinatorDirectory;
 import io.millrace.coordinator.runtime.CoordinatorShard;
 import io.millrace.feature.schemas.coordinator.DataContract;
 import io.millrace.feature.schemas.coordinator.RegistryResult;
-import io.millrace.feature.schemas.coordinator.RegistryResult.Denied;
-import io.millrace.feature.schemas.coordinator.RegistryResult.Fault;
-import io.millrace.feature.schemas.coordinator.RegistryResult.Granted;
+import io.millrace.feature.schemas.coordinator.RegistryResult.ErrorCode;
+import io.millrace.feature.schemas.coordinator.RegistryResult.Rejected;
+import io.millrace.feature.schemas.coordinator.RegistryResult.Success;
 import io.millrace.feature.schemas.coordinator.SchemaCatalog;
 import io.millrace.feature.schemas.coordinator.SchemaCommand;
 import io.millrace.feature.schemas.coordinator.SchemaContent;
@@ -27,25 +27,25 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Schema registry operations. Every broker serves reads. Writes run on the leader of {@code _schemas} and fail with
- * {@link Fault#NO_LEADER} elsewhere. Stateless and thread-safe.
+ * {@link ErrorCode#NO_LEADER} elsewhere. Stateless and thread-safe.
  */
 public final class SchemaService {
     /** The number of most recent versions searched for a schema that has its references inlined. */
     private static final int MAX_RESOLVED = 100;
 
-    private final SchemaRegistryReplica copy;
+    private final SchemaRegistryReplica replica;
     private final SchemaTexts texts;
     private final ParsedSchemas parsed;
     private final CoordinatorDirectory<SchemaEvent> shards;
     private final RegistryTopic topic;
 
     SchemaService(
-            SchemaRegistryReplica copy,
+            SchemaRegistryReplica replica,
             SchemaTexts texts,
             ParsedSchemas parsed,
             CoordinatorDirectory<SchemaEvent> shards,
             RegistryTopic topic) {
-        this.copy = copy;
+        this.replica = replica;
         this.texts = texts;
         this.parsed = parsed;
         this.shards = shards;
@@ -56,12 +56,12 @@ public final class SchemaService {
 
     /** Returns the local catalog without waiting. */
     public SchemaCatalog catalog() {
-        return copy.catalog();
+        return replica.catalog();
     }
 
     /** Returns the local view once it has everything that was committed at the time of the call. */
-    public Future<RegistryView> current() {
-        return copy.catchUp().map(caughtUp -> new RegistryView(copy.catalog(), caughtUp));
+    public Future<RegistryView> currentView() {
+        return replica.catchUp().map(caughtUp -> new RegistryView(replica.catalog(), caughtUp));
     }
 
     /** Returns the registry's leader, creating the topic if it does not exist. */
@@ -85,32 +85,33 @@ public final class SchemaService {
     }
 
     /** Returns the existing version that registration would yield if the text is identical. Parses nothing. */
-    public Future<Optional<SchemaVersion>> known(SubjectName subject, SchemaContent content) {
-        SubjectVersions versions = copy.catalog().versions(subject);
+    public Future<Optional<SchemaVersion>> findIdentical(SubjectName subject, SchemaContent content) {
+        SubjectVersions versions = replica.catalog().versions(subject);
         return versions.latest().isEmpty()
                 ? Future.succeededFuture(Optional.empty())
-                : completed(subject, pinned(subject, content)).map(complete -> versions.find(complete, false));
+                : withInherited(subject, pinReferences(subject, content))
+                        .map(complete -> versions.find(complete, false));
     }
 
     /** Finds the version of a subject that is equivalent to a schema, regardless of formatting. */
     public Future<RegistryResult<Optional<SchemaVersion>>> find(
             SubjectName subject, SchemaContent content, boolean normalize, boolean withDeleted) {
         return canonical(subject, content, normalize).compose(registryResult -> {
-            if (!(registryResult instanceof Granted<Candidate> granted)) {
-                return Future.succeededFuture(((Denied<Candidate>) registryResult).as());
+            if (!(registryResult instanceof Success<Candidate> granted)) {
+                return Future.succeededFuture(((Rejected<Candidate>) registryResult).cast());
             }
             Candidate candidate = granted.value();
-            return completed(subject, candidate.content())
-                    .compose(complete -> find(subject, candidate.with(complete), withDeleted))
+            return withInherited(subject, candidate.content())
+                    .compose(complete -> find(subject, candidate.withContent(complete), withDeleted))
                     .compose(found ->
                             found.isPresent() ? Future.succeededFuture(found) : find(subject, candidate, withDeleted))
-                    .map(Granted::new);
+                    .map(Success::new);
         });
     }
 
     /** Finds the version that equals a schema, or that references what the schema has inlined. */
     Future<Optional<SchemaVersion>> find(SubjectName subject, Candidate candidate, boolean withDeleted) {
-        SubjectVersions versions = copy.catalog().versions(subject);
+        SubjectVersions versions = replica.catalog().versions(subject);
         Optional<SchemaVersion> same = versions.find(candidate.content(), withDeleted);
         if (same.isPresent() || !candidate.content().references().isEmpty()) {
             return Future.succeededFuture(same);
@@ -152,7 +153,7 @@ public final class SchemaService {
 
     /** A request with only metadata and rules applies them to the latest schema. */
     Future<SchemaContent> withText(SubjectName subject, SchemaContent sent) {
-        Optional<SchemaVersion> latest = copy.catalog().versions(subject).latest();
+        Optional<SchemaVersion> latest = replica.catalog().versions(subject).latest();
         return !sent.text().isEmpty() || latest.isEmpty()
                 ? Future.succeededFuture(sent)
                 : texts.of(latest.get())
@@ -161,27 +162,27 @@ public final class SchemaService {
     }
 
     /** Returns the schema with its inherited metadata and rules. */
-    Future<SchemaContent> completed(SubjectName subject, SchemaContent content) {
-        SchemaCatalog catalog = copy.catalog();
-        if (catalog.settings().modeInForce(subject).takesIds()) {
+    Future<SchemaContent> withInherited(SubjectName subject, SchemaContent content) {
+        SchemaCatalog catalog = replica.catalog();
+        if (catalog.settings().effectiveMode(subject).acceptsClientIds()) {
             return Future.succeededFuture(content);
         }
         SubjectVersions versions = catalog.versions(subject);
-        Map<String, @Nullable Object> settings = catalog.settings().configInForce(subject);
+        Map<String, @Nullable Object> settings = catalog.settings().effectiveConfig(subject);
         int next = versions.newest(true).map(SchemaVersion::version).orElse(0) + 1;
         return versions.latest().isEmpty()
-                ? Future.succeededFuture(DataContract.completed(content, null, settings, next))
+                ? Future.succeededFuture(DataContract.withInherited(content, null, settings, next))
                 : texts.of(versions.latest().get())
-                        .map(previous -> DataContract.completed(content, previous, settings, next));
+                        .map(previous -> DataContract.withInherited(content, previous, settings, next));
     }
 
     /** Resolves version {@code -1} in references to fixed versions, because the meaning of an ID must never change. */
-    private SchemaContent pinned(SubjectName subject, SchemaContent content) {
+    private SchemaContent pinReferences(SubjectName subject, SchemaContent content) {
         return content.withReferences(content.references().stream()
                 .map(reference -> reference.version() != SchemaReference.LATEST
                         ? reference
-                        : copy.catalog()
-                                .versions(subject.sibling(reference.subject()))
+                        : replica.catalog()
+                                .versions(subject.resolve(reference.subject()))
                                 .latest()
                                 .map(latest ->
                                         new SchemaReference(reference.name(), reference.subject(), latest.version()))
@@ -191,22 +192,23 @@ public final class SchemaService {
 
     /** A parsed schema and the text to store for it. Immutable. */
     record Candidate(SchemaContent content, ParsedSchema schema) {
-        Candidate with(SchemaContent other) {
+        Candidate withContent(SchemaContent other) {
             return new Candidate(other, schema);
         }
     }
 
     Future<RegistryResult<Candidate>> canonical(SubjectName subject, SchemaContent sent, boolean normalize) {
-        boolean normal = normalize || copy.catalog().settings().normalizes(subject);
-        SchemaContent content = pinned(subject, sent);
+        boolean normal = normalize || replica.catalog().settings().normalizes(subject);
+        SchemaContent content = pinReferences(subject, sent);
         return parsed.of(subject, content).map(outcome -> {
             if (outcome instanceof Outcome.Done<ParsedSchema> done) {
                 ParsedSchema schema = normal ? done.value().normalized() : done.value();
-                return new Granted<>(new Candidate(content.as(schema.canonical(), schema.references()), schema));
+                return new Success<>(
+                        new Candidate(content.withTextAndReferences(schema.canonical(), schema.references()), schema));
             }
-            return new Denied<>(
-                    Fault.INVALID_SCHEMA,
-                    ((Outcome.Refused<?>) outcome).refusal().message());
+            return new Rejected<>(
+                    ErrorCode.INVALID_SCHEMA,
+                    ((Outcome.Refused<?>) outcome).error().message());
         });
     }
 
@@ -216,38 +218,39 @@ public final class SchemaService {
     public <T> Future<RegistryResult<T>> submit(SchemaCommand<T> command) {
         Optional<CoordinatorShard<SchemaEvent>> shard = shards.find(0);
         return shard.isEmpty()
-                ? Future.succeededFuture(new Denied<>(Fault.NO_LEADER, "This broker is not the registry leader."))
-                : shard.get().submit(command).map(SchemaService::ruling);
+                ? Future.succeededFuture(new Rejected<>(ErrorCode.NO_LEADER, "This broker is not the registry leader."))
+                : shard.get().submit(command).map(SchemaService::toResult);
     }
 
-    private static <T> RegistryResult<T> ruling(Outcome<RegistryResult<T>> outcome) {
+    private static <T> RegistryResult<T> toResult(Outcome<RegistryResult<T>> outcome) {
         if (outcome instanceof Outcome.Done<RegistryResult<T>> done) {
             return done.value();
         }
-        OperationError operationError = ((Outcome.Refused<RegistryResult<T>>) outcome).refusal();
+        OperationError operationError = ((Outcome.Refused<RegistryResult<T>>) outcome).error();
         return switch (operationError.reason()) {
             case NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS, COORDINATOR_NOT_AVAILABLE ->
-                new Denied<>(Fault.NO_LEADER, operationError.message());
-            default -> new Denied<>(Fault.STORE, operationError.message());
+                new Rejected<>(ErrorCode.NO_LEADER, operationError.message());
+            default -> new Rejected<>(ErrorCode.STORE, operationError.message());
         };
     }
 
     /** Soft-deletes a version, by default the latest, or permanently deletes a soft-deleted one. */
     public Future<RegistryResult<Integer>> deleteVersion(
             SubjectName subject, Optional<Integer> number, boolean permanent) {
-        return copy.catchUp().compose(caughtUp -> {
-            var versions = copy.catalog().versions(subject);
+        return replica.catchUp().compose(caughtUp -> {
+            var versions = replica.catalog().versions(subject);
             Optional<SchemaVersion> found = number.isEmpty() ? versions.newest(permanent) : versions.find(number.get());
             if (found.isEmpty()) {
                 boolean known = versions.newest(true).isPresent();
                 return Future.succeededFuture(
                         known
-                                ? new Denied<>(
-                                        Fault.VERSION_NOT_FOUND,
+                                ? new Rejected<>(
+                                        ErrorCode.VERSION_NOT_FOUND,
                                         number.map(wanted -> "Version " + wanted)
                                                         .orElse("The latest version") + " of subject " + subject
                                                 + " does not exist.")
-                                : new Denied<>(Fault.SUBJECT_NOT_FOUND, "Subject " + subject + " does not exist."));
+                                : new Rejected<>(
+                                        ErrorCode.SUBJECT_NOT_FOUND, "Subject " + subject + " does not exist."));
             }
             int version = found.get().version();
             return permanent

@@ -26,8 +26,8 @@ final class SchemaTexts {
     private static final int ATTEMPTS = 5;
 
     private final SchemaLog log;
-    private final SchemaRegistryReplica copy;
-    private final Cache<Key, SchemaContent> recent = CacheBuilder.newBuilder()
+    private final SchemaRegistryReplica replica;
+    private final Cache<Key, SchemaContent> cache = CacheBuilder.newBuilder()
             .maximumWeight(MAX_CHARS)
             .weigher((Key key, SchemaContent content) -> ENTRY_CHARS
                     + content.text().length()
@@ -37,24 +37,24 @@ final class SchemaTexts {
 
     private record Key(String type, UUID guid) {}
 
-    SchemaTexts(SchemaLog log, SchemaRegistryReplica copy) {
+    SchemaTexts(SchemaLog log, SchemaRegistryReplica replica) {
         this.log = log;
-        this.copy = copy;
+        this.replica = replica;
     }
 
     /** Returns the content of a version. Fails if its record cannot be read. */
     Future<SchemaContent> of(SchemaVersion version) {
         Key key = new Key(version.type(), version.guid());
-        SchemaContent known = recent.getIfPresent(key);
+        SchemaContent known = cache.getIfPresent(key);
         return known != null
                 ? Future.succeededFuture(known)
-                : read(version, ATTEMPTS).onSuccess(content -> recent.put(key, content));
+                : read(version, ATTEMPTS).onSuccess(content -> cache.put(key, content));
     }
 
     private Future<SchemaContent> read(SchemaVersion version, int attempts) {
-        return log.readOne(version.offset()).compose(answer -> {
-            Optional<SchemaContent> found = answer instanceof Outcome.Done<SchemaLogRpc.Found> done
-                    ? in(done.value(), version)
+        return log.readBatch(version.offset()).compose(answer -> {
+            Optional<SchemaContent> found = answer instanceof Outcome.Done<SchemaLogRpc.Response> done
+                    ? findContent(done.value(), version)
                     : Optional.empty();
             if (found.isPresent()) {
                 return Future.succeededFuture(found.get());
@@ -64,14 +64,14 @@ final class SchemaTexts {
                         new IllegalStateException("Failed to read the record of " + version + ": " + answer));
             }
             // The record was rewritten and the old one compacted away, or the leader has changed.
-            return copy.catchUp().compose(caughtUp -> read(newest(version), attempts - 1));
+            return replica.catchUp().compose(caughtUp -> read(newest(version), attempts - 1));
         });
     }
 
-    private static Optional<SchemaContent> in(SchemaLogRpc.Found found, SchemaVersion version) {
+    private static Optional<SchemaContent> findContent(SchemaLogRpc.Response found, SchemaVersion version) {
         List<SchemaContent> content = new ArrayList<>(1);
         SchemaRecords.read(found.batches(), version.offset(), (event, offset) -> {
-            if (offset == version.offset() && event instanceof SchemaEvent.Written written) {
+            if (offset == version.offset() && event instanceof SchemaEvent.VersionWritten written) {
                 content.add(written.content());
             }
         });
@@ -80,7 +80,7 @@ final class SchemaTexts {
 
     /** Any version with the same content will do. */
     private SchemaVersion newest(SchemaVersion version) {
-        return copy.catalog().withId(version.subject().context(), version.id()).stream()
+        return replica.catalog().versionsById(version.subject().context(), version.id()).stream()
                 .filter(other -> other.guid().equals(version.guid()))
                 .reduce((one, other) -> one.offset() > other.offset() ? one : other)
                 .orElse(version);

@@ -14,35 +14,35 @@ import java.util.Optional;
  * registration, so the local replica catches up and the records are checked again. Stateless and thread-safe.
  */
 final class SchemaValidation implements ProduceValidator {
-    private static final int ROUNDS = 3;
+    private static final int MAX_ATTEMPTS = 3;
 
-    private final SchemaRegistryReplica copy;
+    private final SchemaRegistryReplica replica;
     private final SchemaLookup lookup;
 
-    SchemaValidation(SchemaRegistryReplica copy, SchemaLookup lookup) {
-        this.copy = copy;
+    SchemaValidation(SchemaRegistryReplica replica, SchemaLookup lookup) {
+        this.replica = replica;
         this.lookup = lookup;
     }
 
     @Override
-    public Future<Optional<OperationError>> complaint(String topic, ByteBuffer records, SchemaChecks checks) {
-        return look(topic, records, checks, ROUNDS);
+    public Future<Optional<OperationError>> validate(String topic, ByteBuffer records, SchemaChecks checks) {
+        return scan(topic, records, checks, MAX_ATTEMPTS);
     }
 
-    private Future<Optional<OperationError>> look(String topic, ByteBuffer records, SchemaChecks checks, int rounds) {
-        SchemaScan scan = new SchemaScan(topic, checks, copy.catalog(), lookup);
+    private Future<Optional<OperationError>> scan(String topic, ByteBuffer records, SchemaChecks checks, int rounds) {
+        SchemaScan scan = new SchemaScan(topic, checks, replica.catalog(), lookup);
         scan.read(records.duplicate());
-        if (scan.isClean()) {
+        if (scan.isValid()) {
             return Future.succeededFuture(Optional.empty());
         }
         if (rounds == 1) {
-            return Future.succeededFuture(Optional.of(scan.refusal()));
+            return Future.succeededFuture(Optional.of(scan.error()));
         }
         List<Future<?>> parsed =
                 List.copyOf(scan.unparsed().stream().map(lookup::find).toList());
-        return copy.catchUp()
+        return replica.catchUp()
                 .compose(caughtUp -> caughtUp
-                        ? Future.join(parsed).transform(all -> look(topic, records, checks, rounds - 1))
+                        ? Future.join(parsed).transform(all -> scan(topic, records, checks, rounds - 1))
                         : Future.succeededFuture(Optional.of(unknown(topic))));
     }
 

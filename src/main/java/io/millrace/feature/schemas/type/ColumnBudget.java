@@ -14,7 +14,7 @@ public final class ColumnBudget {
     private int count;
 
     /** Counts one more column. */
-    public void take() throws SchemaMismatchException {
+    public void addColumn() throws SchemaMismatchException {
         if (++count > MAX_COLUMNS) {
             throw new SchemaMismatchException(
                     "the schema has more than " + MAX_COLUMNS + " columns, which is the maximum for a table");

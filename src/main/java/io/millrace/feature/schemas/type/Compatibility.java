@@ -38,12 +38,12 @@ public final class Compatibility {
         }
         List<String> problems = new ArrayList<>();
         if (level.backward()) {
-            for (String problem : candidate.problemsReading(earlier.schema())) {
+            for (String problem : candidate.incompatibilitiesWith(earlier.schema())) {
                 problems.add("The new schema cannot read data written with " + version + ": " + problem);
             }
         }
         if (level.forward()) {
-            for (String problem : earlier.schema().problemsReading(candidate)) {
+            for (String problem : earlier.schema().incompatibilitiesWith(candidate)) {
                 problems.add(capitalized(version) + " cannot read data written with the new schema: " + problem);
             }
         }

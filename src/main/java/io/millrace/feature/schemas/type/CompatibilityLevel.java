@@ -44,7 +44,7 @@ public enum CompatibilityLevel {
     }
 
     /** Returns the level with this name, ignoring case. */
-    public static Optional<CompatibilityLevel> named(String name) {
+    public static Optional<CompatibilityLevel> fromName(String name) {
         String wanted = name.strip().toUpperCase(Locale.ROOT);
         return Arrays.stream(values())
                 .filter(level -> level.name().equals(wanted))

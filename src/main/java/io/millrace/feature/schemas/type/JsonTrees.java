@@ -61,12 +61,12 @@ public final class JsonTrees {
                     : "line " + invalid.getLocation().getLineNr() + ", column "
                             + invalid.getLocation().getColumnNr() + ": ";
             throw new SchemaMismatchException(
-                    "invalid JSON, " + where + JsonErrorMessages.plain(invalid.getOriginalMessage()));
+                    "invalid JSON, " + where + JsonErrorMessages.simplify(invalid.getOriginalMessage()));
         }
     }
 
     /** Describes a value for an error message, such as "the number 5" or "an object". */
-    public static String kind(JsonNode value) {
+    public static String describe(JsonNode value) {
         return switch (value.getNodeType()) {
             case STRING -> "the string \"" + shortened(value.textValue()) + "\"";
             case NUMBER -> "the number " + shortened(value.toString());

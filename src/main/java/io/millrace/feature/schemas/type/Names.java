@@ -4,7 +4,7 @@ import java.util.List;
 
 /** Formats lists of names for messages, truncated to a readable length. Stateless. */
 public final class Names {
-    private static final int MOST = 12;
+    private static final int MAX_NAMES = 12;
 
     private Names() {}
 
@@ -20,8 +20,8 @@ public final class Names {
         if (names.isEmpty()) {
             return "none";
         }
-        if (names.size() > MOST) {
-            return String.join(", ", names.subList(0, MOST)) + " and " + (names.size() - MOST) + " more";
+        if (names.size() > MAX_NAMES) {
+            return String.join(", ", names.subList(0, MAX_NAMES)) + " and " + (names.size() - MAX_NAMES) + " more";
         }
         int end = names.size() - 1;
         return end == 0 ? names.get(0) : String.join(", ", names.subList(0, end)) + last + names.get(end);

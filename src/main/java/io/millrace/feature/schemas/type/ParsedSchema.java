@@ -40,7 +40,7 @@ public interface ParsedSchema {
      * Returns the reasons why this schema cannot read data written with {@code writer}, each naming a path. The list is
      * bounded, and empty if the schemas are compatible.
      */
-    List<String> problemsReading(ParsedSchema writer);
+    List<String> incompatibilitiesWith(ParsedSchema writer);
 
     /** Decodes a key or value that was written with this schema to JSON. */
     Outcome<String> decode(FramedPayload payload, JsonForm form);
@@ -49,7 +49,7 @@ public interface ParsedSchema {
      * Returns the format that converts payloads like this one to table rows. Throws if the payload's type cannot be
      * determined.
      */
-    RowFormat rows(FramedPayload payload) throws SchemaMismatchException;
+    RowFormat rowFormat(FramedPayload payload) throws SchemaMismatchException;
 
     /**
      * Encodes a JSON value to the bytes that follow the schema ID ({@link WireFormat#withId}). An error says what does

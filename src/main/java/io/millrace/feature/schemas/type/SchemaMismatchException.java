@@ -13,7 +13,7 @@ public final class SchemaMismatchException extends Exception {
     }
 
     /** Creates the exception for a timestamp that is out of range for a column. */
-    public static SchemaMismatchException ofMoment() {
+    public static SchemaMismatchException timestampOutOfRange() {
         return new SchemaMismatchException(
                 "the timestamp is more than 292,000 years from 1970, which is out of range for a 64-bit"
                         + " microsecond column");

@@ -11,7 +11,7 @@ public enum SchemaType {
     JSON;
 
     /** Returns the type with this name, ignoring case. */
-    public static Optional<SchemaType> named(String name) {
+    public static Optional<SchemaType> fromName(String name) {
         String wanted = name.strip().toUpperCase(Locale.ROOT);
         return Arrays.stream(values())
                 .filter(type -> type.name().equals(wanted))

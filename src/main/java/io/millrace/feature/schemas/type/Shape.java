@@ -5,7 +5,7 @@ import java.util.List;
 /** The structure of values as table columns, independent of the schema format. Every value is nullable. Immutable. */
 public sealed interface Shape {
     /** The primitive types. {@link Cell} defines how each is written. */
-    enum Plain implements Shape {
+    enum Primitive implements Shape {
         BOOLEAN,
         INT,
         LONG,

@@ -39,16 +39,16 @@ public final class WireFormat {
         }
         Optional<SchemaTag> inHeader = header == null ? Optional.empty() : tag(header);
         if (header != null && inHeader.isPresent()) {
-            return Optional.of(new FramedPayload(inHeader.get(), behind(header, inHeader.get()), payload));
+            return Optional.of(new FramedPayload(inHeader.get(), afterTag(header, inHeader.get()), payload));
         }
-        return tag(payload).map(tag -> new FramedPayload(tag, null, behind(payload, tag)));
+        return tag(payload).map(tag -> new FramedPayload(tag, null, afterTag(payload, tag)));
     }
 
     /**
      * Frames a payload without a schema identifier as if it were written with the given schema. For Protobuf, the first
      * message is assumed.
      */
-    public static FramedPayload whole(SchemaTag tag, ByteBuffer payload) {
+    public static FramedPayload unprefixed(SchemaTag tag, ByteBuffer payload) {
         return new FramedPayload(tag, ByteBuffer.wrap(FIRST_MESSAGE), payload);
     }
 
@@ -75,7 +75,7 @@ public final class WireFormat {
         return Optional.empty();
     }
 
-    private static ByteBuffer behind(ByteBuffer bytes, SchemaTag tag) {
+    private static ByteBuffer afterTag(ByteBuffer bytes, SchemaTag tag) {
         int tagBytes = tag instanceof SchemaTag.Id ? ID_BYTES : GUID_BYTES;
         return bytes.slice(bytes.position() + tagBytes, bytes.remaining() - tagBytes);
     }

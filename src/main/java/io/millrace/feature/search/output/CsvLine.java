@@ -35,7 +35,7 @@ public final class CsvLine implements MatchWriter {
     }
 
     /** Returns the header row. */
-    public String head() {
+    public String headerRow() {
         StringJoiner line = new StringJoiner(",", BYTE_ORDER_MARK, "\r\n");
         line.add("partition").add("offset").add("time").add("key");
         if (fields.isEmpty()) {
@@ -55,8 +55,9 @@ public final class CsvLine implements MatchWriter {
         if (fields.isEmpty()) {
             line.add(cell(text(record.value())));
         }
-        fields.forEach(field -> line.add(
-                cell(field.in(record.key(), record.value()).map(CsvLine::plain).orElse(""))));
+        fields.forEach(field -> line.add(cell(field.extract(record.key(), record.value())
+                .map(CsvLine::unquote)
+                .orElse(""))));
         StringJoiner headers = new StringJoiner("; ");
         for (RecordHeader header : record.headers()) {
             headers.add(header.key() + "=" + text(header.value()));
@@ -69,7 +70,7 @@ public final class CsvLine implements MatchWriter {
     }
 
     /** Unquotes a JSON string, and returns any other value unchanged. */
-    private static String plain(String json) {
+    private static String unquote(String json) {
         try (var parser = RecordJson.JSON.createParser(json)) {
             return json.startsWith("\"") && parser.nextToken() != null ? parser.getText() : json;
         } catch (java.io.IOException cut) {

@@ -2,9 +2,9 @@ package io.millrace.feature.search.output;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.millrace.log.filter.Payloads;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
+import io.millrace.log.filter.Payloads;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param steps field names as {@code String}, and array indexes as {@code Integer}
  */
-public record FieldPath(String text, boolean ofKey, List<Object> steps) {
+public record FieldPath(String text, boolean isKey, List<Object> steps) {
     private static final int MAX_PATHS = 50;
     private static final int MAX_TEXT_BYTES = 400;
     private static final Pattern STEP =
@@ -32,14 +32,14 @@ public record FieldPath(String text, boolean ofKey, List<Object> steps) {
     }
 
     /** Parses a comma-separated list of paths. */
-    public static List<FieldPath> readAll(String text) {
+    public static List<FieldPath> parseAll(String text) {
         List<FieldPath> paths = new ArrayList<>();
         int at = 0;
         while (at < text.length()) {
             int begin = at;
             boolean ofKey = text.startsWith("key", at);
             if (!ofKey && !text.startsWith("value", at)) {
-                throw refused(text);
+                throw invalidPath(text);
             }
             at += ofKey ? 3 : 5;
             List<Object> steps = new ArrayList<>();
@@ -49,7 +49,7 @@ public record FieldPath(String text, boolean ofKey, List<Object> steps) {
                 at = step.end();
             }
             if (steps.isEmpty() || (at < text.length() && text.charAt(at) != ',') || paths.size() == MAX_PATHS) {
-                throw refused(text);
+                throw invalidPath(text);
             }
             paths.add(new FieldPath(text.substring(begin, at), ofKey, steps));
             at++;
@@ -68,11 +68,11 @@ public record FieldPath(String text, boolean ofKey, List<Object> steps) {
             name.nextToken();
             return name.getText();
         } catch (IOException malformed) {
-            throw refused(found.group(3));
+            throw invalidPath(found.group(3));
         }
     }
 
-    private static RequestRejectedException refused(String text) {
+    private static RequestRejectedException invalidPath(String text) {
         return new RequestRejectedException(
                 ProblemCode.BAD_PARAMETER,
                 "fields=" + text + " must be a comma-separated list of at most " + MAX_PATHS
@@ -80,8 +80,8 @@ public record FieldPath(String text, boolean ofKey, List<Object> steps) {
     }
 
     /** Returns the field's JSON in a record, truncated if it is long, or empty if the record has no such field. */
-    Optional<String> in(@Nullable ByteBuffer key, @Nullable ByteBuffer value) {
-        ByteBuffer payload = ofKey ? key : value;
+    Optional<String> extract(@Nullable ByteBuffer key, @Nullable ByteBuffer value) {
+        ByteBuffer payload = isKey ? key : value;
         if (payload == null) {
             return Optional.empty();
         }

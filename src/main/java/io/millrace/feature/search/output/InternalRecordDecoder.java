@@ -1,14 +1,14 @@
 package io.millrace.feature.search.output;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.millrace.metadata.InternalTopics;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.EventCodec;
 import io.millrace.coordinator.group.event.GroupEventCodec;
-import io.millrace.feature.queues.coordinator.ShareEventCodec;
 import io.millrace.coordinator.transaction.TransactionEventCodec;
+import io.millrace.feature.queues.coordinator.ShareEventCodec;
 import io.millrace.log.filter.CandidateRecord;
+import io.millrace.metadata.InternalTopics;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.lang.reflect.RecordComponent;
@@ -27,7 +27,7 @@ final class InternalRecordDecoder {
     private InternalRecordDecoder() {}
 
     /** Decodes a record. Returns empty for user topics and unknown record types. */
-    static Optional<String> meaning(String topic, CandidateRecord record) {
+    static Optional<String> decode(String topic, CandidateRecord record) {
         EventCodec<?> codec = CODECS.get(topic);
         ByteBuffer key = record.key();
         if (codec == null || key == null) {

@@ -1,11 +1,11 @@
 package io.millrace.feature.search.output;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.millrace.http.decoding.DecodedPayload;
+import io.millrace.http.decoding.DecodedRecord;
 import io.millrace.log.filter.CandidateRecord;
 import io.millrace.log.filter.PayloadFormat;
 import io.millrace.log.filter.Payloads;
-import io.millrace.http.decoding.DecodedPayload;
-import io.millrace.http.decoding.DecodedRecord;
 import io.millrace.log.record.Compression;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordHeader;
@@ -30,33 +30,33 @@ public final class RecordView extends RecordJson {
     private final int maxPayloadBytes;
     private final int maxHeaders;
 
-    private final List<FieldPath> told;
+    private final List<FieldPath> extractedFields;
     private final String topic;
 
-    private RecordView(int maxPayloadBytes, int maxHeaders, List<FieldPath> told, String topic) {
+    private RecordView(int maxPayloadBytes, int maxHeaders, List<FieldPath> extractedFields, String topic) {
         this.maxPayloadBytes = maxPayloadBytes;
         this.maxHeaders = maxHeaders;
-        this.told = told;
+        this.extractedFields = extractedFields;
         this.topic = topic;
     }
 
     /** Limits values to this many bytes, and keys and headers to a quarter of that. */
-    public static RecordView cutAt(int maxPayloadBytes) {
+    public static RecordView truncatedTo(int maxPayloadBytes) {
         return new RecordView(maxPayloadBytes, MAX_HEADERS, List.of(), "");
     }
 
-    public static RecordView whole() {
+    public static RecordView untruncated() {
         return new RecordView(Integer.MAX_VALUE, Integer.MAX_VALUE, List.of(), "");
     }
 
     /** Also extracts the given JSON fields, even if the payload is truncated. */
-    public RecordView telling(List<FieldPath> fields) {
+    public RecordView withFields(List<FieldPath> fields) {
         return new RecordView(maxPayloadBytes, maxHeaders, fields, topic);
     }
 
     /** Also decodes the records if this is an internal topic. */
-    public RecordView of(String topicName) {
-        return new RecordView(maxPayloadBytes, maxHeaders, told, topicName);
+    public RecordView forTopic(String topicName) {
+        return new RecordView(maxPayloadBytes, maxHeaders, extractedFields, topicName);
     }
 
     @Override
@@ -72,14 +72,14 @@ public final class RecordView extends RecordJson {
         }
         headers(json, record.headers(), shortBytes);
         batch(json, batch, record);
-        Optional<String> meaning = InternalRecordDecoder.meaning(topic, record);
+        Optional<String> meaning = InternalRecordDecoder.decode(topic, record);
         if (meaning.isPresent()) {
             json.writeStringField("meaning", meaning.get());
         }
-        if (!told.isEmpty()) {
+        if (!extractedFields.isEmpty()) {
             json.writeArrayFieldStart("fields");
-            for (FieldPath field : told) {
-                json.writeString(field.in(record.key(), record.value()).orElse(null));
+            for (FieldPath field : extractedFields) {
+                json.writeString(field.extract(record.key(), record.value()).orElse(null));
             }
             json.writeEndArray();
         }

@@ -23,14 +23,14 @@ final class BackwardScan extends PartitionScan {
     private static final long MAX_WINDOW_OFFSETS = 1 << 20;
     private static final int MAX_GROWTH = 8;
 
-    private final ArrayDeque<Match> gathered = new ArrayDeque<>();
+    private final ArrayDeque<Match> windowMatches = new ArrayDeque<>();
     private final long wantedMatches;
     private long lowest;
     private long upper;
     private long windowFrom;
     private long windowOffsets = FIRST_WINDOW_OFFSETS;
     private boolean halved;
-    private long gatheredBytes;
+    private long windowMatchBytes;
     private long scannedBytes;
     private long oldestMs = Long.MAX_VALUE;
 
@@ -54,8 +54,8 @@ final class BackwardScan extends PartitionScan {
 
     private void restartWindow() {
         next = windowFrom;
-        gathered.clear();
-        gatheredBytes = 0;
+        windowMatches.clear();
+        windowMatchBytes = 0;
         scannedBytes = 0;
         oldestMs = Long.MAX_VALUE;
     }
@@ -66,12 +66,12 @@ final class BackwardScan extends PartitionScan {
     }
 
     @Override
-    long wantedTo() {
+    long readEndOffset() {
         return upper;
     }
 
     @Override
-    void found(long baseOffset) {
+    void onFirstBatch(long baseOffset) {
         if (next == windowFrom && !halved && baseOffset < windowFrom) {
             windowFrom = Math.max(lowest, baseOffset);
             next = windowFrom;
@@ -79,18 +79,18 @@ final class BackwardScan extends PartitionScan {
     }
 
     @Override
-    void take(ScanStep step) {
+    void accept(ScanStep step) {
         for (Match match : step.matches()) {
-            gathered.add(match);
-            gatheredBytes += match.heldBytes();
-            if (gathered.size() > wantedMatches) {
-                gatheredBytes -= gathered.remove().heldBytes();
+            windowMatches.add(match);
+            windowMatchBytes += match.heldBytes();
+            if (windowMatches.size() > wantedMatches) {
+                windowMatchBytes -= windowMatches.remove().heldBytes();
             }
         }
         scannedBytes += step.bytes();
         oldestMs = Math.min(oldestMs, step.oldestMs());
         next = Math.max(next, step.nextOffset());
-        if (gatheredBytes > MAX_WINDOW_BYTES && upper - windowFrom > 1) {
+        if (windowMatchBytes > MAX_WINDOW_BYTES && upper - windowFrom > 1) {
             halve();
         } else if (next >= upper) {
             closeWindow();
@@ -105,14 +105,14 @@ final class BackwardScan extends PartitionScan {
 
     private void closeWindow() {
         long offsets = upper - windowFrom;
-        while (!gathered.isEmpty()) {
-            matches.add(gathered.removeLast());
+        while (!windowMatches.isEmpty()) {
+            matches.add(windowMatches.removeLast());
         }
         if (oldestMs != Long.MAX_VALUE) {
             advanceFrontier(oldestMs);
         }
         upper = windowFrom;
-        long cost = Math.max(scannedBytes, gatheredBytes / MATCHES_TO_READ);
+        long cost = Math.max(scannedBytes, windowMatchBytes / MATCHES_TO_READ);
         long fitting = cost == 0 ? MAX_WINDOW_OFFSETS : Math.max(1, offsets * TARGET_BYTES / cost);
         long most = halved ? windowOffsets : windowOffsets * MAX_GROWTH;
         windowOffsets = Math.min(Math.min(fitting, most), MAX_WINDOW_OFFSETS);
@@ -121,14 +121,14 @@ final class BackwardScan extends PartitionScan {
     }
 
     @Override
-    void startsAt(long logStartOffset) {
+    void onLogStartOffset(long logStartOffset) {
         lowest = logStartOffset > next ? Math.min(logStartOffset, upper) : upper;
         windowFrom = Math.max(windowFrom, lowest);
         restartWindow();
     }
 
     @Override
-    void passOver(long nextReadable) {
+    void skipTo(long nextReadable) {
         next = Math.max(next, nextReadable);
         if (next >= upper) {
             closeWindow();

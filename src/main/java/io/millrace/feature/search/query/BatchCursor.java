@@ -1,17 +1,17 @@
 package io.millrace.feature.search.query;
 
 import io.millrace.common.Clock;
-import io.millrace.log.filter.CandidateRecord;
-import io.millrace.log.filter.RecordFilter;
+import io.millrace.feature.schemas.type.SchemaTag;
+import io.millrace.feature.search.output.MatchWriter;
 import io.millrace.http.cluster.InMemoryFetchResult;
 import io.millrace.http.decoding.SchemaNotLoadedException;
-import io.millrace.feature.search.output.MatchWriter;
+import io.millrace.log.filter.CandidateRecord;
+import io.millrace.log.filter.RecordFilter;
 import io.millrace.log.record.AbortedProducers;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordHeader;
 import io.millrace.log.record.RecordReader;
-import io.millrace.feature.schemas.type.SchemaTag;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
  * serializes matches.
  *
  * <p>Confined to one thread at a time: the search hands it to a worker for each slice, and closes it between slices. A
- * slice ends after {@link #TURN_NANOS} or once it has enough bytes of matches, even in the middle of a batch.
+ * slice ends after {@link #TIME_SLICE_NANOS} or once it has enough bytes of matches, even in the middle of a batch.
  */
 final class BatchCursor implements CandidateRecord {
     /** The maximum duration of a time slice. */
-    static final long TURN_NANOS = 2_000_000;
+    static final long TIME_SLICE_NANOS = 2_000_000;
 
-    private static final int RECORDS_BETWEEN_LOOKS = 16;
+    private static final int RECORDS_PER_TIME_CHECK = 16;
 
     private final int partition;
     private final ByteBuffer bytes;
@@ -43,7 +43,7 @@ final class BatchCursor implements CandidateRecord {
     private boolean ended;
 
     /** Whether the reader's current record has not been examined yet. */
-    private boolean waits;
+    private boolean recordPending;
 
     // The matches of the current slice.
     private List<Match> matches = new ArrayList<>();
@@ -57,7 +57,7 @@ final class BatchCursor implements CandidateRecord {
     private @Nullable String unreadable;
 
     /** The schema that must be fetched before the current record can be examined. */
-    private @Nullable SchemaTag needed;
+    private @Nullable SchemaTag missingSchema;
 
     BatchCursor(int partition, InMemoryFetchResult found, long wantedFrom, long wantedTo) {
         this.partition = partition;
@@ -80,9 +80,9 @@ final class BatchCursor implements CandidateRecord {
         oldestMs = Long.MAX_VALUE;
         newestMs = Long.MIN_VALUE;
         unreadable = null;
-        needed = null;
-        long deadlineNanos = clock.nowNanos() + TURN_NANOS;
-        while (!ended && needed == null && matchBytes < maxMatchBytes && clock.nowNanos() < deadlineNanos) {
+        missingSchema = null;
+        long deadlineNanos = clock.nowNanos() + TIME_SLICE_NANOS;
+        while (!ended && missingSchema == null && matchBytes < maxMatchBytes && clock.nowNanos() < deadlineNanos) {
             advance(filter, writer);
         }
         return new ScanStep(
@@ -108,7 +108,7 @@ final class BatchCursor implements CandidateRecord {
         } catch (CorruptRecordException | UnreadableHeaders corrupt) {
             unreadable = "Skipped the unreadable batch at offset " + batch.baseOffset() + " of partition " + partition
                     + ": " + corrupt.getMessage();
-            leaveBatch();
+            closeBatch();
         }
     }
 
@@ -127,8 +127,8 @@ final class BatchCursor implements CandidateRecord {
         } else {
             // Counted on opening the batch, because the last slice may end right after its last record.
             scannedBytes += sizeBytes;
-            if (aborted.hides(batch) || batch.nextOffset() <= wantedFrom) {
-                leaveBatch();
+            if (aborted.shouldSkip(batch) || batch.nextOffset() <= wantedFrom) {
+                closeBatch();
             } else {
                 reader = RecordReader.open(batch);
             }
@@ -136,33 +136,33 @@ final class BatchCursor implements CandidateRecord {
     }
 
     /** Returns a schema to fetch before the next slice, which retries the same record. */
-    Optional<SchemaTag> needed() {
-        return Optional.ofNullable(needed);
+    Optional<SchemaTag> missingSchema() {
+        return Optional.ofNullable(missingSchema);
     }
 
     private void read(RecordReader source, RecordFilter filter, MatchWriter writer) throws CorruptRecordException {
-        for (int count = 0; count < RECORDS_BETWEEN_LOOKS && matchBytes < maxMatchBytes; count++) {
-            boolean isAgain = waits;
-            waits = false;
+        for (int count = 0; count < RECORDS_PER_TIME_CHECK && matchBytes < maxMatchBytes; count++) {
+            boolean isAgain = recordPending;
+            recordPending = false;
             if ((!isAgain && !source.next()) || source.offset() >= wantedTo) {
-                leaveBatch();
+                closeBatch();
                 return;
             }
             if (source.offset() < nextOffset) {
                 continue;
             }
             try {
-                look(source, filter, writer);
+                examine(source, filter, writer);
             } catch (SchemaNotLoadedException missing) {
-                needed = missing.tag();
-                waits = true;
+                missingSchema = missing.tag();
+                recordPending = true;
                 return;
             }
             nextOffset = source.offset() + 1;
         }
     }
 
-    private void look(RecordReader source, RecordFilter filter, MatchWriter writer) {
+    private void examine(RecordReader source, RecordFilter filter, MatchWriter writer) {
         RecordFilter.Verdict verdict = filter.test(this);
         records++;
         oldestMs = Math.min(oldestMs, source.timestampMs());
@@ -176,7 +176,7 @@ final class BatchCursor implements CandidateRecord {
         }
     }
 
-    private void leaveBatch() {
+    private void closeBatch() {
         close();
         nextOffset = Math.max(nextOffset, Math.min(batch.nextOffset(), wantedTo));
         position += batch.sizeBytes();

@@ -24,17 +24,17 @@ final class ForwardScan extends PartitionScan {
     }
 
     @Override
-    long wantedTo() {
+    long readEndOffset() {
         return bounded ? endExclusive : Long.MAX_VALUE;
     }
 
     @Override
-    void found(long baseOffset) {
+    void onFirstBatch(long baseOffset) {
         // Records before the offset were already examined.
     }
 
     @Override
-    void take(ScanStep step) {
+    void accept(ScanStep step) {
         matches.addAll(step.matches());
         next = Math.max(next, step.nextOffset());
         if (step.newestMs() != Long.MIN_VALUE) {
@@ -43,12 +43,12 @@ final class ForwardScan extends PartitionScan {
     }
 
     @Override
-    void startsAt(long logStartOffset) {
+    void onLogStartOffset(long logStartOffset) {
         next = logStartOffset > next ? logStartOffset : Math.max(next, endExclusive);
     }
 
     @Override
-    void passOver(long nextReadable) {
+    void skipTo(long nextReadable) {
         next = Math.max(next, nextReadable);
     }
 

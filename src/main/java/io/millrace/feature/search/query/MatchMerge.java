@@ -16,7 +16,7 @@ import java.util.PriorityQueue;
 final class MatchMerge {
     static final int MAX_HELD_BYTES = 2 << 20;
 
-    private final List<PartitionScan> walks;
+    private final List<PartitionScan> scans;
     private final SearchOrder order;
     /** Scans with buffered matches, ordered by their first match. */
     private final PriorityQueue<PartitionScan> heads;
@@ -25,18 +25,18 @@ final class MatchMerge {
 
     private long heldBytes;
 
-    MatchMerge(List<? extends PartitionScan> walks, SearchOrder order) {
-        this.walks = List.copyOf(walks);
+    MatchMerge(List<? extends PartitionScan> scans, SearchOrder order) {
+        this.scans = List.copyOf(scans);
         this.order = order;
         this.heads = new PriorityQueue<>(
                 Comparator.comparingLong(this::headRank).thenComparingInt(PartitionScan::partition));
         this.searching = new PriorityQueue<>(
                 Comparator.comparingLong(PartitionScan::frontier).thenComparingInt(PartitionScan::partition));
-        this.walks.forEach(this::queue);
+        this.scans.forEach(this::queue);
     }
 
-    List<PartitionScan> walks() {
-        return walks;
+    List<PartitionScan> scans() {
+        return scans;
     }
 
     private long headRank(PartitionScan walk) {

@@ -42,19 +42,19 @@ abstract class PartitionScan {
     }
 
     /** Returns the end of the offset range to examine in the next read. */
-    abstract long wantedTo();
+    abstract long readEndOffset();
 
     /** Called with the base offset of a read's first batch, which may precede the requested offset. */
-    abstract void found(long baseOffset);
+    abstract void onFirstBatch(long baseOffset);
 
     /** Accepts the result of one time slice. */
-    abstract void take(ScanStep step);
+    abstract void accept(ScanStep step);
 
     /** Called when the records before an offset have been deleted. */
-    abstract void startsAt(long logStartOffset);
+    abstract void onLogStartOffset(long logStartOffset);
 
     /** Skips the unreadable records from {@link #next} up to the given offset. */
-    abstract void passOver(long nextReadable);
+    abstract void skipTo(long nextReadable);
 
     /** Returns the offset at which to resume this search after the last emitted match. */
     abstract long resumeOffset();

@@ -1,11 +1,11 @@
 package io.millrace.feature.search.query;
 
-import io.millrace.log.filter.CandidateRecord;
-import io.millrace.log.filter.RecordFilter;
+import io.millrace.feature.search.output.MatchWriter;
 import io.millrace.http.decoding.DecodedRecord;
 import io.millrace.http.decoding.PayloadDecoder;
 import io.millrace.http.masking.RecordMask;
-import io.millrace.feature.search.output.MatchWriter;
+import io.millrace.log.filter.CandidateRecord;
+import io.millrace.log.filter.RecordFilter;
 import io.millrace.log.record.RecordBatch;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +55,6 @@ final class RecordDecoding {
     }
 
     private CandidateRecord shown(CandidateRecord record) {
-        return mask.over(DecodedRecord.orSchemaNeeded(record, payloads));
+        return mask.apply(DecodedRecord.orSchemaNeeded(record, payloads));
     }
 }

@@ -1,12 +1,12 @@
 package io.millrace.feature.search.query;
 
-import static io.millrace.http.RequiredPermissions.toLookAtTopic;
+import static io.millrace.http.RequiredPermissions.toViewTopic;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.InternalTopics;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.Clock;
-import io.millrace.log.filter.RecordFilter;
+import io.millrace.feature.schemas.service.SchemaLookup;
+import io.millrace.feature.schemas.type.JsonForm;
+import io.millrace.feature.search.output.MatchWriter;
+import io.millrace.feature.search.output.RecordView;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
@@ -20,13 +20,13 @@ import io.millrace.http.decoding.PayloadDecoder;
 import io.millrace.http.decoding.SchemaNotLoadedException;
 import io.millrace.http.decoding.TopicSchemas;
 import io.millrace.http.masking.RecordMask;
-import io.millrace.feature.search.output.MatchWriter;
-import io.millrace.feature.search.output.RecordView;
-import io.millrace.feature.schemas.type.JsonForm;
+import io.millrace.log.filter.RecordFilter;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.FetchIsolation;
-import io.millrace.feature.schemas.service.SchemaLookup;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.buffer.Buffer;
@@ -36,7 +36,7 @@ import java.util.Optional;
 /** Serves a single record, in full unless a size limit is requested. Thread-safe because it has no mutable state. */
 public final class RecordLookup {
     private static final int MAX_REPLY_BYTES = 32 << 20;
-    private static final int STORE_PATIENCE_MS = 10_000;
+    private static final int REMOTE_READ_TIMEOUT_MS = 10_000;
 
     private final ClusterView cluster;
     private final RoutedReads reads;
@@ -56,7 +56,7 @@ public final class RecordLookup {
     public void addTo(RouteTable.Builder routes) {
         routes.get(
                 "/topics/{topic}/partitions/{partition}/records/{offset}",
-                toLookAtTopic(),
+                toViewTopic(),
                 this::show,
                 "max_bytes",
                 "decode");
@@ -65,7 +65,7 @@ public final class RecordLookup {
     private Future<ApiReply> show(ApiRequest request) {
         String name = request.pathParameter("topic");
         TopicRegistration topic = cluster.image()
-                .seenBy(request.rights().access())
+                .visibleTo(request.permissions().access())
                 .topic(name)
                 .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.TOPIC_NOT_FOUND,
@@ -79,20 +79,21 @@ public final class RecordLookup {
         }
         long offset = offset(request);
         RecordView view = (request.queryParameter("max_bytes").isEmpty()
-                        ? RecordView.whole()
-                        : RecordView.cutAt((int) request.queryNumber("max_bytes", 0, 16, MAX_REPLY_BYTES)))
-                .of(name);
+                        ? RecordView.untruncated()
+                        : RecordView.truncatedTo((int) request.queryNumber("max_bytes", 0, 16, MAX_REPLY_BYTES)))
+                .forTopic(name);
         PartitionRead read = new PartitionRead(topic.id(), name, partition, offset, 1, -1, -1);
-        SchemaLookup seen = SubjectAccess.seen(schemas, request.rights());
-        RecordMask mask = RecordMask.of(request.rights(), cluster, topic);
-        boolean decodes = mask.hidesFields() || (request.querySwitch("decode") && !InternalTopics.contains(name));
+        SchemaLookup seen = SubjectAccess.visibleSchemas(schemas, request.permissions());
+        RecordMask mask = RecordMask.of(request.permissions(), cluster, topic);
+        boolean decodes = mask.hidesFields() || (request.queryFlag("decode") && !InternalTopics.contains(name));
         Future<Optional<RecordDecoding>> decoding = decodes
                 ? TopicSchemas.of(seen, topic.overrides())
                         .map(ofTopic -> Optional.of(
                                 new RecordDecoding(new PayloadDecoder(seen, JsonForm.PLAIN, ofTopic), mask)))
                 : Future.succeededFuture(Optional.empty());
         return decoding.compose(known -> find(read)
-                .compose(found -> write(name + "-" + partition, new Wanted(partition, offset, found, view), known)));
+                .compose(found ->
+                        write(name + "-" + partition, new FetchedRecord(partition, offset, found, view), known)));
     }
 
     /** Reads the record's batch, possibly from remote storage. */
@@ -101,7 +102,7 @@ public final class RecordLookup {
             if (found.batches().hasRemaining() || read.offset() >= found.highWatermark()) {
                 return Future.succeededFuture(found);
             }
-            return reads.await(command(read, STORE_PATIENCE_MS)).compose(bytes -> {
+            return reads.await(command(read, REMOTE_READ_TIMEOUT_MS)).compose(bytes -> {
                 if (bytes == 0) {
                     throw new RequestRejectedException(
                             ProblemCode.TIMED_OUT,
@@ -122,11 +123,11 @@ public final class RecordLookup {
     }
 
     /** The requested record within the fetched data. */
-    private record Wanted(int partition, long offset, InMemoryFetchResult found, RecordView view) {}
+    private record FetchedRecord(int partition, long offset, InMemoryFetchResult found, RecordView view) {}
 
     /** Writes the record, first fetching its schemas if necessary. */
-    private Future<ApiReply> write(String where, Wanted wanted, Optional<RecordDecoding> decoding) {
-        return workers.executeBlocking(() -> written(where, wanted, decoding), false)
+    private Future<ApiReply> write(String where, FetchedRecord wanted, Optional<RecordDecoding> decoding) {
+        return workers.executeBlocking(() -> toReply(where, wanted, decoding), false)
                 .recover(failure -> failure instanceof SchemaNotLoadedException needed && decoding.isPresent()
                         ? decoding.get().payloads().fetch(needed.tag()).compose(known -> write(where, wanted, decoding))
                         : Future.failedFuture(failure));
@@ -146,7 +147,7 @@ public final class RecordLookup {
                 ProblemCode.BAD_PARAMETER, "The offset '" + text + "' must be a non-negative integer.");
     }
 
-    private ApiReply written(String where, Wanted wanted, Optional<RecordDecoding> decoding) {
+    private ApiReply toReply(String where, FetchedRecord wanted, Optional<RecordDecoding> decoding) {
         long offset = wanted.offset();
         RecordFilter everything = RecordFilter.allOf(List.of());
         RecordFilter filter =
@@ -158,7 +159,7 @@ public final class RecordLookup {
             ScanStep step;
             do {
                 step = cursor.scan(filter, writer, clock, MAX_REPLY_BYTES);
-                cursor.needed().ifPresent(schema -> {
+                cursor.missingSchema().ifPresent(schema -> {
                     throw new SchemaNotLoadedException(schema);
                 });
             } while (!step.ended() && step.matches().isEmpty());

@@ -1,9 +1,9 @@
 package io.millrace.feature.search.query;
 
-import io.millrace.metadata.TopicRegistration;
+import io.millrace.http.QueryParameters;
 import io.millrace.log.filter.CandidateRecord;
 import io.millrace.log.filter.RecordFilter;
-import io.millrace.http.QueryParameters;
+import io.millrace.metadata.TopicRegistration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,7 @@ import java.util.TreeSet;
  * Explicitly selected records, given as {@code partition:offset,…}, and the offset ranges that contain them. Immutable.
  */
 record RecordSelection(Map<Integer, TreeSet<Long>> offsets) implements RecordFilter {
-    static RecordSelection read(String text, TopicRegistration topic) {
+    static RecordSelection parse(String text, TopicRegistration topic) {
         Map<Integer, TreeSet<Long>> offsets = new TreeMap<>();
         for (String place : text.isBlank() ? new String[0] : text.split(",", -1)) {
             int colon = Math.max(0, place.indexOf(':'));

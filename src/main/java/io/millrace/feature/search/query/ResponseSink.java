@@ -34,11 +34,11 @@ abstract class ResponseSink implements SearchSink {
     }
 
     /** Appends the trailer, if there is one. */
-    abstract void lastWords(JsonObject done, String id);
+    abstract void writeTrailer(JsonObject done, String id);
 
     @Override
     public final void done(JsonObject done, String id) {
-        lastWords(done, id);
+        writeTrailer(done, id);
         flush();
         if (isOpen()) {
             response.end();

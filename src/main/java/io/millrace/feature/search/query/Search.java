@@ -1,19 +1,19 @@
 package io.millrace.feature.search.query;
 
 import io.millrace.common.Clock;
-import io.millrace.log.filter.RecordFilter;
+import io.millrace.feature.schemas.type.SchemaTag;
+import io.millrace.feature.search.output.MatchWriter;
+import io.millrace.feature.search.query.SearchReadBuffer.BufferedRead;
+import io.millrace.feature.search.query.SearchReads.Gap;
+import io.millrace.feature.search.query.SearchReads.LogStartMoved;
+import io.millrace.feature.search.query.SearchReads.ReadResult;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.decoding.PayloadDecoder;
-import io.millrace.feature.search.query.SearchReadBuffer.Turn;
-import io.millrace.feature.search.query.SearchReads.Found;
-import io.millrace.feature.search.query.SearchReads.Gap;
-import io.millrace.feature.search.query.SearchReads.Moved;
-import io.millrace.feature.search.output.MatchWriter;
-import io.millrace.feature.schemas.type.SchemaTag;
+import io.millrace.log.filter.RecordFilter;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.json.JsonObject;
@@ -41,17 +41,17 @@ final class Search {
     private static final int MAX_RETRIES = 60;
     private static final long PROGRESS_MS = 500;
     /** After this many idle timer ticks, a message is sent anyway to detect a disconnected client. */
-    private static final int QUIET_TURNS = 20;
+    private static final int MAX_IDLE_TICKS = 20;
 
-    private static final long MAX_REST_MS = 25;
-    private static final int REST_FACTOR = 4;
+    private static final long MAX_BACKOFF_MS = 25;
+    private static final int BACKOFF_FACTOR = 4;
     private static final int FLUSH_MATCHES = 256;
     private static final int MAX_PARTITIONS_IN_IDS = 32;
 
     /** The dependencies of a search. */
-    record Tools(Vertx vertx, WorkerExecutor workers, Clock clock, RoutedReads reads, RoutedOffsets offsets) {}
+    record Dependencies(Vertx vertx, WorkerExecutor workers, Clock clock, RoutedReads reads, RoutedOffsets offsets) {}
 
-    private final Tools tools;
+    private final Dependencies dependencies;
     private final SearchRequest request;
     private final RecordFilter filter;
     private final MatchWriter writer;
@@ -59,16 +59,16 @@ final class Search {
     private final SearchSink sink;
     private final MatchMerge merge;
     private final SearchProgress progress;
-    private final Map<Integer, PartitionScan> walks = new LinkedHashMap<>();
-    private final SearchReadBuffer turns = new SearchReadBuffer();
+    private final Map<Integer, PartitionScan> scans = new LinkedHashMap<>();
+    private final SearchReadBuffer readBuffer = new SearchReadBuffer();
     private final SearchReads reads;
     private final long startNanos;
-    private long answered;
+    private long emittedMatches;
     private int retries;
     private boolean busy;
     private boolean ended;
     private boolean changed;
-    private int quietTurns;
+    private int idleTicks;
     private long timer = -1;
 
     /**
@@ -78,33 +78,33 @@ final class Search {
      * @param decoding receives the schemas that the filter or writer needs
      */
     Search(
-            Tools tools,
+            Dependencies dependencies,
             SearchRequest request,
             List<SearchPlan> plans,
             RecordFilter filter,
             MatchWriter writer,
             PayloadDecoder decoding,
             SearchSink sink) {
-        this.tools = tools;
+        this.dependencies = dependencies;
         this.request = request;
         this.filter = filter;
         this.writer = writer;
         this.decoding = decoding;
         this.sink = sink;
-        this.progress = new SearchProgress(plans, request.leftOut());
-        this.startNanos = tools.clock().nowNanos();
-        this.answered = request.resumed().map(SearchPosition::matches).orElse(0L);
-        long wanted = Math.max(0, request.limit() - answered);
-        plans.forEach(plan -> walks.put(plan.partition(), plan.walk(request, wanted)));
-        this.merge = new MatchMerge(List.copyOf(walks.values()), request.order());
-        this.reads = new SearchReads(request, tools.reads(), tools.offsets(), plans.size());
+        this.progress = new SearchProgress(plans, request.skippedPartitions());
+        this.startNanos = dependencies.clock().nowNanos();
+        this.emittedMatches = request.resumed().map(SearchPosition::matches).orElse(0L);
+        long wanted = Math.max(0, request.limit() - emittedMatches);
+        plans.forEach(plan -> scans.put(plan.partition(), plan.newScan(request, wanted)));
+        this.merge = new MatchMerge(List.copyOf(scans.values()), request.order());
+        this.reads = new SearchReads(request, dependencies.reads(), dependencies.offsets(), plans.size());
     }
 
     void begin() {
-        sink.onDrain(this::goOn);
-        tellProgress();
-        timer = tools.vertx().setPeriodic(PROGRESS_MS, tick -> tellIfChanged());
-        goOn();
+        sink.onDrain(this::advance);
+        reportProgress();
+        timer = dependencies.vertx().setPeriodic(PROGRESS_MS, tick -> reportIfChanged());
+        advance();
     }
 
     /**
@@ -114,48 +114,48 @@ final class Search {
     boolean end() {
         boolean first = !ended;
         ended = true;
-        tools.vertx().cancelTimer(timer);
-        goOn();
+        dependencies.vertx().cancelTimer(timer);
+        advance();
         return first;
     }
 
     /** Runs the next step, or releases all resources if the search has ended. */
-    private void goOn() {
+    private void advance() {
         if (busy) {
             return;
         }
         if (ended) {
-            turns.endAll();
+            readBuffer.releaseAll();
             return;
         }
-        if (!answer()) {
+        if (!emitMatches()) {
             return;
         }
-        Optional<Turn> next = turns.next();
+        Optional<BufferedRead> next = readBuffer.next();
         if (next.isPresent()) {
             scan(next.get());
             return;
         }
-        turns.keepAtMost(SearchReads.READ_BYTES);
+        readBuffer.trimTo(SearchReads.READ_BYTES);
         List<PartitionScan> wanted = merge.toRead(SearchReads.PARTITIONS_AT_ONCE);
         if (!wanted.isEmpty()) {
             read(wanted, 0);
         } else if (request.follow()) {
-            read(merge.walks(), FOLLOW_WAIT_MS);
+            read(merge.scans(), FOLLOW_WAIT_MS);
         } else {
             finish(SearchProgress.END, "");
         }
     }
 
     /** Emits the matches that are ready. Returns whether the client can accept more. */
-    private boolean answer() {
+    private boolean emitMatches() {
         int unflushed = 0;
-        while (answered < request.limit() && !sink.isFull()) {
+        while (emittedMatches < request.limit() && !sink.isFull()) {
             Optional<Match> match = merge.next();
             if (match.isEmpty()) {
                 break;
             }
-            answered++;
+            emittedMatches++;
             changed = true;
             sink.match(match.get(), matchId());
             if (++unflushed % FLUSH_MATCHES == 0) {
@@ -163,38 +163,42 @@ final class Search {
             }
         }
         sink.flush();
-        if (answered >= request.limit()) {
+        if (emittedMatches >= request.limit()) {
             finish(SearchProgress.LIMIT, "");
         }
         return !ended && !sink.isFull();
     }
 
     private String matchId() {
-        return request.isFile() || walks.size() > MAX_PARTITIONS_IN_IDS ? "" : id();
+        return request.isExport() || scans.size() > MAX_PARTITIONS_IN_IDS ? "" : id();
     }
 
     private String id() {
         Map<Integer, Long> offsets = new LinkedHashMap<>();
-        walks.forEach((partition, walk) -> offsets.put(partition, walk.resumeOffset()));
-        return new SearchPosition(request.order(), answered, offsets).write();
+        scans.forEach((partition, walk) -> offsets.put(partition, walk.resumeOffset()));
+        return new SearchPosition(request.order(), emittedMatches, offsets).format();
     }
 
-    private void scan(Turn turn) {
+    private void scan(BufferedRead turn) {
         busy = true;
-        long askedNanos = tools.clock().nowNanos();
-        tools.workers()
-                .executeBlocking(() -> turn.cursor().scan(filter, writer, tools.clock(), reads.partitionBytes()), false)
+        long askedNanos = dependencies.clock().nowNanos();
+        dependencies
+                .workers()
+                .executeBlocking(
+                        () -> turn.cursor().scan(filter, writer, dependencies.clock(), reads.partitionBytes()), false)
                 .onComplete(scanned -> {
                     busy = false;
                     if (ended) {
-                        goOn();
+                        advance();
                     } else if (scanned.succeeded()) {
                         take(turn, scanned.result());
                         turn.cursor()
-                                .needed()
+                                .missingSchema()
                                 .ifPresentOrElse(
                                         this::fetch,
-                                        () -> rest(tools.clock().nowNanos() - askedNanos - BatchCursor.TURN_NANOS));
+                                        () -> backOff(dependencies.clock().nowNanos()
+                                                - askedNanos
+                                                - BatchCursor.TIME_SLICE_NANOS));
                     } else {
                         failUnexpectedly(scanned.cause());
                     }
@@ -206,7 +210,7 @@ final class Search {
         busy = true;
         decoding.fetch(schema).onComplete(fetched -> {
             busy = false;
-            goOn();
+            advance();
         });
     }
 
@@ -214,26 +218,26 @@ final class Search {
      * Continues immediately if the slice finished on time. A late slice indicates CPU contention, so the search backs
      * off: the later the slice, the longer the pause.
      */
-    private void rest(long lateNanos) {
-        long restMs = Math.min(MAX_REST_MS, lateNanos * REST_FACTOR / 1_000_000);
+    private void backOff(long lateNanos) {
+        long restMs = Math.min(MAX_BACKOFF_MS, lateNanos * BACKOFF_FACTOR / 1_000_000);
         if (restMs < 1) {
-            goOn();
+            advance();
             return;
         }
         busy = true;
-        tools.vertx().setTimer(restMs, rested -> {
+        dependencies.vertx().setTimer(restMs, rested -> {
             busy = false;
-            goOn();
+            advance();
         });
     }
 
-    private void take(Turn turn, ScanStep step) {
+    private void take(BufferedRead turn, ScanStep step) {
         changed = true;
         progress.count(step, filter);
-        merge.update(turn.walk(), () -> turn.walk().take(step));
-        boolean restarted = !step.ended() && turn.walk().next() != step.nextOffset();
+        merge.update(turn.scan(), () -> turn.scan().accept(step));
+        boolean restarted = !step.ended() && turn.scan().next() != step.nextOffset();
         if (step.ended() || restarted) {
-            turns.end(turn.walk());
+            readBuffer.release(turn.scan());
         }
     }
 
@@ -242,7 +246,7 @@ final class Search {
         reads.read(wanted, waitMs).onComplete(read -> {
             busy = false;
             if (ended) {
-                goOn();
+                advance();
             } else if (read.succeeded()) {
                 take(read.result(), waitMs);
             } else if (read.cause() instanceof RequestRejectedException refused) {
@@ -253,23 +257,23 @@ final class Search {
         });
     }
 
-    private void take(Found found, int waitMs) {
-        found.turns().forEach(turns::add);
-        for (Moved moved : found.moved()) {
-            merge.update(moved.walk(), () -> moved.walk().startsAt(moved.logStartOffset()));
+    private void take(ReadResult found, int waitMs) {
+        found.bufferedReads().forEach(readBuffer::add);
+        for (LogStartMoved moved : found.moved()) {
+            merge.update(moved.scan(), () -> moved.scan().onLogStartOffset(moved.logStartOffset()));
         }
         for (Gap gap : found.gaps()) {
-            merge.update(gap.walk(), () -> gap.walk().passOver(gap.nextReadable()));
-            progress.passedOver(gap.sentence());
+            merge.update(gap.scan(), () -> gap.scan().skipTo(gap.nextReadable()));
+            progress.recordSkipped(gap.message());
             changed = true;
         }
-        if (!found.turns().isEmpty()
+        if (!found.bufferedReads().isEmpty()
                 || !found.moved().isEmpty()
                 || !found.gaps().isEmpty()) {
             retries = 0;
-            goOn();
+            advance();
         } else if (waitMs > 0 && found.problem().isEmpty()) {
-            goOn();
+            advance();
         } else {
             retryLater(found.problem());
         }
@@ -287,12 +291,13 @@ final class Search {
         }
         retries++;
         busy = true;
-        tools.vertx()
+        dependencies
+                .vertx()
                 .setTimer(
                         RETRY_MS,
                         again -> { // A leader election is in progress, so retry.
                             busy = false;
-                            goOn();
+                            advance();
                         });
     }
 
@@ -302,25 +307,25 @@ final class Search {
         finish(SearchProgress.FAILED, "The search failed with an internal error. See the broker log for details.");
     }
 
-    private void tellIfChanged() {
-        if ((changed || ++quietTurns >= QUIET_TURNS) && !sink.isFull()) {
-            quietTurns = 0;
-            tellProgress();
+    private void reportIfChanged() {
+        if ((changed || ++idleTicks >= MAX_IDLE_TICKS) && !sink.isFull()) {
+            idleTicks = 0;
+            reportProgress();
         }
     }
 
-    private void tellProgress() {
+    private void reportProgress() {
         changed = false;
-        sink.progress(figures(), id());
+        sink.progress(progressJson(), id());
     }
 
-    private JsonObject figures() {
-        long elapsedMs = (tools.clock().nowNanos() - startNanos) / 1_000_000;
-        return progress.toJson(merge.walks(), answered, elapsedMs);
+    private JsonObject progressJson() {
+        long elapsedMs = (dependencies.clock().nowNanos() - startNanos) / 1_000_000;
+        return progress.toJson(merge.scans(), emittedMatches, elapsedMs);
     }
 
     /** Ends the search because the client is no longer authorized. */
-    void forbid(String why) {
+    void abortUnauthorized(String why) {
         finish(SearchProgress.FAILED, why);
     }
 
@@ -328,7 +333,7 @@ final class Search {
         if (ended) {
             return;
         }
-        sink.done(figures().put("reason", reason).put("message", message), id());
+        sink.done(progressJson().put("reason", reason).put("message", message), id());
         end();
     }
 }

@@ -19,11 +19,11 @@ record SearchPlan(int partition, long begin, long end) {
 
     /** Queries the leaders for the ranges. Fails with {@code RequestRejectedException} if any lookup fails. */
     static Future<List<SearchPlan>> of(SearchRequest request, RoutedOffsets offsets) {
-        return ask(request, offsets, 0, new ArrayList<>());
+        return queryRanges(request, offsets, 0, new ArrayList<>());
     }
 
     /** Queries the partitions in batches, to limit the concurrent requests to a broker. */
-    private static Future<List<SearchPlan>> ask(
+    private static Future<List<SearchPlan>> queryRanges(
             SearchRequest request, RoutedOffsets offsets, int from, List<SearchPlan> plans) {
         int to = Math.min(from + PARTITIONS_AT_ONCE, request.partitions().size());
         if (from == to) {
@@ -38,7 +38,7 @@ record SearchPlan(int partition, long begin, long end) {
         }
         return Future.all(asked).compose(all -> {
             plans.addAll(all.list());
-            return ask(request, offsets, to, plans);
+            return queryRanges(request, offsets, to, plans);
         });
     }
 
@@ -59,7 +59,7 @@ record SearchPlan(int partition, long begin, long end) {
 
     private static Future<Long> find(
             OffsetSelector place, SearchRequest request, PartitionRef partition, RoutedOffsets offsets) {
-        return place.find(offsets, partition, request.isolation()).map(Problems::valueOf);
+        return place.resolve(offsets, partition, request.isolation()).map(Problems::valueOf);
     }
 
     private static SearchPlan resumed(SearchRequest request, SearchPlan plan) {
@@ -74,7 +74,7 @@ record SearchPlan(int partition, long begin, long end) {
                 : new SearchPlan(plan.partition(), plan.begin(), Math.max(plan.begin(), Math.min(behind, plan.end())));
     }
 
-    PartitionScan walk(SearchRequest request, long wantedMatches) {
+    PartitionScan newScan(SearchRequest request, long wantedMatches) {
         return request.order() == SearchOrder.OLDEST
                 ? new ForwardScan(partition, begin, end, !request.follow())
                 : new BackwardScan(partition, begin, end, wantedMatches);

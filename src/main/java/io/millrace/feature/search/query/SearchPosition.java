@@ -16,7 +16,7 @@ record SearchPosition(SearchOrder order, long matches, Map<Integer, Long> offset
         offsets = Map.copyOf(offsets);
     }
 
-    static SearchPosition read(String id) {
+    static SearchPosition parse(String id) {
         String[] parts = id.split(";", -1);
         try {
             if (parts.length == 3) {
@@ -43,7 +43,7 @@ record SearchPosition(SearchOrder order, long matches, Map<Integer, Long> offset
         throw new NumberFormatException(name);
     }
 
-    String write() {
+    String format() {
         StringBuilder id = new StringBuilder(32)
                 .append(order.lowerName())
                 .append(';')

@@ -17,8 +17,8 @@ final class SearchProgress {
     static final String FAILED = "failed";
 
     private final List<SearchPlan> plans;
-    private final List<Integer> leftOut;
-    private final Map<Integer, Long> told = new LinkedHashMap<>();
+    private final List<Integer> skippedPartitions;
+    private final Map<Integer, Long> reportedPositions = new LinkedHashMap<>();
     private long records;
     private long bytes;
     private long failed;
@@ -27,9 +27,9 @@ final class SearchProgress {
     private String firstFailure = "";
     private String missingField = "";
 
-    SearchProgress(List<SearchPlan> plans, List<Integer> leftOut) {
+    SearchProgress(List<SearchPlan> plans, List<Integer> skippedPartitions) {
         this.plans = List.copyOf(plans);
-        this.leftOut = leftOut;
+        this.skippedPartitions = skippedPartitions;
     }
 
     /** Adds the result of a time slice. No other slice is running, so the filter is safe to access. */
@@ -46,7 +46,7 @@ final class SearchProgress {
     }
 
     /** Records a skipped range. A scan may report the same range repeatedly. */
-    void passedOver(String sentence) {
+    void recordSkipped(String sentence) {
         if (!sentence.equals(notice)) {
             unreadableBatches++;
             notice = sentence;
@@ -59,7 +59,7 @@ final class SearchProgress {
         for (int index = 0; index < walks.size(); index++) {
             SearchPlan plan = plans.get(index);
             long position = walks.get(index).position();
-            Long before = told.put(plan.partition(), position);
+            Long before = reportedPositions.put(plan.partition(), position);
             if (before == null || before != position) {
                 moved.add(new JsonObject()
                         .put("partition", plan.partition())
@@ -74,7 +74,7 @@ final class SearchProgress {
                 .put("matches", matches)
                 .put("failed", failed)
                 .put("unreadable_batches", unreadableBatches)
-                .put("offline_partitions", new JsonArray(leftOut))
+                .put("offline_partitions", new JsonArray(skippedPartitions))
                 .put("elapsed_ms", elapsedMs)
                 .put("partitions", moved);
         if (!firstFailure.isEmpty()) {

@@ -8,41 +8,45 @@ import java.util.Optional;
 
 /** A search's fetched but unscanned data, at most one run of batches per scan. Owned by its event loop. */
 final class SearchReadBuffer {
-    private static final Comparator<Turn> BEHIND =
-            Comparator.comparingLong(turn -> turn.walk().frontier());
+    private static final Comparator<BufferedRead> FURTHEST_BEHIND_FIRST =
+            Comparator.comparingLong(turn -> turn.scan().frontier());
 
-    private final Map<PartitionScan, Turn> turns = new LinkedHashMap<>();
+    private final Map<PartitionScan, BufferedRead> bufferedReads = new LinkedHashMap<>();
 
     /** One partition's batches and the search's position in them. */
-    record Turn(PartitionScan walk, BatchCursor cursor, int sizeBytes) {}
+    record BufferedRead(PartitionScan scan, BatchCursor cursor, int sizeBytes) {}
 
-    void add(Turn turn) {
-        turns.put(turn.walk(), turn);
+    void add(BufferedRead turn) {
+        bufferedReads.put(turn.scan(), turn);
     }
 
     /** Returns the data of the scan that is furthest behind, among those that the merge is waiting for. */
-    Optional<Turn> next() {
-        return turns.values().stream()
-                .filter(turn -> turn.walk().matches.isEmpty())
-                .min(BEHIND);
+    Optional<BufferedRead> next() {
+        return bufferedReads.values().stream()
+                .filter(turn -> turn.scan().matches.isEmpty())
+                .min(FURTHEST_BEHIND_FIRST);
     }
 
-    void end(PartitionScan walk) {
-        Turn turn = turns.remove(walk);
+    void release(PartitionScan walk) {
+        BufferedRead turn = bufferedReads.remove(walk);
         if (turn != null) {
             turn.cursor().close();
         }
     }
 
     /** Frees memory for another read by dropping the data that is needed last. It is fetched again later. */
-    void keepAtMost(int bytes) {
-        while (turns.values().stream().mapToLong(Turn::sizeBytes).sum() > bytes) {
-            end(Collections.max(turns.values(), BEHIND).walk());
+    void trimTo(int bytes) {
+        while (bufferedReads.values().stream()
+                        .mapToLong(BufferedRead::sizeBytes)
+                        .sum()
+                > bytes) {
+            release(Collections.max(bufferedReads.values(), FURTHEST_BEHIND_FIRST)
+                    .scan());
         }
     }
 
-    void endAll() {
-        turns.values().forEach(turn -> turn.cursor().close());
-        turns.clear();
+    void releaseAll() {
+        bufferedReads.values().forEach(turn -> turn.cursor().close());
+        bufferedReads.clear();
     }
 }

@@ -2,13 +2,13 @@ package io.millrace.feature.search.query;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
+import io.millrace.feature.search.query.SearchReadBuffer.BufferedRead;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.cluster.InMemoryFetchResult;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
-import io.millrace.feature.search.query.SearchReadBuffer.Turn;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.OffsetService.OffsetQuery;
@@ -36,18 +36,19 @@ final class SearchReads {
     /**
      * The result of a read.
      *
-     * @param turns the fetched data; empty if there was none
+     * @param bufferedReads the fetched data; empty if there was none
      * @param moved the scans whose next records were deleted, with the new log start offset
      * @param gaps the unreadable ranges to skip
      * @param problem why a partition could not be read
      */
-    record Found(List<Turn> turns, List<Moved> moved, List<Gap> gaps, Optional<Problem> problem) {}
+    record ReadResult(
+            List<BufferedRead> bufferedReads, List<LogStartMoved> moved, List<Gap> gaps, Optional<Problem> problem) {}
 
     /** A scan whose next records were deleted, by retention or on request. */
-    record Moved(PartitionScan walk, long logStartOffset) {}
+    record LogStartMoved(PartitionScan scan, long logStartOffset) {}
 
     /** A scan whose next records are in remote storage and cannot be read. */
-    record Gap(PartitionScan walk, long nextReadable, String sentence) {}
+    record Gap(PartitionScan scan, long nextReadable, String message) {}
 
     SearchReads(SearchRequest request, RoutedReads reads, RoutedOffsets offsets, int partitions) {
         this.request = request;
@@ -62,7 +63,7 @@ final class SearchReads {
         return partitionBytes;
     }
 
-    Future<Found> read(List<PartitionScan> walks, int waitMs) {
+    Future<ReadResult> read(List<PartitionScan> walks, int waitMs) {
         List<PartitionRead> partitions = walks.stream()
                 .map(walk -> new PartitionRead(
                         request.topic().id(),
@@ -79,18 +80,18 @@ final class SearchReads {
                 .compose(outcomes -> found(walks, outcomes));
     }
 
-    private Future<Found> found(List<PartitionScan> walks, List<Outcome<InMemoryFetchResult>> outcomes) {
-        List<Turn> turns = new ArrayList<>();
-        List<Future<Moved>> moving = new ArrayList<>();
+    private Future<ReadResult> found(List<PartitionScan> walks, List<Outcome<InMemoryFetchResult>> outcomes) {
+        List<BufferedRead> turns = new ArrayList<>();
+        List<Future<LogStartMoved>> moving = new ArrayList<>();
         List<Future<Gap>> passing = new ArrayList<>();
         Optional<Problem> problem = Optional.empty();
         for (int index = 0; index < walks.size(); index++) {
             PartitionScan walk = walks.get(index);
             if (outcomes.get(index) instanceof Outcome.Done<InMemoryFetchResult> done) {
-                turn(walk, done.value()).ifPresent(turns::add);
+                bufferedRead(walk, done.value()).ifPresent(turns::add);
                 continue;
             }
-            OperationError operationError = ((Outcome.Refused<InMemoryFetchResult>) outcomes.get(index)).refusal();
+            OperationError operationError = ((Outcome.Refused<InMemoryFetchResult>) outcomes.get(index)).error();
             Problem why = Problems.of(operationError);
             if (operationError.reason() == OperationError.Reason.RECORDS_UNREADABLE) {
                 passing.add(gap(walk, operationError.message()));
@@ -104,12 +105,12 @@ final class SearchReads {
         Optional<Problem> last = problem;
         return Future.all(moving)
                 .compose(moved -> Future.all(passing)
-                        .map(passed -> new Found(
+                        .map(passed -> new ReadResult(
                                 turns,
                                 moved.list(),
                                 passed.<Gap>list().stream()
                                         .filter(gap ->
-                                                gap.nextReadable() > gap.walk().next())
+                                                gap.nextReadable() > gap.scan().next())
                                         .toList(),
                                 last)));
     }
@@ -122,19 +123,19 @@ final class SearchReads {
                 .map(next -> new Gap(walk, next, sentence + " The search skipped these records."));
     }
 
-    private static Optional<Turn> turn(PartitionScan walk, InMemoryFetchResult found) {
+    private static Optional<BufferedRead> bufferedRead(PartitionScan walk, InMemoryFetchResult found) {
         int sizeBytes = found.batches().remaining();
         if (sizeBytes < Long.BYTES) {
             return Optional.empty();
         }
-        walk.found(found.batches().getLong(found.batches().position()));
-        BatchCursor cursor = new BatchCursor(walk.partition(), found, walk.next(), walk.wantedTo());
-        return Optional.of(new Turn(walk, cursor, sizeBytes));
+        walk.onFirstBatch(found.batches().getLong(found.batches().position()));
+        BatchCursor cursor = new BatchCursor(walk.partition(), found, walk.next(), walk.readEndOffset());
+        return Optional.of(new BufferedRead(walk, cursor, sizeBytes));
     }
 
-    private Future<Moved> moved(PartitionScan walk) {
+    private Future<LogStartMoved> moved(PartitionScan walk) {
         return offsets.find(partition(walk), new OffsetQuery.Earliest())
-                .map(earliest -> new Moved(walk, Problems.valueOf(earliest)));
+                .map(earliest -> new LogStartMoved(walk, Problems.valueOf(earliest)));
     }
 
     private PartitionRef partition(PartitionScan walk) {

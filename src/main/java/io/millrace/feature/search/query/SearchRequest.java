@@ -1,14 +1,14 @@
 package io.millrace.feature.search.query;
 
-import io.millrace.metadata.InternalTopics;
-import io.millrace.metadata.PartitionRegistration;
-import io.millrace.metadata.TopicRegistration;
-import io.millrace.log.filter.TextFilter;
+import io.millrace.feature.search.output.FieldPath;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.QueryParameters;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.OffsetSelector;
-import io.millrace.feature.search.output.FieldPath;
+import io.millrace.log.filter.TextFilter;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.service.FetchIsolation;
 import io.vertx.core.MultiMap;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The parameters of a search. Immutable.
  *
- * @param leftOut partitions skipped because they have no leader; exports and explicitly named partitions are never
+ * @param skippedPartitions partitions skipped because they have no leader; exports and explicitly named partitions are never
  *     partial
  * @param to the end of the search; {@link OffsetSelector.Latest} means the end offset when the search starts
  * @param limit the maximum number of matches
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 record SearchRequest(
         TopicRegistration topic,
         List<Integer> partitions,
-        List<Integer> leftOut,
+        List<Integer> skippedPartitions,
         SearchOrder order,
         OffsetSelector from,
         OffsetSelector to,
@@ -78,15 +78,15 @@ record SearchRequest(
 
     SearchRequest {
         partitions = List.copyOf(partitions);
-        leftOut = List.copyOf(leftOut);
+        skippedPartitions = List.copyOf(skippedPartitions);
         texts = List.copyOf(texts);
         fields = List.copyOf(fields);
     }
 
     static SearchRequest of(MultiMap query, @Nullable String lastEventId, TopicRegistration topic) {
         QueryParameters parameters = new QueryParameters(query::get);
-        boolean follow = parameters.isOn("follow");
-        boolean export = parameters.isOn("export");
+        boolean follow = parameters.flag("follow");
+        boolean export = parameters.flag("export");
         String format = query.contains("format") ? query.get("format") : "ndjson";
         if (!format.equals("ndjson") && !format.equals("csv")) {
             throw new RequestRejectedException(
@@ -99,12 +99,12 @@ record SearchRequest(
                     "follow=true requires order=oldest and cannot be combined with export or to.");
         }
         OffsetSelector from = query.contains("from")
-                ? OffsetSelector.read("from", query.get("from"))
+                ? OffsetSelector.parse("from", query.get("from"))
                 : follow ? new OffsetSelector.Latest() : new OffsetSelector.Earliest();
         if (order == SearchOrder.NEWEST && from instanceof OffsetSelector.Latest) {
             from = new OffsetSelector.Earliest(); // A newest-first search from the end can only end at the beginning.
         }
-        Optional<SearchPosition> resumed = Optional.ofNullable(lastEventId).map(SearchPosition::read);
+        Optional<SearchPosition> resumed = Optional.ofNullable(lastEventId).map(SearchPosition::parse);
         if (resumed.isPresent() && resumed.get().order() != order) {
             throw new RequestRejectedException(
                     ProblemCode.BAD_PARAMETER, "Last-Event-ID belongs to a search in the opposite order.");
@@ -120,7 +120,7 @@ record SearchRequest(
                 leftOut,
                 order,
                 from,
-                query.contains("to") ? OffsetSelector.read("to", query.get("to")) : new OffsetSelector.Latest(),
+                query.contains("to") ? OffsetSelector.parse("to", query.get("to")) : new OffsetSelector.Latest(),
                 number(query, "limit", Long.MAX_VALUE, 1, Long.MAX_VALUE),
                 follow,
                 isolation(query.get("isolation")),
@@ -128,12 +128,12 @@ record SearchRequest(
                 query.contains("filter") ? query.get("filter").strip() : "",
                 !export ? Export.NONE : format.equals("csv") ? Export.CSV : Export.LINES,
                 (int) number(query, "max_bytes", DEFAULT_PAYLOAD_BYTES, 16, MAX_PAYLOAD_BYTES),
-                FieldPath.readAll(query.contains("fields") ? query.get("fields") : ""),
-                parameters.isOn("decode") && !InternalTopics.contains(topic.name()),
+                FieldPath.parseAll(query.contains("fields") ? query.get("fields") : ""),
+                parameters.flag("decode") && !InternalTopics.contains(topic.name()),
                 resumed);
     }
 
-    boolean isFile() {
+    boolean isExport() {
         return export != Export.NONE;
     }
 
@@ -197,7 +197,7 @@ record SearchRequest(
 
     private static List<TextFilter> texts(MultiMap query) {
         List<TextFilter> texts = new ArrayList<>();
-        for (TextFilter.Place place : TextFilter.Place.values()) {
+        for (TextFilter.Part place : TextFilter.Part.values()) {
             String text = query.get(place.lowerName());
             if (text != null && !text.isEmpty()) {
                 texts.add(new TextFilter(place, text));

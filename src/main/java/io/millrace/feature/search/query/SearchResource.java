@@ -1,15 +1,18 @@
 package io.millrace.feature.search.query;
 
 import static io.millrace.http.RequiredPermissions.onTopic;
-import static io.millrace.http.RequiredPermissions.toLookAtTopic;
+import static io.millrace.http.RequiredPermissions.toViewTopic;
 import static io.millrace.security.access.Operation.READ;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.Clock;
-import io.millrace.log.filter.FilterCompilation;
-import io.millrace.log.filter.RecordFilter;
-import io.millrace.log.filter.cel.CelFilters;
+import io.millrace.feature.schemas.service.SchemaLookup;
+import io.millrace.feature.schemas.type.JsonForm;
+import io.millrace.feature.search.output.CsvLine;
+import io.millrace.feature.search.output.ExportLine;
+import io.millrace.feature.search.output.MatchWriter;
+import io.millrace.feature.search.output.RecordBytes;
+import io.millrace.feature.search.output.RecordView;
+import io.millrace.feature.search.tally.RecordTally;
 import io.millrace.http.ApiReply;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.HttpMemory;
@@ -26,15 +29,12 @@ import io.millrace.http.decoding.PayloadDecoder;
 import io.millrace.http.decoding.TopicSchemas;
 import io.millrace.http.masking.RecordMask;
 import io.millrace.http.records.RecordProducer;
-import io.millrace.feature.search.output.CsvLine;
-import io.millrace.feature.search.output.ExportLine;
-import io.millrace.feature.search.output.MatchWriter;
-import io.millrace.feature.search.output.RecordBytes;
-import io.millrace.feature.search.output.RecordView;
-import io.millrace.feature.search.tally.RecordTally;
-import io.millrace.feature.schemas.type.JsonForm;
+import io.millrace.log.filter.FilterCompilation;
+import io.millrace.log.filter.RecordFilter;
+import io.millrace.log.filter.cel.CelFilters;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.security.access.Operation;
-import io.millrace.feature.schemas.service.SchemaLookup;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -57,7 +57,7 @@ public final class SearchResource {
     private static final Logger log = LoggerFactory.getLogger(SearchResource.class);
 
     private final ClusterView cluster;
-    private final Search.Tools tools;
+    private final Search.Dependencies dependencies;
     private final RecordProducer producer;
     private final SchemaLookup schemas;
     private final HttpMemory memory;
@@ -85,7 +85,7 @@ public final class SearchResource {
             HttpMemory memory,
             int maxSearches) {
         this.cluster = cluster;
-        this.tools = new Search.Tools(vertx, workers, clock, reads, offsets);
+        this.dependencies = new Search.Dependencies(vertx, workers, clock, reads, offsets);
         this.producer = producer;
         this.schemas = schemas;
         this.memory = memory;
@@ -93,11 +93,11 @@ public final class SearchResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        routes.stream(HttpMethod.GET, "/topics/{topic}/search", toLookAtTopic(), this::search, SearchRequest.PARAMETERS)
+        routes.stream(HttpMethod.GET, "/topics/{topic}/search", toViewTopic(), this::search, SearchRequest.PARAMETERS)
                 .stream(
                         HttpMethod.GET,
                         "/topics/{topic}/analysis",
-                        toLookAtTopic(),
+                        toViewTopic(),
                         this::analyse,
                         SearchRequest.PARAMETERS)
                 .stream(HttpMethod.POST, "/topics/{topic}/send", onTopic(READ), this::send, SendRequest.PARAMETERS);
@@ -105,7 +105,7 @@ public final class SearchResource {
 
     private TopicRegistration topic(String name, CallerPermissions callerPermissions) {
         return cluster.image()
-                .seenBy(callerPermissions.access())
+                .visibleTo(callerPermissions.access())
                 .topic(name)
                 .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.TOPIC_NOT_FOUND,
@@ -119,28 +119,28 @@ public final class SearchResource {
     }
 
     private void search(RoutingContext context) {
-        TopicRegistration topic = topic(context.pathParam("topic"), StreamRoute.rights(context));
+        TopicRegistration topic = topic(context.pathParam("topic"), StreamRoute.permissions(context));
         SearchRequest request =
                 SearchRequest.of(context.queryParams(), context.request().getHeader("Last-Event-ID"), topic);
         HttpServerResponse response = context.response();
         open(
                 request,
-                SearchPlan.of(request, tools.offsets()),
+                SearchPlan.of(request, dependencies.offsets()),
                 List.of(),
                 List.of(),
                 context,
-                () -> answer(request, response));
+                () -> responseOutput(request, response));
     }
 
     /** Runs a search and returns statistics instead of the matches. */
     private void analyse(RoutingContext context) {
         context.queryParams().set("order", "oldest").remove("follow").remove("export");
         SearchRequest request = SearchRequest.of(
-                context.queryParams(), null, topic(context.pathParam("topic"), StreamRoute.rights(context)));
+                context.queryParams(), null, topic(context.pathParam("topic"), StreamRoute.permissions(context)));
         RecordTally tally = new RecordTally();
         open(
                 request,
-                SearchPlan.of(request, tools.offsets()),
+                SearchPlan.of(request, dependencies.offsets()),
                 List.of(),
                 List.of(tally),
                 context,
@@ -154,16 +154,18 @@ public final class SearchResource {
      */
     private record Output(MatchWriter writer, SearchSink sink, boolean isForReaders) {}
 
-    private static Output answer(SearchRequest request, HttpServerResponse response) {
+    private static Output responseOutput(SearchRequest request, HttpServerResponse response) {
         String name = request.topic().name();
         if (request.export() == SearchRequest.Export.CSV) {
             CsvLine table = new CsvLine(request.fields());
-            return new Output(table, ExportSearchSink.ofTable(response, name, table.head()), true);
+            return new Output(table, ExportSearchSink.csv(response, name, table.headerRow()), true);
         }
-        return request.isFile()
-                ? new Output(new ExportLine(), ExportSearchSink.ofLines(response, name), true)
+        return request.isExport()
+                ? new Output(new ExportLine(), ExportSearchSink.jsonLines(response, name), true)
                 : new Output(
-                        RecordView.cutAt(request.maxPayloadBytes()).of(name).telling(request.fields()),
+                        RecordView.truncatedTo(request.maxPayloadBytes())
+                                .forTopic(name)
+                                .withFields(request.fields()),
                         new SseSearchSink(response),
                         true);
     }
@@ -172,7 +174,7 @@ public final class SearchResource {
      * Copies a search's matches, or explicitly selected records, to another topic byte for byte, and reports progress.
      */
     private void send(RoutingContext context) {
-        CallerPermissions callerPermissions = StreamRoute.rights(context);
+        CallerPermissions callerPermissions = StreamRoute.permissions(context);
         SendRequest request = SendRequest.of(
                 context.queryParams(),
                 topic(context.pathParam("topic"), callerPermissions),
@@ -180,15 +182,15 @@ public final class SearchResource {
         HttpServerResponse response = context.response();
         open(
                 request.search(),
-                request.chosen().isEmpty()
-                        ? SearchPlan.of(request.search(), tools.offsets())
-                        : Future.succeededFuture(request.chosen().plans()),
-                request.chosen().isEmpty() ? List.of() : List.of(request.chosen()),
+                request.selection().isEmpty()
+                        ? SearchPlan.of(request.search(), dependencies.offsets())
+                        : Future.succeededFuture(request.selection().plans()),
+                request.selection().isEmpty() ? List.of() : List.of(request.selection()),
                 List.of(),
                 context,
                 () -> new Output(
                         new RecordBytes(),
-                        new SendSink(tools.vertx(), tools.clock(), producer, request.wish(), response),
+                        new SendSink(dependencies.vertx(), dependencies.clock(), producer, request.options(), response),
                         false));
     }
 
@@ -200,15 +202,16 @@ public final class SearchResource {
             RoutingContext context,
             Supplier<Output> output) {
         HttpServerResponse response = context.response();
-        RecordMask mask = RecordMask.of(StreamRoute.rights(context), cluster, request.topic());
+        RecordMask mask = RecordMask.of(StreamRoute.permissions(context), cluster, request.topic());
         boolean decodes = request.decode() || mask.hidesFields();
-        Place place = takePlace();
-        response.closeHandler(gone -> place.giveBack());
-        SchemaLookup seen = SubjectAccess.seen(schemas, StreamRoute.rights(context));
+        SearchPermit place = acquirePermit();
+        response.closeHandler(gone -> place.release());
+        SchemaLookup seen = SubjectAccess.visibleSchemas(schemas, StreamRoute.permissions(context));
         Future<TopicSchemas> ofTopic = decodes
                 ? TopicSchemas.of(seen, request.topic().overrides())
                 : Future.succeededFuture(TopicSchemas.NONE);
-        Future<RecordFilter> filter = tools.workers().executeBlocking(() -> filter(request, first, last, mask), false);
+        Future<RecordFilter> filter =
+                dependencies.workers().executeBlocking(() -> filter(request, first, last, mask), false);
         Future.all(filter, plans, ofTopic)
                 .onSuccess(ready -> begin(
                         request,
@@ -220,8 +223,8 @@ public final class SearchResource {
                         output,
                         place))
                 .onFailure(failure -> {
-                    place.giveBack();
-                    refuse(request, failure, response);
+                    place.release();
+                    reject(request, failure, response);
                 });
     }
 
@@ -231,7 +234,7 @@ public final class SearchResource {
         filters.addAll(request.texts());
         if (!request.expression().isEmpty()) {
             FilterCompilation compilation = CelFilters.compile(request.expression());
-            if (compilation instanceof FilterCompilation.Faulty faulty) {
+            if (compilation instanceof FilterCompilation.Invalid faulty) {
                 throw new RequestRejectedException(
                         ProblemCode.BAD_FILTER,
                         "Invalid filter at line " + faulty.line() + ", column " + faulty.column() + ": "
@@ -253,13 +256,13 @@ public final class SearchResource {
             boolean decodes,
             RoutingContext context,
             Supplier<Output> output,
-            Place place) {
+            SearchPermit place) {
         if (context.response().closed()) {
             return;
         }
         Output made = output.get();
         Search search = new Search(
-                tools,
+                dependencies,
                 request,
                 plans,
                 decodes ? records.filter(filter) : filter,
@@ -268,13 +271,13 @@ public final class SearchResource {
                 made.sink());
         made.sink().onEnd(() -> {
             search.end();
-            place.giveBack();
+            place.release();
         });
-        context.put(StreamRoute.END, (Consumer<String>) search::forbid);
+        context.put(StreamRoute.END, (Consumer<String>) search::abortUnauthorized);
         search.begin();
     }
 
-    private static void refuse(SearchRequest request, Throwable failure, HttpServerResponse response) {
+    private static void reject(SearchRequest request, Throwable failure, HttpServerResponse response) {
         if (response.closed() || response.ended()) {
             return;
         }
@@ -293,7 +296,7 @@ public final class SearchResource {
                 .end(reply.body());
     }
 
-    private Place takePlace() {
+    private SearchPermit acquirePermit() {
         if (searches.incrementAndGet() > maxSearches) {
             searches.decrementAndGet();
             throw new RequestRejectedException(
@@ -302,22 +305,22 @@ public final class SearchResource {
                             + " concurrent searches (http.searches.max). Stop a search, or use another broker.");
         }
         try {
-            memory.requireTaken(Search.RESERVED_BYTES);
+            memory.reserveOrReject(Search.RESERVED_BYTES);
         } catch (RequestRejectedException noRoom) {
             searches.decrementAndGet();
             throw noRoom;
         }
-        return new Place();
+        return new SearchPermit();
     }
 
     /** A permit for one concurrent search, released only once. Owned by the connection's event loop. */
-    private final class Place {
+    private final class SearchPermit {
         private boolean taken = true;
 
-        void giveBack() {
+        void release() {
             if (taken) {
                 taken = false;
-                memory.giveBack(Search.RESERVED_BYTES);
+                memory.release(Search.RESERVED_BYTES);
                 searches.decrementAndGet();
             }
         }

@@ -1,9 +1,9 @@
 package io.millrace.feature.search.query;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.QueryParameters;
 import io.millrace.http.RequestRejectedException;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.MultiMap;
 import java.util.function.Function;
 
@@ -11,9 +11,9 @@ import java.util.function.Function;
  * A request to copy records to another topic. Immutable.
  *
  * @param search the search that finds the records
- * @param chosen the explicitly selected records; empty to copy all matches
+ * @param selection the explicitly selected records; empty to copy all matches
  */
-record SendRequest(SearchRequest search, RecordSelection chosen, SendSink.Wish wish) {
+record SendRequest(SearchRequest search, RecordSelection selection, SendSink.CopyOptions options) {
     static final String[] PARAMETERS = {
         "target",
         "records",
@@ -45,13 +45,13 @@ record SendRequest(SearchRequest search, RecordSelection chosen, SendSink.Wish w
         if (!query.contains("order")) {
             query.set("order", "oldest"); // Preserves the original order.
         }
-        RecordSelection chosen = RecordSelection.read(query.contains("records") ? query.get("records") : "", source);
-        SendSink.Wish wish = new SendSink.Wish(
+        RecordSelection chosen = RecordSelection.parse(query.contains("records") ? query.get("records") : "", source);
+        SendSink.CopyOptions wish = new SendSink.CopyOptions(
                 topics.apply(target.strip()),
                 parameters.number("rate", 0, 0, MAX_RATE),
-                parameters.isOn("keep_partition"),
-                parameters.isOn("keep_time"),
-                !parameters.isOn("dry_run"));
+                parameters.flag("keep_partition"),
+                parameters.flag("keep_time"),
+                !parameters.flag("dry_run"));
         return new SendRequest(SearchRequest.of(query, null, source), chosen, wish);
     }
 }

@@ -1,13 +1,13 @@
 package io.millrace.feature.search.query;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
+import io.millrace.feature.search.output.RecordBytes;
 import io.millrace.http.Problems;
 import io.millrace.http.records.IncomingRecord;
 import io.millrace.http.records.RecordProducer;
-import io.millrace.http.records.RecordProducer.Placed;
-import io.millrace.feature.search.output.RecordBytes;
+import io.millrace.http.records.RecordProducer.RecordLocation;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
@@ -20,8 +20,8 @@ import java.util.Optional;
  * pauses for it and for the rate limit. Owned by the connection's event loop, and ends when the connection closes.
  */
 final class SendSink implements SearchSink {
-    private static final int MOST_RECORDS = 500;
-    private static final int MOST_BYTES = 1 << 20;
+    private static final int MAX_BATCH_RECORDS = 500;
+    private static final int MAX_BATCH_BYTES = 1 << 20;
     private static final int BATCHES_PER_SECOND = 5;
 
     /**
@@ -29,102 +29,107 @@ final class SendSink implements SearchSink {
      *
      * @param rate the maximum records per second, or 0 for no limit
      * @param keepsPartition whether a record keeps its partition number
-     * @param keepsTime whether a record keeps its timestamp
+     * @param keepsTimestamp whether a record keeps its timestamp
      * @param writes false for a dry run, which only counts
      */
-    record Wish(TopicRegistration target, long rate, boolean keepsPartition, boolean keepsTime, boolean writes) {}
+    record CopyOptions(
+            TopicRegistration target, long rate, boolean keepsPartition, boolean keepsTimestamp, boolean writes) {}
 
-    private record Waiting(Match match, IncomingRecord record) {}
+    private record PendingRecord(Match match, IncomingRecord record) {}
 
     private final Vertx vertx;
     private final Clock clock;
     private final RecordProducer producer;
-    private final Wish wish;
-    private final SseSearchSink answer;
+    private final CopyOptions options;
+    private final SseSearchSink responseSink;
     private final long startNanos;
-    private List<Waiting> waiting = new ArrayList<>();
+    private List<PendingRecord> waiting = new ArrayList<>();
     private long waitingBytes;
     private long sent;
     private long sentBytes;
     private boolean sending;
-    private boolean gone;
+    private boolean disconnected;
     private Runnable drained = () -> {};
     private Optional<JsonObject> last = Optional.empty();
 
-    SendSink(Vertx vertx, Clock clock, RecordProducer producer, Wish wish, HttpServerResponse response) {
+    SendSink(Vertx vertx, Clock clock, RecordProducer producer, CopyOptions options, HttpServerResponse response) {
         this.vertx = vertx;
         this.clock = clock;
         this.producer = producer;
-        this.wish = wish;
-        this.answer = new SseSearchSink(response);
+        this.options = options;
+        this.responseSink = new SseSearchSink(response);
         this.startNanos = clock.nowNanos();
     }
 
     @Override
     public void match(Match match, String id) {
-        Optional<Integer> partition = wish.keepsPartition() ? Optional.of(match.partition()) : Optional.empty();
-        waiting.add(new Waiting(match, RecordBytes.read(match.json(), partition, wish.keepsTime())));
+        Optional<Integer> partition = options.keepsPartition() ? Optional.of(match.partition()) : Optional.empty();
+        waiting.add(new PendingRecord(match, RecordBytes.read(match.json(), partition, options.keepsTimestamp())));
         waitingBytes += match.json().length;
     }
 
     private boolean isBatchFull() {
-        long most = wish.rate() == 0 ? MOST_RECORDS : Math.min(MOST_RECORDS, wish.rate() / BATCHES_PER_SECOND + 1);
-        return waiting.size() >= most || waitingBytes >= MOST_BYTES;
+        long most = options.rate() == 0
+                ? MAX_BATCH_RECORDS
+                : Math.min(MAX_BATCH_RECORDS, options.rate() / BATCHES_PER_SECOND + 1);
+        return waiting.size() >= most || waitingBytes >= MAX_BATCH_BYTES;
     }
 
     @Override
     public void flush() {
-        if (sending || gone || waiting.isEmpty()) {
+        if (sending || disconnected || waiting.isEmpty()) {
             return;
         }
-        List<Waiting> batch = waiting;
+        List<PendingRecord> batch = waiting;
         long bytes = waitingBytes;
         waiting = new ArrayList<>();
         waitingBytes = 0;
-        if (!wish.writes()) {
+        if (!options.writes()) {
             sent += batch.size();
             sentBytes += bytes;
             return;
         }
         sending = true;
-        producer.produce(wish.target(), batch.stream().map(Waiting::record).toList())
+        producer.produce(
+                        options.target(),
+                        batch.stream().map(PendingRecord::record).toList())
                 .onSuccess(placed -> written(batch, placed, bytes))
                 .onFailure(failure -> stop(batch.get(0), String.valueOf(failure.getMessage())));
     }
 
-    private void written(List<Waiting> batch, List<Outcome<Placed>> placed, long bytes) {
+    private void written(List<PendingRecord> batch, List<Outcome<RecordLocation>> placed, long bytes) {
         for (int index = 0; index < placed.size(); index++) {
-            if (placed.get(index) instanceof Outcome.Refused<Placed> refused) {
-                stop(batch.get(index), Problems.of(refused.refusal()).detail());
+            if (placed.get(index) instanceof Outcome.Refused<RecordLocation> refused) {
+                stop(batch.get(index), Problems.of(refused.error()).detail());
                 return;
             }
             sent++;
         }
         sentBytes += bytes;
-        long dueMs = wish.rate() == 0 ? 0 : sent * 1_000 / wish.rate();
+        long dueMs = options.rate() == 0 ? 0 : sent * 1_000 / options.rate();
         long passedMs = (clock.nowNanos() - startNanos) / 1_000_000;
         if (dueMs > passedMs) {
-            vertx.setTimer(dueMs - passedMs, rested -> goOn());
+            vertx.setTimer(dueMs - passedMs, rested -> resume());
         } else {
-            goOn();
+            resume();
         }
     }
 
-    private void goOn() {
+    private void resume() {
         sending = false;
         flush();
         if (!sending && last.isPresent()) {
-            answer.done(withCounts(last.get()), "");
+            responseSink.done(withCounts(last.get()), "");
         } else if (!sending) {
             drained.run();
         }
     }
 
     /** Records already written remain, and the client is told where the copy stopped. */
-    private void stop(Waiting at, String why) {
+    private void stop(PendingRecord at, String why) {
         String message = "Stopped at partition " + at.match().partition() + ", offset "
                 + at.match().offset() + ": " + why;
-        answer.done(
+        responseSink.done(
                 withCounts(new JsonObject().put("reason", SearchProgress.FAILED).put("message", message)), "");
     }
 
@@ -134,7 +139,7 @@ final class SendSink implements SearchSink {
 
     @Override
     public void progress(JsonObject progress, String id) {
-        answer.progress(withCounts(progress), id);
+        responseSink.progress(withCounts(progress), id);
     }
 
     @Override
@@ -142,25 +147,25 @@ final class SendSink implements SearchSink {
         last = Optional.of(done);
         flush();
         if (!sending) {
-            answer.done(withCounts(done), id);
+            responseSink.done(withCounts(done), id);
         }
     }
 
     @Override
     public boolean isFull() {
-        return sending || isBatchFull() || answer.isFull();
+        return sending || isBatchFull() || responseSink.isFull();
     }
 
     @Override
     public void onDrain(Runnable next) {
         drained = next;
-        answer.onDrain(next);
+        responseSink.onDrain(next);
     }
 
     @Override
     public void onEnd(Runnable ended) {
-        answer.onEnd(() -> {
-            gone = true;
+        responseSink.onEnd(() -> {
+            disconnected = true;
             ended.run();
         });
     }

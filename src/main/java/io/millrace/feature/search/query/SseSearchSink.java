@@ -24,7 +24,7 @@ final class SseSearchSink extends ResponseSink {
     }
 
     @Override
-    void lastWords(JsonObject done, String id) {
+    void writeTrailer(JsonObject done, String id) {
         append("done", done.toBuffer(), id);
     }
 

@@ -1,7 +1,7 @@
 package io.millrace.feature.search.query;
 
 import io.millrace.feature.search.tally.RecordTally;
-import io.millrace.feature.search.tally.RecordTally.Figures;
+import io.millrace.feature.search.tally.RecordTally.Stats;
 import io.millrace.feature.search.tally.Sizes;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonArray;
@@ -11,11 +11,11 @@ import java.util.Map;
 /** Reports a search's statistics along with its progress. Owned by the connection's event loop. */
 final class TallySink implements SearchSink {
     private final RecordTally tally;
-    private final SseSearchSink answer;
+    private final SseSearchSink responseSink;
 
     TallySink(RecordTally tally, HttpServerResponse response) {
         this.tally = tally;
-        this.answer = new SseSearchSink(response);
+        this.responseSink = new SseSearchSink(response);
     }
 
     private static JsonObject json(Sizes.Summary sizes) {
@@ -26,7 +26,7 @@ final class TallySink implements SearchSink {
                 .put("largest_bytes", sizes.largestBytes());
     }
 
-    private static JsonObject with(JsonObject progress, Figures figures) {
+    private static JsonObject with(JsonObject progress, Stats figures) {
         JsonArray partitions = new JsonArray();
         figures.byPartition().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
@@ -54,33 +54,33 @@ final class TallySink implements SearchSink {
 
     @Override
     public void flush() {
-        answer.flush();
+        responseSink.flush();
     }
 
     @Override
     public void progress(JsonObject progress, String id) {
-        answer.progress(with(progress, tally.latest()), id);
+        responseSink.progress(with(progress, tally.latest()), id);
     }
 
     @Override
     public void done(JsonObject done, String id) {
         // If the search ends early, a worker may still be counting.
         boolean isWhole = SearchProgress.END.equals(done.getString("reason"));
-        answer.done(with(done, isWhole ? tally.whole() : tally.latest()), id);
+        responseSink.done(with(done, isWhole ? tally.finalStats() : tally.latest()), id);
     }
 
     @Override
     public boolean isFull() {
-        return answer.isFull();
+        return responseSink.isFull();
     }
 
     @Override
     public void onDrain(Runnable drained) {
-        answer.onDrain(drained);
+        responseSink.onDrain(drained);
     }
 
     @Override
     public void onEnd(Runnable ended) {
-        answer.onEnd(ended);
+        responseSink.onEnd(ended);
     }
 }

@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * return only statistics. Updated by one worker at a time; its published snapshot may be read concurrently.
  */
 public final class RecordTally implements RecordFilter {
-    private static final int RECORDS_BETWEEN_FIGURES = 10_000;
+    private static final int RECORDS_PER_SNAPSHOT = 10_000;
 
     private final DistinctCount distinctKeys = new DistinctCount();
     private final Sizes keys = new Sizes();
@@ -24,7 +24,7 @@ public final class RecordTally implements RecordFilter {
     private long withHeaders;
     private long oldestMs = Long.MAX_VALUE;
     private long newestMs = Long.MIN_VALUE;
-    private volatile Figures latest = figures();
+    private volatile Stats latest = snapshot();
 
     /**
      * The collected statistics. Immutable.
@@ -33,7 +33,7 @@ public final class RecordTally implements RecordFilter {
      * @param withoutValue the number of tombstones
      * @param timesMs the oldest and newest timestamps; empty if there are no records
      */
-    public record Figures(
+    public record Stats(
             long records,
             long withoutKey,
             long withoutValue,
@@ -43,7 +43,7 @@ public final class RecordTally implements RecordFilter {
             Sizes.Summary values,
             List<Long> timesMs,
             Map<Integer, Long> byPartition) {
-        public Figures {
+        public Stats {
             timesMs = List.copyOf(timesMs);
             byPartition = Map.copyOf(byPartition);
         }
@@ -52,8 +52,8 @@ public final class RecordTally implements RecordFilter {
     @Override
     public Verdict test(CandidateRecord record) {
         count(record);
-        if (records % RECORDS_BETWEEN_FIGURES == 0) {
-            latest = figures();
+        if (records % RECORDS_PER_SNAPSHOT == 0) {
+            latest = snapshot();
         }
         return Verdict.REJECTED;
     }
@@ -79,8 +79,8 @@ public final class RecordTally implements RecordFilter {
         withHeaders += record.headers().isEmpty() ? 0 : 1;
     }
 
-    private Figures figures() {
-        return new Figures(
+    private Stats snapshot() {
+        return new Stats(
                 records,
                 withoutKey,
                 withoutValue,
@@ -93,12 +93,12 @@ public final class RecordTally implements RecordFilter {
     }
 
     /** Returns a recent snapshot. Safe to call while a worker is counting. */
-    public Figures latest() {
+    public Stats latest() {
         return latest;
     }
 
     /** Returns the complete statistics. Must not be called while a worker is counting. */
-    public Figures whole() {
-        return figures();
+    public Stats finalStats() {
+        return snapshot();
     }
 }

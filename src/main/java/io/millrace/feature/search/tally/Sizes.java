@@ -12,7 +12,7 @@ public final class Sizes {
     Sizes() {}
 
     void add(int bytes) {
-        upTo[step(bytes)]++;
+        upTo[bucketOf(bytes)]++;
         count++;
         sumBytes += bytes;
         largestBytes = Math.max(largestBytes, bytes);
@@ -35,7 +35,7 @@ public final class Sizes {
     }
 
     /** Returns the first bucket whose upper bound is at least this size. */
-    private static int step(int bytes) {
+    private static int bucketOf(int bytes) {
         if (bytes <= STEPS) {
             return Math.max(0, bytes - 1);
         }
@@ -44,8 +44,8 @@ public final class Sizes {
         return STEPS * (power - 1) + within;
     }
 
-    private static long bound(int step) {
-        return step < STEPS ? step + 1 : (STEPS + 1L + step % STEPS) << (step / STEPS - 1);
+    private static long bound(int bucketOf) {
+        return bucketOf < STEPS ? bucketOf + 1 : (STEPS + 1L + bucketOf % STEPS) << (bucketOf / STEPS - 1);
     }
 
     private int boundOf(double share) {

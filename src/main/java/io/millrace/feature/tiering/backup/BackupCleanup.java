@@ -1,11 +1,10 @@
 package io.millrace.feature.tiering.backup;
 
 import io.millrace.common.PartitionId;
-
 import io.millrace.common.TopicId;
 import io.millrace.feature.tiering.format.BackupIndex.Entry;
 import io.millrace.feature.tiering.format.ObjectNames;
-import io.millrace.feature.tiering.s3.ObjectStore.Listed;
+import io.millrace.feature.tiering.s3.ObjectStore.ListedObject;
 import io.millrace.feature.tiering.s3.StoreFailure;
 import io.vertx.core.Future;
 import java.util.Collection;
@@ -25,7 +24,7 @@ import java.util.stream.Stream;
  * {@link BundleBackups}.
  */
 public final class BackupCleanup {
-    private final BackupContext tools;
+    private final BackupContext backupContext;
     private final BundleBackups backups;
     private final long intervalMs;
     private long dueMs;
@@ -36,11 +35,11 @@ public final class BackupCleanup {
     /** Where the scan for per-partition backups continues; empty between two scans. */
     private Optional<String> scanToken = Optional.empty();
 
-    public BackupCleanup(BackupContext tools, BundleBackups backups, long intervalMs) {
-        this.tools = tools;
+    public BackupCleanup(BackupContext backupContext, BundleBackups backups, long intervalMs) {
+        this.backupContext = backupContext;
         this.backups = backups;
         this.intervalMs = intervalMs;
-        this.dueMs = tools.clock().monotonicMs() + intervalMs;
+        this.dueMs = backupContext.clock().monotonicMs() + intervalMs;
     }
 
     /**
@@ -49,8 +48,8 @@ public final class BackupCleanup {
      * @param removedNode true for a broker that has left the cluster; always false except on the controller
      */
     public Future<Void> run(Predicate<TopicId> topicExists, IntPredicate removedNode) {
-        long nowMs = tools.clock().monotonicMs();
-        if (!tools.mayDelete().getAsBoolean()) {
+        long nowMs = backupContext.clock().monotonicMs();
+        if (!backupContext.mayDelete().getAsBoolean()) {
             return Future.succeededFuture();
         }
         if (nowMs < dueMs) {
@@ -58,8 +57,9 @@ public final class BackupCleanup {
         }
         dueMs = nowMs + intervalMs;
         scanToken = scanToken.or(() -> Optional.of(""));
-        return tools.store()
-                .sizes(tools.names().get().indexes())
+        return backupContext
+                .store()
+                .sizes(backupContext.names().get().indexes())
                 .compose(keys -> dropObsolete(NodeIndexes.newest(keys.keySet()), topicExists, removedNode))
                 .compose(done -> scanNextPage());
     }
@@ -77,7 +77,7 @@ public final class BackupCleanup {
         Map<Integer, Map<PartitionId, Entry>> ofRemoved = new HashMap<>();
         return Steps.forEach(
                         keys.entrySet(),
-                        node -> NodeIndexes.read(tools.store(), node.getValue())
+                        node -> NodeIndexes.read(backupContext.store(), node.getValue())
                                 .map(index -> {
                                     index.entries()
                                             .forEach((key, entry) ->
@@ -112,10 +112,11 @@ public final class BackupCleanup {
 
     /** The indexes go last, because the broker's objects are found by them. */
     private Future<Void> deleteNode(int nodeId, IntPredicate removedNode) {
-        ObjectNames names = tools.names().get();
+        ObjectNames names = backupContext.names().get();
         return Steps.forEach(
                 List.of(names.bundles(nodeId), names.indexes(nodeId)),
-                prefix -> tools.store()
+                prefix -> backupContext
+                        .store()
                         .sizes(prefix)
                         .compose(objects ->
                                 removedNode.test(nodeId) ? delete(objects.keySet()) : Future.succeededFuture()));
@@ -126,13 +127,13 @@ public final class BackupCleanup {
         if (scanToken.isEmpty()) {
             return Future.succeededFuture();
         }
-        String prefix = tools.names().get().backups();
+        String prefix = backupContext.names().get().backups();
         String token = scanToken.get();
         scanToken = Optional.empty();
-        return tools.store().ask(store -> store.list(prefix, token)).compose(page -> {
+        return backupContext.store().execute(store -> store.list(prefix, token)).compose(page -> {
             scanToken = Optional.of(page.next()).filter(next -> !next.isEmpty());
             return delete(page.objects().stream()
-                    .map(Listed::key)
+                    .map(ListedObject::key)
                     .filter(key -> isReplaced(key.substring(prefix.length()).split("/", -1)))
                     .toList());
         });
@@ -140,16 +141,16 @@ public final class BackupCleanup {
 
     /** @param path topic ID, partition and name of an object */
     private boolean isReplaced(String[] path) {
-        if (path.length != 3 || !path[1].matches("\\d{1,9}") || ObjectNames.termOf(path[2]) < 0) {
+        if (path.length != 3 || !path[1].matches("\\d{1,9}") || ObjectNames.leaderEpochOf(path[2]) < 0) {
             return false;
         }
         return TopicId.parse(path[0])
                 .map(topic -> backups.publishedEntries().get(new PartitionId(topic, Integer.parseInt(path[1]))))
-                .filter(entry -> entry.leaderEpoch() >= ObjectNames.termOf(path[2]))
+                .filter(entry -> entry.leaderEpoch() >= ObjectNames.leaderEpochOf(path[2]))
                 .isPresent();
     }
 
     private Future<Void> delete(Collection<String> keys) {
-        return Steps.forEach(keys, key -> tools.store().ask(store -> store.delete(key)));
+        return Steps.forEach(keys, key -> backupContext.store().execute(store -> store.delete(key)));
     }
 }

@@ -1,8 +1,8 @@
 package io.millrace.feature.tiering.backup;
 
 import io.millrace.common.Clock;
-import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.feature.tiering.format.ObjectNames;
+import io.millrace.partition.waiting.BlockingPool;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;

@@ -1,7 +1,6 @@
 package io.millrace.feature.tiering.backup;
 
 import io.millrace.common.PartitionId;
-
 import io.millrace.feature.tiering.format.BackupBundle;
 import java.io.IOException;
 import java.util.Optional;

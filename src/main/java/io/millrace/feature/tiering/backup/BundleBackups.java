@@ -1,7 +1,7 @@
 package io.millrace.feature.tiering.backup;
 
 import io.millrace.common.PartitionId;
-
+import io.millrace.feature.tiering.backup.BundleContent.Pending;
 import io.millrace.feature.tiering.format.BackupBundle;
 import io.millrace.feature.tiering.format.BackupIndex;
 import io.millrace.feature.tiering.format.BackupIndex.Bundle;
@@ -9,7 +9,6 @@ import io.millrace.feature.tiering.format.BackupLedger;
 import io.millrace.feature.tiering.format.ObjectNames;
 import io.millrace.feature.tiering.format.ObjectNames.NodeObject;
 import io.millrace.feature.tiering.s3.StoreFailure;
-import io.millrace.feature.tiering.backup.BundleContent.Pending;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
@@ -43,7 +42,7 @@ public final class BundleBackups {
     /** Sequence numbers skipped at a start, so that a late write of a killed process does not sort after the writes of its successor. */
     private static final long RESTART_GAP = 1_000_000;
 
-    private final BackupContext tools;
+    private final BackupContext backupContext;
 
     /** Keys of this broker's objects that are in the bucket or may be: a write that failed can still arrive. */
     private final Set<String> written = new LinkedHashSet<>();
@@ -60,8 +59,8 @@ public final class BundleBackups {
     private String publishedKey = "";
     private boolean publishedThisRound;
 
-    public BundleBackups(BackupContext tools) {
-        this.tools = tools;
+    public BundleBackups(BackupContext backupContext) {
+        this.backupContext = backupContext;
     }
 
     /**
@@ -69,7 +68,7 @@ public final class BundleBackups {
      * unavailable.
      */
     public Future<Map<PartitionId, Exception>> round(List<? extends BackupSource> logs) {
-        long startMs = tools.clock().monotonicMs();
+        long startMs = backupContext.clock().monotonicMs();
         Map<PartitionId, Exception> failures = new HashMap<>();
         publishedThisRound = false;
         return load().compose(done -> {
@@ -90,18 +89,21 @@ public final class BundleBackups {
         if (loaded) {
             return Future.succeededFuture();
         }
-        ObjectNames names = tools.names().get();
-        return tools.store()
-                .sizes(names.indexes(tools.nodeId()))
-                .compose(indexes -> tools.store()
-                        .sizes(names.bundles(tools.nodeId()))
+        ObjectNames names = backupContext.names().get();
+        return backupContext
+                .store()
+                .sizes(names.indexes(backupContext.nodeId()))
+                .compose(indexes -> backupContext
+                        .store()
+                        .sizes(names.bundles(backupContext.nodeId()))
                         .compose(bundles -> {
                             Stream.concat(indexes.keySet().stream(), bundles.keySet().stream())
                                     .forEach(key -> NodeObject.of(key).ifPresent(object -> {
                                         written.add(key);
                                         sequence = Math.max(sequence, object.sequence());
                                     }));
-                            publishedKey = NodeIndexes.newest(indexes.keySet()).getOrDefault(tools.nodeId(), "");
+                            publishedKey =
+                                    NodeIndexes.newest(indexes.keySet()).getOrDefault(backupContext.nodeId(), "");
                             return readOwnIndex();
                         })
                         .map(index -> {
@@ -117,14 +119,16 @@ public final class BundleBackups {
         if (publishedKey.isEmpty()) {
             return Future.succeededFuture(Optional.of(BackupIndex.EMPTY));
         }
-        return NodeIndexes.read(tools.store(), publishedKey).map(Optional::of).recover(failure -> {
-            boolean corrupt = failure instanceof StoreFailure said && said.kind() == StoreFailure.Kind.SPOILT;
-            if (!corrupt || ++loadFailures < INDEX_ATTEMPTS) {
-                return Future.failedFuture(failure);
-            }
-            log.warn("{} This broker will write a new full backup.", failure.getMessage());
-            return Future.succeededFuture(Optional.empty());
-        });
+        return NodeIndexes.read(backupContext.store(), publishedKey)
+                .map(Optional::of)
+                .recover(failure -> {
+                    boolean corrupt = failure instanceof StoreFailure said && said.kind() == StoreFailure.Kind.SPOILT;
+                    if (!corrupt || ++loadFailures < INDEX_ATTEMPTS) {
+                        return Future.failedFuture(failure);
+                    }
+                    log.warn("{} This broker will write a new full backup.", failure.getMessage());
+                    return Future.succeededFuture(Optional.empty());
+                });
     }
 
     private void prepare(List<? extends BackupSource> logs, long nowMs) {
@@ -153,7 +157,8 @@ public final class BundleBackups {
         List<Pending> pending = logs.stream()
                 .map(source -> new Pending(source, ledger.nextOffset(source.key())))
                 .toList();
-        return tools.files()
+        return backupContext
+                .files()
                 .run(() -> BundleContent.read(pending))
                 .compose(content -> upload(content.slices()).map(done -> {
                     content.reached()
@@ -168,9 +173,10 @@ public final class BundleBackups {
             return Future.succeededFuture();
         }
         BackupBundle content = new BackupBundle(++sequence, slices);
-        return tools.files().run(() -> Buffer.buffer(content.toBytes())).compose(bytes -> {
-            Bundle bundle = new Bundle(content.sequence(), tools.random().nextLong(), bytes.length());
-            return put(tools.names().get().bundle(tools.nodeId(), bundle), bytes)
+        return backupContext.files().run(() -> Buffer.buffer(content.toBytes())).compose(bytes -> {
+            Bundle bundle =
+                    new Bundle(content.sequence(), backupContext.random().nextLong(), bytes.length());
+            return put(backupContext.names().get().bundle(backupContext.nodeId(), bundle), bytes)
                     .map(done -> {
                         ledger.add(bundle, slices);
                         bundlesSinceFullCopy++;
@@ -186,12 +192,16 @@ public final class BundleBackups {
     private Future<Void> publish() {
         BackupIndex index = ledger.toIndex();
         if (published.equals(Optional.of(index))
-                && (!tools.mayDelete().getAsBoolean() || obsolete(index).isEmpty())) {
+                && (!backupContext.mayDelete().getAsBoolean() || obsolete(index).isEmpty())) {
             return Future.succeededFuture();
         }
-        String key = tools.names()
+        String key = backupContext
+                .names()
                 .get()
-                .index(tools.nodeId(), ++sequence, tools.random().nextLong());
+                .index(
+                        backupContext.nodeId(),
+                        ++sequence,
+                        backupContext.random().nextLong());
         published = Optional.empty();
         return put(key, Buffer.buffer(index.toBytes())).map(done -> {
             published = Optional.of(index);
@@ -203,17 +213,17 @@ public final class BundleBackups {
 
     private Future<Void> put(String key, Buffer bytes) {
         written.add(key);
-        return tools.store().ask(store -> store.put(key, bytes));
+        return backupContext.store().execute(store -> store.put(key, bytes));
     }
 
     /** Deletes the objects that the index of the last round has made obsolete. */
     public Future<Void> deleteObsolete() {
-        if (!publishedThisRound || !tools.mayDelete().getAsBoolean()) {
+        if (!publishedThisRound || !backupContext.mayDelete().getAsBoolean()) {
             return Future.succeededFuture();
         }
         return Steps.forEach(
                 obsolete(published.orElseThrow()),
-                key -> tools.store().ask(store -> store.delete(key)).andThen(result -> {
+                key -> backupContext.store().execute(store -> store.delete(key)).andThen(result -> {
                     written.remove(key);
                     if (result.failed()) {
                         written.add(key); // Retry it last in the next round, so that a locked object does not block the
@@ -223,10 +233,10 @@ public final class BundleBackups {
     }
 
     private Set<String> obsolete(BackupIndex index) {
-        ObjectNames names = tools.names().get();
+        ObjectNames names = backupContext.names().get();
         Set<String> obsolete = new LinkedHashSet<>(written);
         obsolete.remove(publishedKey);
-        index.bundles().forEach(bundle -> obsolete.remove(names.bundle(tools.nodeId(), bundle)));
+        index.bundles().forEach(bundle -> obsolete.remove(names.bundle(backupContext.nodeId(), bundle)));
         return obsolete;
     }
 

@@ -1,14 +1,13 @@
 package io.millrace.feature.tiering.backup;
 
-import io.millrace.common.PartitionId;
-
 import io.millrace.common.Outcome;
-import io.millrace.partition.HostedPartition;
-import io.millrace.partition.waiting.PartitionSnapshot;
+import io.millrace.common.PartitionId;
+import io.millrace.feature.tiering.format.BackupBundle;
+import io.millrace.log.LogPosition;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordSlice;
-import io.millrace.log.LogPosition;
-import io.millrace.feature.tiering.format.BackupBundle;
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.waiting.PartitionSnapshot;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
@@ -20,7 +19,7 @@ public record CommittedLog(HostedPartition hosted, int leaderEpoch, LogPosition 
     /** Returns the committed log, or empty if this broker does not lead the partition. */
     public static Optional<CommittedLog> of(HostedPartition hosted) {
         PartitionSnapshot snapshot = hosted.snapshot();
-        if (snapshot.closed().isPresent()) {
+        if (snapshot.clientError().isPresent()) {
             return Optional.empty();
         }
         return Stream.of(
@@ -60,8 +59,7 @@ public record CommittedLog(HostedPartition hosted, int leaderEpoch, LogPosition 
     public Optional<BackupBundle.Slice> read(long fromOffset, int maxBytes) throws IOException {
         Outcome<RecordSlice> found = hosted.log().read(fromOffset, maxBytes, end, true);
         if (!(found instanceof Outcome.Done<RecordSlice> done)) {
-            throw new IOException(
-                    ((Outcome.Refused<RecordSlice>) found).refusal().message());
+            throw new IOException(((Outcome.Refused<RecordSlice>) found).error().message());
         }
         try (RecordSlice slice = done.value()) {
             ByteBuffer bytes = RecordSlice.copyOf(slice);

@@ -24,12 +24,12 @@ public final class NodeIndexes {
 
     /** Reads an index. Fails with an object-specific {@link StoreFailure} if it is corrupt. */
     public static Future<BackupIndex> read(StoreRequests store, String key) {
-        return store.ask(open -> open.read(key, MAX_BYTES)).compose(bytes -> {
+        return store.execute(open -> open.read(key, MAX_BYTES)).compose(bytes -> {
             try {
                 return Future.succeededFuture(BackupIndex.of(bytes.getBytes()));
             } catch (UnreadableObjectException corrupt) {
                 return Future.failedFuture(
-                        StoreFailure.spoilt("Object " + key + " is unreadable: " + corrupt.getMessage() + "."));
+                        StoreFailure.corrupt("Object " + key + " is unreadable: " + corrupt.getMessage() + "."));
             }
         });
     }

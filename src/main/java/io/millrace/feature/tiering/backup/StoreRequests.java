@@ -11,7 +11,7 @@ import java.util.function.Function;
 
 /** Sends requests to the bucket. The broker's implementation also tracks the health of remote storage. */
 public interface StoreRequests {
-    <T> Future<T> ask(Function<ObjectStore, Future<T>> request);
+    <T> Future<T> execute(Function<ObjectStore, Future<T>> request);
 
     /** The sizes of all objects with a key prefix, by key. */
     default Future<NavigableMap<String, Long>> sizes(String prefix) {
@@ -19,7 +19,7 @@ public interface StoreRequests {
         Deque<String> tokens = new ArrayDeque<>(List.of(""));
         return Steps.repeatWhile(
                         () -> !tokens.isEmpty(),
-                        () -> ask(store -> store.list(prefix, tokens.getFirst()))
+                        () -> execute(store -> store.list(prefix, tokens.getFirst()))
                                 .map(page -> {
                                     page.objects().forEach(object -> sizes.put(object.key(), object.sizeBytes()));
                                     tokens.removeFirst();
@@ -35,7 +35,7 @@ public interface StoreRequests {
     static StoreRequests to(ObjectStore store) {
         return new StoreRequests() {
             @Override
-            public <T> Future<T> ask(Function<ObjectStore, Future<T>> request) {
+            public <T> Future<T> execute(Function<ObjectStore, Future<T>> request) {
                 return request.apply(store);
             }
         };

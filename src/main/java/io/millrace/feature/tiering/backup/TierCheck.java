@@ -1,15 +1,14 @@
 package io.millrace.feature.tiering.backup;
 
 import io.millrace.common.PartitionId;
-
-import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.RemoteLogRange;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.feature.tiering.format.Manifest;
 import io.millrace.feature.tiering.format.ObjectNames;
 import io.millrace.feature.tiering.format.StoredSegment;
 import io.millrace.feature.tiering.format.UnreadableObjectException;
 import io.millrace.feature.tiering.s3.StoreFailure;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.RemoteLogRange;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -35,7 +34,7 @@ public final class TierCheck {
                 IntStream.range(0, topic.partitions().size()).iterator();
         Supplier<Future<?>> checkNext = () -> {
             PartitionId key = new PartitionId(topic.id(), partitions.next());
-            return image.tier(topic.id(), key.partition())
+            return image.remoteLogRange(topic.id(), key.partition())
                     .map(mark -> missing(store, names.folder(key), mark))
                     .orElse(Future.succeededFuture(List.of()))
                     .map(lines -> found.put(key.partition(), lines));
@@ -55,7 +54,7 @@ public final class TierCheck {
             return Future.succeededFuture(List.of());
         }
         String key = folder + ObjectNames.manifest(mark);
-        return store.ask(open -> open.read(key, MAX_MANIFEST_BYTES)).transform(read -> {
+        return store.execute(open -> open.read(key, MAX_MANIFEST_BYTES)).transform(read -> {
             if (read.failed()) {
                 return read.cause() instanceof StoreFailure failure
                                 && (failure.kind() == StoreFailure.Kind.MISSING

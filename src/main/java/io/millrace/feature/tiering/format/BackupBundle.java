@@ -1,7 +1,6 @@
 package io.millrace.feature.tiering.format;
 
 import io.millrace.common.PartitionId;
-
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,6 @@
 package io.millrace.feature.tiering.format;
 
 import io.millrace.common.PartitionId;
-
 import io.millrace.common.TopicId;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

@@ -1,7 +1,6 @@
 package io.millrace.feature.tiering.format;
 
 import io.millrace.common.PartitionId;
-
 import io.millrace.feature.tiering.format.BackupIndex.Bundle;
 import io.millrace.feature.tiering.format.BackupIndex.Entry;
 import java.util.ArrayList;
@@ -54,12 +53,7 @@ public final class BackupLedger {
      * compaction may have removed a tombstone that the backup lacks.
      */
     public void prepare(
-            PartitionId key,
-            int leaderEpoch,
-            long startOffset,
-            long endOffset,
-            long deleteRetentionMs,
-            long nowMs) {
+            PartitionId key, int leaderEpoch, long startOffset, long endOffset, long deleteRetentionMs, long nowMs) {
         Copy copy = copies.get(key);
         if (copy == null
                 || copy.entry.leaderEpoch() != leaderEpoch

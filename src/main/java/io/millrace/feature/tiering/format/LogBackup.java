@@ -14,54 +14,54 @@ import java.util.OptionalInt;
  *   CRC32C of each part 4; absent in older manifests
  * </pre>
  *
- * @param pieces the parts in offset order; compaction leaves gaps within and between them
+ * @param parts the parts in offset order; compaction leaves gaps within and between them
  */
-public record LogBackup(List<Piece> pieces) {
+public record LogBackup(List<Part> parts) {
     public static final LogBackup EMPTY = new LogBackup(List.of());
 
     private static final String MAGIC = "MRTB";
     private static final int VERSION = 1;
 
     public LogBackup {
-        pieces = List.copyOf(pieces);
+        parts = List.copyOf(parts);
     }
 
     /**
      * Whole batches stored as one object. Immutable.
      *
      * @param endOffset exclusive
-     * @param term the epoch of the leader that wrote it
+     * @param leaderEpoch the epoch of the leader that wrote it
      * @param random makes the object name unique
      */
-    public record Piece(long baseOffset, long endOffset, int term, long random, int sizeBytes, OptionalInt crc) {
-        private Piece with(OptionalInt sum) {
-            return new Piece(baseOffset, endOffset, term, random, sizeBytes, sum);
+    public record Part(long baseOffset, long endOffset, int leaderEpoch, long random, int sizeBytes, OptionalInt crc) {
+        private Part with(OptionalInt sum) {
+            return new Part(baseOffset, endOffset, leaderEpoch, random, sizeBytes, sum);
         }
     }
 
     /** Returns this manifest with the part appended. */
-    public LogBackup with(Piece piece) {
-        List<Piece> all = new ArrayList<>(pieces);
+    public LogBackup with(Part piece) {
+        List<Part> all = new ArrayList<>(parts);
         all.add(piece);
         return new LogBackup(all);
     }
 
     public long sizeBytes() {
-        return pieces.stream().mapToLong(Piece::sizeBytes).sum();
+        return parts.stream().mapToLong(Part::sizeBytes).sum();
     }
 
     public byte[] toBytes() {
         return FramedBytes.write(MAGIC, VERSION, out -> {
-            out.writeInt(pieces.size());
-            for (Piece piece : pieces) {
+            out.writeInt(parts.size());
+            for (Part piece : parts) {
                 out.writeLong(piece.baseOffset());
                 out.writeLong(piece.endOffset());
-                out.writeInt(piece.term());
+                out.writeInt(piece.leaderEpoch());
                 out.writeLong(piece.random());
                 out.writeInt(piece.sizeBytes());
             }
-            if (pieces.stream().allMatch(piece -> piece.crc().isPresent())) {
-                for (Piece piece : pieces) {
+            if (parts.stream().allMatch(piece -> piece.crc().isPresent())) {
+                for (Part piece : parts) {
                     out.writeInt(piece.crc().getAsInt());
                 }
             }
@@ -72,9 +72,9 @@ public record LogBackup(List<Piece> pieces) {
     public static LogBackup of(byte[] bytes) throws UnreadableObjectException {
         return FramedBytes.read(MAGIC, VERSION, bytes, in -> {
             int count = in.readInt();
-            List<Piece> pieces = new ArrayList<>();
+            List<Part> pieces = new ArrayList<>();
             for (int i = 0; i < count; i++) {
-                pieces.add(new Piece(
+                pieces.add(new Part(
                         in.readLong(), in.readLong(), in.readInt(), in.readLong(), in.readInt(), OptionalInt.empty()));
             }
             for (int i = 0; i < count; i++) {

@@ -109,10 +109,10 @@ public record Manifest(List<StoredSegment> segments, List<String> removed) {
     private static void write(DataOutputStream out, StoredSegment segment) throws IOException {
         out.writeLong(segment.baseOffset());
         out.writeLong(segment.endOffset());
-        out.writeInt(segment.term());
+        out.writeInt(segment.leaderEpoch());
         out.writeLong(segment.random());
         out.writeLong(segment.recordBytes());
-        out.writeInt(segment.tailBytes());
+        out.writeInt(segment.footerBytes());
         out.writeLong(segment.largestTimestampMs());
         out.writeInt(segment.firstEpoch());
         out.writeBoolean(segment.aborted());

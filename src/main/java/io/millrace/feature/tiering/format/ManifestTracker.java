@@ -1,7 +1,7 @@
 package io.millrace.feature.tiering.format;
 
-import io.millrace.metadata.RemoteLogRange;
 import io.millrace.common.Invariants;
+import io.millrace.metadata.RemoteLogRange;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -27,7 +27,7 @@ import java.util.Set;
  */
 public final class ManifestTracker {
     private final int leaderEpoch;
-    private Optional<RemoteLogRange> mark;
+    private Optional<RemoteLogRange> remoteRange;
     private Manifest manifest;
 
     /** Removed objects that have been deleted since the manifest was written. */
@@ -37,16 +37,16 @@ public final class ManifestTracker {
     private long lastSequence;
 
     /** A manifest that is not uploaded yet, and the {@link RemoteLogRange} that would commit it. Immutable. */
-    public record Draft(Manifest manifest, RemoteLogRange mark) {
+    public record Draft(Manifest manifest, RemoteLogRange remoteRange) {
         public String name() {
-            return ObjectNames.manifest(mark);
+            return ObjectNames.manifest(remoteRange);
         }
     }
 
-    /** Opens the ledger of a leader epoch at the committed manifest, which {@code mark} refers to. */
-    public ManifestTracker(int leaderEpoch, Optional<RemoteLogRange> mark, Manifest manifest) {
+    /** Opens the ledger of a leader epoch at the committed manifest, which {@code remoteRange} refers to. */
+    public ManifestTracker(int leaderEpoch, Optional<RemoteLogRange> remoteRange, Manifest manifest) {
         this.leaderEpoch = leaderEpoch;
-        this.mark = mark;
+        this.remoteRange = remoteRange;
         this.manifest = manifest;
     }
 
@@ -54,8 +54,8 @@ public final class ManifestTracker {
         return leaderEpoch;
     }
 
-    public Optional<RemoteLogRange> mark() {
-        return mark;
+    public Optional<RemoteLogRange> remoteRange() {
+        return remoteRange;
     }
 
     public Manifest manifest() {
@@ -63,21 +63,21 @@ public final class ManifestTracker {
     }
 
     /** Returns whether {@code now} refers to this ledger's manifest. Its start offset may have advanced. */
-    public boolean isAbout(Optional<RemoteLogRange> now) {
-        return now.map(ObjectNames::manifest).equals(mark.map(ObjectNames::manifest));
+    public boolean refersTo(Optional<RemoteLogRange> now) {
+        return now.map(ObjectNames::manifest).equals(remoteRange.map(ObjectNames::manifest));
     }
 
     /** Switches to another manifest, which was committed without this ledger being notified. */
     public void reopen(Optional<RemoteLogRange> now, Manifest counting) {
-        mark = now;
+        remoteRange = now;
         manifest = counting;
         gone.retainAll(new HashSet<>(manifest.removed()));
     }
 
     /** Adopts a {@link RemoteLogRange} that refers to the same manifest. */
     public void adopt(Optional<RemoteLogRange> now) {
-        Invariants.check(isAbout(now), "a different manifest is now current: %s", now);
-        mark = now;
+        Invariants.check(refersTo(now), "a different manifest is now current: %s", now);
+        remoteRange = now;
     }
 
     /**
@@ -92,7 +92,7 @@ public final class ManifestTracker {
         List<StoredSegment> segments = new ArrayList<>();
         List<String> removed = new ArrayList<>(manifest.removed());
         removed.removeAll(gone);
-        mark.map(ObjectNames::manifest).ifPresent(removed::add);
+        remoteRange.map(ObjectNames::manifest).ifPresent(removed::add);
         for (StoredSegment segment : manifest.segments()) {
             if (segment.endOffset() > startOffset) {
                 segments.add(segment);
@@ -100,7 +100,7 @@ public final class ManifestTracker {
                 removed.add(ObjectNames.segment(segment));
             }
         }
-        long endOffset = mark.map(RemoteLogRange::endOffset).orElse(startOffset);
+        long endOffset = remoteRange.map(RemoteLogRange::endOffset).orElse(startOffset);
         for (StoredSegment segment : copied) {
             boolean continues = segment.baseOffset() == endOffset
                     || (segment.baseOffset() > endOffset && segment.baseOffset() <= startOffset);
@@ -113,7 +113,7 @@ public final class ManifestTracker {
             endOffset = segment.endOffset();
         }
         lastSequence = Math.max(
-                Math.max(lastSequence, mark.map(RemoteLogRange::sequence).orElse(0L)) + 1, nowMs);
+                Math.max(lastSequence, remoteRange.map(RemoteLogRange::sequence).orElse(0L)) + 1, nowMs);
         Manifest next = new Manifest(segments, removed);
         return new Draft(
                 next,
@@ -122,7 +122,9 @@ public final class ManifestTracker {
                         lastSequence,
                         random,
                         startOffset,
-                        Math.max(endOffset, mark.map(RemoteLogRange::endOffset).orElse(0L)),
+                        Math.max(
+                                endOffset,
+                                remoteRange.map(RemoteLogRange::endOffset).orElse(0L)),
                         lastEpoch,
                         next.sizeBytes(),
                         segments.size()));
@@ -130,31 +132,32 @@ public final class ManifestTracker {
 
     /** Records that the manifest was committed. */
     public void accept(Draft draft) {
-        mark = Optional.of(draft.mark());
+        remoteRange = Optional.of(draft.remoteRange());
         manifest = draft.manifest();
         gone.retainAll(new HashSet<>(manifest.removed()));
     }
 
     /** Returns whether the committed manifest is the newest one in the bucket. */
-    private boolean newestCounts() {
+    private boolean isNewestCommitted() {
         return lastSequence > 0
-                && mark.filter(now -> now.term() == leaderEpoch && now.sequence() == lastSequence)
+                && remoteRange
+                        .filter(now -> now.leaderEpoch() == leaderEpoch && now.sequence() == lastSequence)
                         .isPresent();
     }
 
     /** Returns whether pending deletions are blocked until a new manifest is committed. */
-    public boolean wantsNewList() {
-        return !newestCounts() && manifest.removed().stream().anyMatch(name -> !gone.contains(name));
+    public boolean needsNewManifest() {
+        return !isNewestCommitted() && manifest.removed().stream().anyMatch(name -> !gone.contains(name));
     }
 
     /** Returns whether all objects that the manifest references have been deleted. */
-    public boolean isOver() {
-        return newestCounts() && manifest.segments().isEmpty() && gone.containsAll(manifest.removed());
+    public boolean isFullyDeleted() {
+        return isNewestCommitted() && manifest.segments().isEmpty() && gone.containsAll(manifest.removed());
     }
 
     /** Returns the objects that may be deleted now, relative to the partition's prefix. */
     public List<String> deletable() {
-        return newestCounts()
+        return isNewestCommitted()
                 ? manifest.removed().stream()
                         .filter(name -> !gone.contains(name))
                         .toList()
@@ -169,16 +172,16 @@ public final class ManifestTracker {
      * @param old whether all the given objects are that old
      */
     public List<String> orphans(Collection<String> names, boolean old) {
-        if (!newestCounts()) {
+        if (!isNewestCommitted()) {
             return List.of();
         }
         Set<String> named = new HashSet<>(manifest.removed()); // These are deleted by the normal path.
         manifest.segments().forEach(segment -> named.add(ObjectNames.segment(segment)));
-        mark.map(ObjectNames::manifest).ifPresent(named::add);
+        remoteRange.map(ObjectNames::manifest).ifPresent(named::add);
         return names.stream()
                 .filter(name -> !named.contains(name))
                 .filter(name -> {
-                    int term = ObjectNames.termOf(name);
+                    int term = ObjectNames.leaderEpochOf(name);
                     return term >= 0 && (term < leaderEpoch || (old && term == leaderEpoch));
                 })
                 .toList();

@@ -20,13 +20,13 @@ public final class ObjectChecksums {
         for (int from = 0; from < length; from += CooperativeYield.STEP_BYTES) {
             int piece = Math.min(CooperativeYield.STEP_BYTES, length - from);
             crc.update(bytes, from, piece);
-            cooperativeYield.after(piece);
+            cooperativeYield.onProcessed(piece);
         }
         return (int) crc.getValue();
     }
 
     /** Returns whether the first {@code length} bytes match the stored checksum, or true if none was stored. */
-    public static boolean holds(OptionalInt written, byte[] bytes, int length) {
+    public static boolean matches(OptionalInt written, byte[] bytes, int length) {
         return written.isEmpty() || written.getAsInt() == of(bytes, length);
     }
 

@@ -1,7 +1,6 @@
 package io.millrace.feature.tiering.format;
 
 import io.millrace.common.PartitionId;
-
 import io.millrace.metadata.RemoteLogRange;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -98,12 +97,13 @@ public record ObjectNames(String prefix, String clusterId) {
     }
 
     /** Returns the name, relative to the partition's prefix, of the manifest that a {@link RemoteLogRange} refers to. */
-    public static String manifest(RemoteLogRange mark) {
-        return "%010d-%019d-%s.manifest".formatted(mark.term(), mark.sequence(), hex(mark.random()));
+    public static String manifest(RemoteLogRange remoteRange) {
+        return "%010d-%019d-%s.manifest"
+                .formatted(remoteRange.leaderEpoch(), remoteRange.sequence(), hex(remoteRange.random()));
     }
 
     /** Builds the {@link RemoteLogRange} for a manifest name. The inverse of {@link #manifest}. */
-    public static RemoteLogRange mark(
+    public static RemoteLogRange remoteRange(
             String manifest, long startOffset, long endOffset, int lastEpoch, long sizeBytes, int segments) {
         String[] parts = manifest.substring(0, manifest.indexOf('.')).split("-", -1);
         return new RemoteLogRange(
@@ -119,7 +119,7 @@ public record ObjectNames(String prefix, String clusterId) {
 
     /** Returns the name of a segment, relative to the partition's prefix. */
     public static String segment(StoredSegment segment) {
-        return "%010d-%019d-%s.seg".formatted(segment.term(), segment.baseOffset(), hex(segment.random()));
+        return "%010d-%019d-%s.seg".formatted(segment.leaderEpoch(), segment.baseOffset(), hex(segment.random()));
     }
 
     /** Returns the name of the backup of a metadata version. The newest sorts last. */
@@ -133,8 +133,8 @@ public record ObjectNames(String prefix, String clusterId) {
     }
 
     /** Returns the name of a part of a log backup. */
-    public static String piece(LogBackup.Piece piece) {
-        return "%010d-%019d-%s.piece".formatted(piece.term(), piece.baseOffset(), hex(piece.random()));
+    public static String part(LogBackup.Part part) {
+        return "%010d-%019d-%s.piece".formatted(part.leaderEpoch(), part.baseOffset(), hex(part.random()));
     }
 
     private static String hex(long random) {
@@ -147,7 +147,7 @@ public record ObjectNames(String prefix, String clusterId) {
     }
 
     /** Returns the leader epoch in which an object was written, or -1 for a foreign name. */
-    public static int termOf(String name) {
+    public static int leaderEpochOf(String name) {
         boolean ours = name.matches("\\d{10}-\\d{19}-[0-9a-f]{16}\\.(seg|manifest|piece|list)");
         return ours ? Integer.parseInt(name.substring(0, 10)) : -1;
     }

@@ -53,7 +53,7 @@ public record SegmentFooter(List<Chunk> chunks, List<AbortedTransaction> aborted
     }
 
     /** Returns the chunk after the one that contains the offset, or empty if that one is the last. */
-    public Optional<Chunk> behind(long offset) {
+    public Optional<Chunk> chunkAfter(long offset) {
         int next = chunks.indexOf(at(offset)) + 1;
         return next < chunks.size() ? Optional.of(chunks.get(next)) : Optional.empty();
     }

@@ -4,13 +4,9 @@ import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.RemoteLogRange;
-import io.millrace.metadata.SoftDeletedTopic;
-import io.millrace.metadata.TopicRegistration;
-import io.millrace.metadata.controller.RestoreTopic;
 import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.TopicId;
+import io.millrace.feature.tiering.runtime.Tiering;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
@@ -18,8 +14,12 @@ import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.RemoteLogRange;
+import io.millrace.metadata.SoftDeletedTopic;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.controller.RestoreTopic;
 import io.millrace.metadata.service.TopicService;
-import io.millrace.feature.tiering.runtime.Tiering;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -65,12 +65,12 @@ public final class DeletedTopicResource {
         return topics.deleted().map(outcome -> {
             JsonArray shown = new JsonArray();
             Problems.valueOf(outcome).stream()
-                    .filter(shelved -> request.rights()
-                            .have(RoutePermission.onTopic(
+                    .filter(shelved -> request.permissions()
+                            .has(RoutePermission.onTopic(
                                     DESCRIBE, shelved.topic().name())))
                     .sorted(Comparator.<SoftDeletedTopic, String>comparing(
                                     shelved -> shelved.topic().name())
-                            .thenComparing(SoftDeletedTopic::untilMs, Comparator.reverseOrder()))
+                            .thenComparing(SoftDeletedTopic::restorableUntilMs, Comparator.reverseOrder()))
                     .map(this::toJson)
                     .forEach(shown::add);
             return ApiReply.json(new JsonObject().put("topics", shown));
@@ -79,9 +79,11 @@ public final class DeletedTopicResource {
 
     private JsonObject toJson(SoftDeletedTopic shelved) {
         JsonObject shown = stored(shelved.topic()).put("name", shelved.topic().name());
-        return shelved.untilMs() == 0
+        return shelved.restorableUntilMs() == 0
                 ? shown
-                : shown.put("until", Instant.ofEpochMilli(shelved.untilMs()).toString());
+                : shown.put(
+                        "until",
+                        Instant.ofEpochMilli(shelved.restorableUntilMs()).toString());
     }
 
     /**
@@ -94,8 +96,8 @@ public final class DeletedTopicResource {
                                 ProblemCode.UNPROCESSABLE,
                                 "Invalid topic ID '" + text + "'. Use GET /admin/deleted-topics to list the IDs.")));
         RestoreTopic command = new RestoreTopic(request.pathParameter("topic"), id, request.queryParameter("as"));
-        boolean dryRun = request.querySwitch("dry_run");
-        boolean allowMissing = request.querySwitch("allow_missing");
+        boolean dryRun = request.queryFlag("dry_run");
+        boolean allowMissing = request.queryFlag("allow_missing");
         return tentative
                 .restore(command)
                 .map(Problems::valueOf)
@@ -119,8 +121,8 @@ public final class DeletedTopicResource {
     private Future<List<String>> missing(TopicRegistration topic) {
         return tiering.map(store -> store.missingRecords(topic))
                 .orElseGet(() -> Future.failedFuture("remote.store.bucket is not set on this broker."))
-                .otherwise(failure ->
-                        List.of("Failed to check the remote objects: " + EmbeddedMessage.inside(failure.getMessage())));
+                .otherwise(failure -> List.of(
+                        "Failed to check the remote objects: " + EmbeddedMessage.asClause(failure.getMessage())));
     }
 
     private static RequestRejectedException incomplete(List<String> missing) {
@@ -138,7 +140,7 @@ public final class DeletedTopicResource {
         long records = 0;
         for (int partition = 0; partition < topic.partitions().size(); partition++) {
             Optional<RemoteLogRange> mark =
-                    cluster.image().tier(topic.id(), partition).filter(known -> !known.isEmpty());
+                    cluster.image().remoteLogRange(topic.id(), partition).filter(known -> !known.isEmpty());
             if (mark.isPresent()) {
                 records += mark.get().endOffset() - mark.get().startOffset();
                 offsets.add(new JsonObject()

@@ -3,21 +3,21 @@ package io.millrace.feature.tiering.http;
 import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.PartitionRegistration;
-import io.millrace.metadata.RemoteLogRange;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.config.RemoteStoreConfig;
+import io.millrace.feature.tiering.runtime.UploadStatus;
+import io.millrace.feature.tiering.s3.RequestCounts;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
-import io.millrace.http.proxy.TopicViews;
 import io.millrace.http.cluster.ScatterGather;
-import io.millrace.http.cluster.ScatterGather.Answers;
+import io.millrace.http.cluster.ScatterGather.Responses;
+import io.millrace.http.proxy.TopicViews;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.RemoteLogRange;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.service.ConfigService;
-import io.millrace.feature.tiering.s3.RequestCounts;
-import io.millrace.feature.tiering.runtime.UploadStatus;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -42,46 +42,46 @@ public final class StoredTopicResource {
     private final ClusterView cluster;
     private final TopicViews views;
     private final ConfigService configs;
-    private final Optional<UploadStatus> standing;
+    private final Optional<UploadStatus> uploadStatus;
     private final ScatterGather nodes;
     private final int nodeId;
 
-    /** @param standing empty on a broker without remote storage */
+    /** @param uploadStatus empty on a broker without remote storage */
     public StoredTopicResource(
             ClusterView cluster,
             ConfigService configs,
-            Optional<UploadStatus> standing,
+            Optional<UploadStatus> uploadStatus,
             ScatterGather nodes,
             int nodeId) {
         this.cluster = cluster;
         this.views = new TopicViews(cluster);
         this.configs = configs;
-        this.standing = standing;
+        this.uploadStatus = uploadStatus;
         this.nodes = nodes;
         this.nodeId = nodeId;
     }
 
     public void addTo(RouteTable.Builder routes) {
-        nodes.registerNow(HERE, this::here);
-        nodes.registerNow(REQUESTS, request -> requestsHere());
+        nodes.registerSync(HERE, this::here);
+        nodes.registerSync(REQUESTS, request -> requestsHere());
         routes.get("/admin/topics/{topic}/store", onTopic(DESCRIBE), this::stored);
     }
 
     /** Returns an entry for each partition led here, plus one without a partition if remote storage is unavailable. */
     private JsonArray here(ApiRequest request) {
         JsonArray here = new JsonArray();
-        standing.ifPresent(store -> {
+        uploadStatus.ifPresent(store -> {
             store.of(views.topic(request).id()).forEach(led -> here.add(toJson(led)));
-            store.away(views.topic(request).id())
+            store.outage(views.topic(request).id())
                     .ifPresent(away -> here.add(new JsonObject()
                             .put("broker", nodeId)
                             .put("seconds", away.seconds())
-                            .put("reason", away.sentence())));
+                            .put("reason", away.message())));
         });
         return here;
     }
 
-    private static JsonObject toJson(UploadStatus.Led led) {
+    private static JsonObject toJson(UploadStatus.PartitionStatus led) {
         OptionalLong dueInMs = led.next().dueInMs();
         return new JsonObject()
                 .put("partition", led.partition())
@@ -94,23 +94,23 @@ public final class StoredTopicResource {
 
     private Future<ApiReply> stored(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
-        boolean toldWhy = request.rights()
-                .have(RoutePermission.onCluster(DESCRIBE)); // It reveals the storage endpoint and bucket.
+        boolean toldWhy = request.permissions()
+                .has(RoutePermission.onCluster(DESCRIBE)); // It reveals the storage endpoint and bucket.
         Future<JsonObject> stored =
-                nodes.askLeadersOf(HERE, request, topic).map(answers -> toJson(topic, answers, toldWhy));
+                nodes.queryLeadersOf(HERE, request, topic).map(answers -> toJson(topic, answers, toldWhy));
         Optional<RemoteStoreConfig> prices = configs.effective().remoteStore();
         if (!toldWhy || prices.isEmpty()) {
             return stored.map(ApiReply::json);
         }
         List<Integer> all = cluster.image().brokers().keySet().stream().sorted().toList();
-        return nodes.ask(REQUESTS, request, all)
+        return nodes.query(REQUESTS, request, all)
                 .compose(answers -> stored.map(
                         shown -> ApiReply.json(shown.put("cluster_requests", requests(answers, prices.get())))));
     }
 
     private JsonArray requestsHere() {
         JsonArray here = new JsonArray();
-        standing.map(UploadStatus::requests).ifPresent(rate -> {
+        uploadStatus.map(UploadStatus::requests).ifPresent(rate -> {
             RequestCounts month = rate.perMonth();
             here.add(new JsonObject()
                     .put("writes", month.writes())
@@ -122,8 +122,8 @@ public final class StoredTopicResource {
     }
 
     /** Cluster-wide, because a backup bundle contains data of many topics. */
-    private static JsonObject requests(Answers answers, RemoteStoreConfig prices) {
-        List<JsonObject> found = answers.found();
+    private static JsonObject requests(Responses answers, RemoteStoreConfig prices) {
+        List<JsonObject> found = answers.results();
         RequestCounts month = new RequestCounts(sum(found, "writes"), sum(found, "lists"), sum(found, "reads"), 0);
         return new JsonObject()
                 .put("writes_per_month", month.writes())
@@ -131,13 +131,13 @@ public final class StoredTopicResource {
                 .put("reads_per_month", month.reads())
                 .put("cost_per_month", month.cost(prices.pricePer1000Writes(), prices.pricePer1000Reads()))
                 .put("window_ms", numbers(found, "window_ms").min(Long::compare).orElse(0L))
-                .put("unanswered", answers.unanswered());
+                .put("unanswered", answers.unresponsive());
     }
 
-    private JsonObject toJson(TopicRegistration topic, Answers answers, boolean toldWhy) {
+    private JsonObject toJson(TopicRegistration topic, Responses answers, boolean toldWhy) {
         Map<Integer, JsonObject> led = new HashMap<>();
         JsonArray away = new JsonArray();
-        for (JsonObject found : answers.found()) {
+        for (JsonObject found : answers.results()) {
             if (found.containsKey("partition")) {
                 led.put(found.getInteger("partition"), found);
             } else {
@@ -166,12 +166,12 @@ public final class StoredTopicResource {
                         numbers(partitions, NEXT_COPY).min(Long::compare).orElse(null))
                 .put("away", away)
                 .put("partitions", new JsonArray(partitions))
-                .put("unanswered", answers.unanswered());
+                .put("unanswered", answers.unresponsive());
     }
 
     /** The metadata has this even for a partition without a leader. */
     private JsonObject withStore(TopicRegistration topic, int partition, JsonObject led) {
-        Optional<RemoteLogRange> mark = cluster.image().tier(topic.id(), partition);
+        Optional<RemoteLogRange> mark = cluster.image().remoteLogRange(topic.id(), partition);
         return led.put("partition", partition)
                 .put(
                         "store_end_offset",

@@ -32,15 +32,15 @@ public sealed interface Backup {
     }
 
     /** A backup in per-partition objects, as written by versions without bundle support. */
-    record Pieces(int leaderEpoch, String folder, List<LogBackup.Piece> pieces) implements Backup {
+    record PerPartition(int leaderEpoch, String folder, List<LogBackup.Part> parts) implements Backup {
         @Override
         public long endOffset() {
-            return pieces.isEmpty() ? 0 : pieces.get(pieces.size() - 1).endOffset();
+            return parts.isEmpty() ? 0 : parts.get(parts.size() - 1).endOffset();
         }
 
         @Override
         public long sizeBytes() {
-            return pieces.stream().mapToLong(LogBackup.Piece::sizeBytes).sum();
+            return parts.stream().mapToLong(LogBackup.Part::sizeBytes).sum();
         }
     }
 }

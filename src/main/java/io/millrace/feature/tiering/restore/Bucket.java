@@ -1,12 +1,12 @@
 package io.millrace.feature.tiering.restore;
 
-import io.millrace.metadata.RemoteLogRange;
-import io.millrace.feature.tiering.format.ObjectNames;
-import io.millrace.feature.tiering.s3.ObjectStore;
-import io.millrace.feature.tiering.s3.ObjectStore.Listed;
-import io.millrace.feature.tiering.s3.ObjectStore.Page;
 import io.millrace.feature.tiering.backup.StoreRequests;
 import io.millrace.feature.tiering.backup.TierCheck;
+import io.millrace.feature.tiering.format.ObjectNames;
+import io.millrace.feature.tiering.s3.ObjectStore;
+import io.millrace.feature.tiering.s3.ObjectStore.ListedObject;
+import io.millrace.feature.tiering.s3.ObjectStore.Page;
+import io.millrace.metadata.RemoteLogRange;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -28,7 +28,7 @@ import java.util.function.Consumer;
  * Synchronous, sequential read access to a cluster's objects in remote storage. Confined to a thread that may block.
  */
 final class Bucket {
-    private static final int MOST_BYTES = 1 << 30;
+    private static final int MAX_BYTES = 1 << 30;
 
     private final ObjectStore store;
     private final ObjectNames names;
@@ -48,10 +48,10 @@ final class Bucket {
     }
 
     /** Returns the object that sorts last under a prefix, if any. */
-    Optional<Listed> last(String folder) throws IOException {
-        List<Listed> all = new ArrayList<>();
+    Optional<ListedObject> last(String folder) throws IOException {
+        List<ListedObject> all = new ArrayList<>();
         pages(folder, page -> all.addAll(page.objects()));
-        return all.stream().max(Comparator.comparing(Listed::key));
+        return all.stream().max(Comparator.comparing(ListedObject::key));
     }
 
     /** The sizes of all objects below a folder, by key. */
@@ -75,7 +75,7 @@ final class Bucket {
         pages(
                 folder,
                 page -> page.objects().stream()
-                        .map(Listed::key)
+                        .map(ListedObject::key)
                         .filter(key -> key.endsWith(ending))
                         .forEach(key -> {
                             int name = key.lastIndexOf('/') + 1;
@@ -88,7 +88,7 @@ final class Bucket {
     }
 
     /** Returns the age of the newest object under a prefix, by the object store's clock. */
-    Optional<Duration> youngest(String folder) throws IOException {
+    Optional<Duration> newestObjectAge(String folder) throws IOException {
         Duration[] youngest = new Duration[1];
         pages(
                 folder,
@@ -102,7 +102,7 @@ final class Bucket {
     }
 
     /** An object without a valid modification time is assumed to be new. */
-    private static Duration age(Listed object, Page page) {
+    private static Duration age(ListedObject object, Page page) {
         try {
             Instant now = ZonedDateTime.parse(page.now(), DateTimeFormatter.RFC_1123_DATE_TIME)
                     .toInstant();
@@ -113,7 +113,7 @@ final class Bucket {
     }
 
     byte[] read(String key) throws IOException {
-        return await(store.read(key, MOST_BYTES)).getBytes();
+        return await(store.read(key, MAX_BYTES)).getBytes();
     }
 
     byte[] read(String key, long position, int length) throws IOException {

@@ -28,13 +28,13 @@ final class CommittedOffsetCorrection implements Correction {
 
     private final GroupEventCodec codec = new GroupEventCodec();
     private final Map<TopicPartition, Long> ends;
-    private final Map<Place, OffsetCommitted> positions = new TreeMap<>(Place.ORDER);
+    private final Map<GroupPartition, OffsetCommitted> committedOffsets = new TreeMap<>(GroupPartition.ORDER);
 
     /** Offset commits of open transactions, by producer ID. */
     private final Map<Long, List<OffsetCommitted>> open = new HashMap<>();
 
-    private record Place(String group, TopicPartition partition) {
-        static final Comparator<Place> ORDER = Comparator.comparing(Place::group)
+    private record GroupPartition(String group, TopicPartition partition) {
+        static final Comparator<GroupPartition> ORDER = Comparator.comparing(GroupPartition::group)
                 .thenComparing(place -> place.partition().topic())
                 .thenComparing(place -> place.partition().partition());
     }
@@ -49,7 +49,7 @@ final class CommittedOffsetCorrection implements Correction {
     }
 
     @Override
-    public void take(RecordBatch batch, ByteBuffer key, @Nullable ByteBuffer value) {
+    public void accept(RecordBatch batch, ByteBuffer key, @Nullable ByteBuffer value) {
         if (batch.isControl()) {
             List<OffsetCommitted> ended = open.remove(batch.producerId());
             boolean committed = ControlRecord.parse(key, value)
@@ -62,7 +62,7 @@ final class CommittedOffsetCorrection implements Correction {
         }
         codec.decode(key, value).ifPresent(event -> {
             if (event instanceof OffsetForgotten forgotten) {
-                positions.remove(new Place(forgotten.groupId(), forgotten.partition()));
+                committedOffsets.remove(new GroupPartition(forgotten.groupId(), forgotten.partition()));
             } else if (event instanceof OffsetCommitted committed && batch.isTransactional()) {
                 open.computeIfAbsent(batch.producerId(), first -> new ArrayList<>())
                         .add(committed);
@@ -73,21 +73,21 @@ final class CommittedOffsetCorrection implements Correction {
     }
 
     private void put(OffsetCommitted committed) {
-        positions.put(new Place(committed.groupId(), committed.partition()), committed);
+        committedOffsets.put(new GroupPartition(committed.groupId(), committed.partition()), committed);
     }
 
     @Override
     public void addTo(RecordBatchBuilder batch) {
-        for (OffsetCommitted position : positions.values()) {
+        for (OffsetCommitted position : committedOffsets.values()) {
             Long end = ends.get(position.partition());
             if (end != null && position.committed().offset() > end) {
-                EncodedEvent record = codec.encode(backTo(end, position));
+                EncodedEvent record = codec.encode(rewindTo(end, position));
                 batch.append(position.committed().commitTimestampMs(), record.key(), record.value());
             }
         }
     }
 
-    private static OffsetCommitted backTo(long end, OffsetCommitted position) {
+    private static OffsetCommitted rewindTo(long end, OffsetCommitted position) {
         CommittedOffset committed = position.committed();
         return new OffsetCommitted(
                 position.groupId(),

@@ -1,11 +1,11 @@
 package io.millrace.feature.tiering.restore;
 
-import io.millrace.metadata.InternalTopics;
+import io.millrace.feature.tiering.restore.RestorePlan.ReplicaPlan;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.log.record.RecordReader;
-import io.millrace.feature.tiering.restore.RestorePlan.ReplicaPlan;
+import io.millrace.metadata.InternalTopics;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -47,7 +47,7 @@ final class CorrectedLog {
                 while (records.next()) {
                     ByteBuffer key = records.key();
                     if (key != null) {
-                        correction.take(batch, key, records.value());
+                        correction.accept(batch, key, records.value());
                     }
                 }
             } catch (CorruptRecordException damaged) {
@@ -64,7 +64,7 @@ final class CorrectedLog {
     /** Returns the batch to append after all records read, or empty if no correction is needed. */
     Optional<byte[]> correction() {
         RecordBatchBuilder batch =
-                RecordBatchBuilder.plain().baseOffset(nextOffset).leaderEpoch(leaderEpoch);
+                RecordBatchBuilder.uncompressed().baseOffset(nextOffset).leaderEpoch(leaderEpoch);
         correction.addTo(batch);
         if (batch.recordCount() == 0) {
             return Optional.empty();

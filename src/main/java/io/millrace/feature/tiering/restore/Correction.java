@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 interface Correction {
     /** Consumes the next record. */
-    void take(RecordBatch batch, ByteBuffer key, @Nullable ByteBuffer value);
+    void accept(RecordBatch batch, ByteBuffer key, @Nullable ByteBuffer value);
 
     /** Adds the correcting records, if any. Deterministic: every broker adds the same records for the same input. */
     void addTo(RecordBatchBuilder batch);

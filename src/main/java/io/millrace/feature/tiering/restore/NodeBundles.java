@@ -1,7 +1,6 @@
 package io.millrace.feature.tiering.restore;
 
 import io.millrace.common.PartitionId;
-
 import io.millrace.feature.tiering.format.BackupBundle;
 import io.millrace.feature.tiering.format.BackupIndex;
 import io.millrace.feature.tiering.format.BackupIndex.Bundle;

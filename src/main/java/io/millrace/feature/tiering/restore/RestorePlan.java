@@ -1,10 +1,9 @@
 package io.millrace.feature.tiering.restore;
 
 import io.millrace.common.PartitionId;
-
-import io.millrace.metadata.ClusterState;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
+import io.millrace.metadata.ClusterState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +15,7 @@ import java.util.TreeMap;
  * The plan for restoring one broker's log directories. Immutable.
  *
  * @param state the metadata with which all brokers start
- * @param copiedAt when the metadata was backed up, as reported by the object store
+ * @param backedUpAt when the metadata was backed up, as reported by the object store
  * @param logs the plans of all replicas on the broker
  * @param ends the restored log end offsets of all partitions in the cluster
  * @param scarce compacted topics with a partition that has replicas on only a minority of the brokers
@@ -25,7 +24,7 @@ import java.util.TreeMap;
 public record RestorePlan(
         ClusterState state,
         int nodeId,
-        String copiedAt,
+        String backedUpAt,
         List<ReplicaPlan> logs,
         Map<TopicPartition, Long> ends,
         List<String> scarce,
@@ -76,7 +75,7 @@ public record RestorePlan(
     }
 
     /** Returns the number of bytes to download. */
-    public long copiedBytes() {
+    public long downloadBytes() {
         return logs.stream()
                 .mapToLong(log -> log.backup().map(Backup::sizeBytes).orElse(0L))
                 .sum();

@@ -1,7 +1,12 @@
 package io.millrace.feature.tiering.restore;
 
 import io.millrace.common.PartitionId;
-
+import io.millrace.common.TopicId;
+import io.millrace.common.TopicPartition;
+import io.millrace.feature.tiering.format.ObjectNames;
+import io.millrace.feature.tiering.restore.RestorePlan.ReplicaPlan;
+import io.millrace.feature.tiering.restore.RestorePlan.Source;
+import io.millrace.feature.tiering.s3.ObjectStore.ListedObject;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
@@ -9,18 +14,12 @@ import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
 import io.millrace.metadata.MetadataChange.PartitionChanged;
-import io.millrace.metadata.MetadataChange.ProducerIdsClaimed;
+import io.millrace.metadata.MetadataChange.ProducerIdsAllocated;
 import io.millrace.metadata.MetadataChange.TierChanged;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.log.MetadataBackupCodec;
-import io.millrace.common.TopicId;
-import io.millrace.common.TopicPartition;
-import io.millrace.feature.tiering.restore.RestorePlan.ReplicaPlan;
-import io.millrace.feature.tiering.restore.RestorePlan.Source;
-import io.millrace.feature.tiering.format.ObjectNames;
-import io.millrace.feature.tiering.s3.ObjectStore.Listed;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,7 +38,7 @@ import java.util.function.Consumer;
  */
 final class RestorePlanner {
     /** Running brokers write a heartbeat to the bucket every minute. */
-    private static final Duration SILENT = Duration.ofMinutes(3);
+    private static final Duration HEARTBEAT_TIMEOUT = Duration.ofMinutes(3);
 
     /**
      * Producer IDs to skip: more than a cluster allocates between two metadata backups. Those IDs may appear in the
@@ -61,7 +60,7 @@ final class RestorePlanner {
      * topics.
      */
     String summary() throws IOException {
-        Optional<Listed> copy = bucket.last(bucket.names().metadata());
+        Optional<ListedObject> copy = bucket.last(bucket.names().metadata());
         if (copy.isEmpty()) {
             return "no metadata backup";
         }
@@ -79,7 +78,7 @@ final class RestorePlanner {
 
     RestorePlan plan(int nodeId, StoredBackups backups) throws IOException {
         String clusterId = bucket.names().clusterId();
-        Listed copy = bucket.last(bucket.names().metadata())
+        ListedObject copy = bucket.last(bucket.names().metadata())
                 .orElseThrow(() -> new IOException("The bucket has no metadata backup for cluster " + clusterId
                         + ". The metadata was never backed up (remote.backup.interval.ms)."));
         ClusterState found = MetadataBackupCodec.of(bucket.read(copy.key()));
@@ -90,7 +89,7 @@ final class RestorePlanner {
         Map<String, String> lists = bucket.newest(bucket.names().tiers(), ".manifest");
         List<String> missing = new ArrayList<>();
         List<MetadataChange> changes = new ArrayList<>();
-        changes.add(new ProducerIdsClaimed(found.nextProducerId() + PRODUCER_IDS));
+        changes.add(new ProducerIdsAllocated(found.nextProducerId() + PRODUCER_IDS));
         found.image().brokers().values().stream()
                 .sorted(Comparator.comparing(BrokerRegistration::nodeId))
                 .forEach(broker -> changes.add(new BrokerRegistered(broker.restored())));
@@ -107,7 +106,7 @@ final class RestorePlanner {
                 TopicPartition name = new TopicPartition(topic.name(), partition.partition());
                 Consumer<String> losses = line -> missing.add(name + ", " + line + ".");
                 String manifest = lists.getOrDefault(bucket.names().folder(key), "");
-                Optional<RemoteLogRange> known = found.image().tier(topic.id(), partition.partition());
+                Optional<RemoteLogRange> known = found.image().remoteLogRange(topic.id(), partition.partition());
                 Optional<RemoteLogRange> mark = tier(topic, key, manifest, known, losses);
                 if (mark.isPresent() || known.isPresent()) {
                     changes.add(new TierChanged(topic.id(), partition.partition(), mark));
@@ -120,9 +119,9 @@ final class RestorePlanner {
                 }
                 // New leader epochs start above every epoch that appears in the bucket.
                 int lastEpoch = Math.max(
-                        Math.max(partition.leaderEpoch(), ObjectNames.termOf(manifest)),
+                        Math.max(partition.leaderEpoch(), ObjectNames.leaderEpochOf(manifest)),
                         backup.map(Backup::leaderEpoch).orElse(-1));
-                changes.add(new PartitionChanged(topic.id(), anew(partition, lastEpoch)));
+                changes.add(new PartitionChanged(topic.id(), withFullIsr(partition, lastEpoch)));
                 ReplicaPlan replica = replica(name, topic.id(), mark, backup);
                 ends.put(
                         name,
@@ -141,14 +140,14 @@ final class RestorePlanner {
     }
 
     /** All replicas start with the same records, so all are in the ISR. */
-    private static PartitionRegistration anew(PartitionRegistration partition, int lastEpoch) {
-        return partition.behindEpoch(lastEpoch).withIsr(partition.replicas());
+    private static PartitionRegistration withFullIsr(PartitionRegistration partition, int lastEpoch) {
+        return partition.withEpochAfter(lastEpoch).withIsr(partition.replicas());
     }
 
-    void requireSilence() throws IOException {
+    void requireNoLiveBrokers() throws IOException {
         String clusterId = bucket.names().clusterId();
-        Optional<Duration> youngest = bucket.youngest(bucket.names().processes());
-        if (youngest.isPresent() && youngest.get().compareTo(SILENT) < 0) {
+        Optional<Duration> youngest = bucket.newestObjectAge(bucket.names().processes());
+        if (youngest.isPresent() && youngest.get().compareTo(HEARTBEAT_TIMEOUT) < 0) {
             throw new IOException("A broker of cluster " + clusterId + " used the bucket "
                     + Math.max(0, youngest.get().toSeconds())
                     + " s ago. A running cluster cannot be restored. Stop all of its brokers, and wait three"

@@ -1,7 +1,7 @@
 package io.millrace.feature.tiering.restore;
 
-import io.millrace.log.record.RecordBatch;
 import io.millrace.log.directory.RestoredSegment;
+import io.millrace.log.record.RecordBatch;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

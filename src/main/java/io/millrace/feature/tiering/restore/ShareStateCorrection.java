@@ -1,7 +1,6 @@
 package io.millrace.feature.tiering.restore;
 
 import io.millrace.common.PartitionId;
-
 import io.millrace.coordinator.EncodedEvent;
 import io.millrace.feature.queues.coordinator.RecordState;
 import io.millrace.feature.queues.coordinator.ShareEvent;
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class ShareStateCorrection implements Correction {
     private final ShareEventCodec codec = new ShareEventCodec();
     private final Map<PartitionId, Long> ends;
-    private final Map<ShareKey, Reach> shares = new TreeMap<>(Comparator.comparing(ShareKey::groupId)
+    private final Map<ShareKey, Progress> shares = new TreeMap<>(Comparator.comparing(ShareKey::groupId)
             .thenComparing(key -> key.topicId().toString())
             .thenComparing(ShareKey::partition));
 
@@ -37,10 +36,10 @@ final class ShareStateCorrection implements Correction {
      * @param number the number of the last snapshot
      * @param last the highest offset that has stored state
      */
-    private record Reach(int number, int leaderEpoch, long startOffset, long last) {
-        Reach with(int epoch, long start, List<StoredRun> runs) {
+    private record Progress(int number, int leaderEpoch, long startOffset, long last) {
+        Progress with(int epoch, long start, List<StoredRun> runs) {
             long known = runs.stream().mapToLong(StoredRun::last).reduce(last, Math::max);
-            return new Reach(
+            return new Progress(
                     number, Math.max(leaderEpoch, epoch), start == ShareState.UNSET ? startOffset : start, known);
         }
     }
@@ -55,15 +54,15 @@ final class ShareStateCorrection implements Correction {
     }
 
     @Override
-    public void take(RecordBatch batch, ByteBuffer key, @Nullable ByteBuffer value) {
+    public void accept(RecordBatch batch, ByteBuffer key, @Nullable ByteBuffer value) {
         lastTimestampMs = Math.max(lastTimestampMs, batch.maxTimestampMs());
-        codec.decode(key, value).ifPresent(this::take);
+        codec.decode(key, value).ifPresent(this::accept);
     }
 
-    private void take(ShareEvent event) {
+    private void accept(ShareEvent event) {
         if (event instanceof ShareEvent.Snapshot snapshot) {
             ShareState state = snapshot.state();
-            Reach begun = new Reach(snapshot.number(), state.leaderEpoch(), state.startOffset(), -1);
+            Progress begun = new Progress(snapshot.number(), state.leaderEpoch(), state.startOffset(), -1);
             shares.put(snapshot.key(), begun.with(state.leaderEpoch(), state.startOffset(), state.runs()));
         } else if (event instanceof ShareEvent.Update update) {
             shares.computeIfPresent(
@@ -79,13 +78,13 @@ final class ShareStateCorrection implements Correction {
         shares.forEach((key, reach) -> {
             Long end = ends.get(new PartitionId(key.topicId(), key.partition()));
             if (end != null && (reach.startOffset() > end || reach.last() >= end)) {
-                EncodedEvent record = codec.encode(backTo(end, key, reach));
+                EncodedEvent record = codec.encode(rewindTo(end, key, reach));
                 batch.append(lastTimestampMs, record.key(), record.value());
             }
         });
     }
 
-    private static ShareEvent backTo(long end, ShareKey key, Reach reach) {
+    private static ShareEvent rewindTo(long end, ShareKey key, Progress reach) {
         List<StoredRun> free =
                 reach.last() < end ? List.of() : List.of(new StoredRun(end, reach.last(), RecordState.AVAILABLE, 0));
         return new ShareEvent.Update(

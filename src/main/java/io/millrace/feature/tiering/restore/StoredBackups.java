@@ -1,14 +1,13 @@
 package io.millrace.feature.tiering.restore;
 
 import io.millrace.common.PartitionId;
-
+import io.millrace.feature.tiering.backup.NodeIndexes;
 import io.millrace.feature.tiering.format.BackupIndex;
 import io.millrace.feature.tiering.format.LogBackup;
-import io.millrace.feature.tiering.format.LogBackup.Piece;
+import io.millrace.feature.tiering.format.LogBackup.Part;
 import io.millrace.feature.tiering.format.ObjectChecksums;
 import io.millrace.feature.tiering.format.ObjectNames;
 import io.millrace.feature.tiering.format.UnreadableObjectException;
-import io.millrace.feature.tiering.backup.NodeIndexes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,7 +51,7 @@ final class StoredBackups {
                 .max(Comparator.comparingInt(Backup::leaderEpoch).thenComparingLong(Backup::endOffset))
                 .map(backup -> backup instanceof Backup.Bundled bundled
                         ? node(bundled.nodeId()).readable(key, bundled, losses)
-                        : readable((Backup.Pieces) backup, losses));
+                        : readable((Backup.PerPartition) backup, losses));
     }
 
     private Optional<Backup> pieces(PartitionId key) throws IOException {
@@ -65,24 +64,24 @@ final class StoredBackups {
             return Optional.empty();
         }
         try {
-            return Optional.of(new Backup.Pieces(
-                    ObjectNames.termOf(list.get().substring(folder.length())),
+            return Optional.of(new Backup.PerPartition(
+                    ObjectNames.leaderEpochOf(list.get().substring(folder.length())),
                     folder,
-                    LogBackup.of(bucket.read(list.get())).pieces()));
+                    LogBackup.of(bucket.read(list.get())).parts()));
         } catch (UnreadableObjectException corrupt) {
             throw Bucket.corrupt(list.get(), String.valueOf(corrupt.getMessage()));
         }
     }
 
-    private Backup readable(Backup.Pieces backup, Consumer<String> losses) {
-        List<Piece> present = backup.pieces().stream()
+    private Backup readable(Backup.PerPartition backup, Consumer<String> losses) {
+        List<Part> present = backup.parts().stream()
                 .takeWhile(piece -> pieceSizes.getOrDefault(key(backup, piece), -1L) == piece.sizeBytes())
                 .toList();
-        if (present.size() < backup.pieces().size()) {
-            Piece lost = backup.pieces().get(present.size());
+        if (present.size() < backup.parts().size()) {
+            Part lost = backup.parts().get(present.size());
             losses.accept(loss(lost.baseOffset(), backup.endOffset(), key(backup, lost)));
         }
-        return new Backup.Pieces(backup.leaderEpoch(), backup.folder(), present);
+        return new Backup.PerPartition(backup.leaderEpoch(), backup.folder(), present);
     }
 
     static String loss(long fromOffset, long endOffset, String key) {
@@ -99,7 +98,7 @@ final class StoredBackups {
                 byNode.computeIfAbsent(bundled.nodeId(), first -> new HashMap<>())
                         .put(log.getKey(), bundled.entry());
             } else {
-                download((Backup.Pieces) backup, log.getValue());
+                download((Backup.PerPartition) backup, log.getValue());
             }
         }
         for (Map.Entry<Integer, Map<PartitionId, BackupIndex.Entry>> wanted : byNode.entrySet()) {
@@ -111,10 +110,10 @@ final class StoredBackups {
         }
     }
 
-    private void download(Backup.Pieces backup, RestoredLog log) throws IOException {
-        for (Piece piece : backup.pieces()) {
+    private void download(Backup.PerPartition backup, RestoredLog log) throws IOException {
+        for (Part piece : backup.parts()) {
             byte[] batches = bucket.read(key(backup, piece));
-            if (batches.length != piece.sizeBytes() || !ObjectChecksums.holds(piece.crc(), batches, batches.length)) {
+            if (batches.length != piece.sizeBytes() || !ObjectChecksums.matches(piece.crc(), batches, batches.length)) {
                 throw Bucket.corrupt(key(backup, piece), "checksum mismatch (the object was modified or is corrupt)");
             }
             log.append(piece.baseOffset(), batches);
@@ -125,7 +124,7 @@ final class StoredBackups {
         return Objects.requireNonNull(nodes.get(nodeId));
     }
 
-    private static String key(Backup.Pieces backup, Piece piece) {
-        return backup.folder() + ObjectNames.piece(piece);
+    private static String key(Backup.PerPartition backup, Part piece) {
+        return backup.folder() + ObjectNames.part(piece);
     }
 }

@@ -1,15 +1,14 @@
 package io.millrace.feature.tiering.restore;
 
-import io.millrace.common.PartitionId;
-
-import io.millrace.metadata.log.MetadataBackupCodec;
 import io.millrace.common.Clock;
+import io.millrace.common.PartitionId;
 import io.millrace.common.config.RemoteStoreConfig;
-import io.millrace.feature.tiering.restore.RestorePlan.ReplicaPlan;
-import io.millrace.log.directory.RestoreDirectories;
 import io.millrace.feature.tiering.format.ObjectNames;
-import io.millrace.feature.tiering.s3.ObjectStore;
+import io.millrace.feature.tiering.restore.RestorePlan.ReplicaPlan;
 import io.millrace.feature.tiering.runtime.Tiering;
+import io.millrace.feature.tiering.s3.ObjectStore;
+import io.millrace.log.directory.RestoreDirectories;
+import io.millrace.metadata.log.MetadataBackupCodec;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,7 +55,7 @@ public final class StoredCluster implements AutoCloseable {
     public RestorePlan plan(String clusterId, int nodeId) throws IOException {
         String id = clusterId.isEmpty() ? onlyOne() : clusterId;
         RestorePlanner planner = new RestorePlanner(bucket(id));
-        planner.requireSilence();
+        planner.requireNoLiveBrokers();
         backups = Optional.of(new StoredBackups(bucket(id)));
         return planner.plan(nodeId, backups.get());
     }
@@ -91,7 +90,7 @@ public final class StoredCluster implements AutoCloseable {
      * @param allowDefects whether to keep logs that fail verification
      * @return a line for each such log
      */
-    public List<String> carryOut(RestorePlan restorePlan, List<Path> logDirs, boolean allowDefects) throws IOException {
+    public List<String> restore(RestorePlan restorePlan, List<Path> logDirs, boolean allowDefects) throws IOException {
         RestoreDirectories directories = new RestoreDirectories(logDirs);
         directories.requireEmpty();
         directories.begin();
@@ -114,7 +113,7 @@ public final class StoredCluster implements AutoCloseable {
                     defects.get(0) + " The restore is incomplete. To keep the logs that failed verification ("
                             + defects.size() + " in total), run it again with --allow-missing.");
         }
-        MetadataBackupCodec.begin(logDirs.get(0), restorePlan.state());
+        MetadataBackupCodec.initializeLog(logDirs.get(0), restorePlan.state());
         directories.finish(restorePlan.state().image().clusterId(), restorePlan.nodeId());
         return defects;
     }

@@ -1,7 +1,5 @@
 package io.millrace.feature.tiering.restore;
 
-import io.millrace.metadata.RemoteLogRange;
-import io.millrace.log.record.RecordBatch;
 import io.millrace.feature.tiering.format.Manifest;
 import io.millrace.feature.tiering.format.ObjectChecksums;
 import io.millrace.feature.tiering.format.ObjectNames;
@@ -9,6 +7,8 @@ import io.millrace.feature.tiering.format.SegmentFooter;
 import io.millrace.feature.tiering.format.StoredSegment;
 import io.millrace.feature.tiering.format.UnreadableObjectException;
 import io.millrace.feature.tiering.s3.StoreFailure;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.metadata.RemoteLogRange;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -35,21 +35,22 @@ final class StoredTier {
             long knownEnd = known.map(RemoteLogRange::endOffset).orElse(0L);
             if (segments.isEmpty()) {
                 long end = Math.max(knownStart, knownEnd);
-                return mark(list, end, end, known.map(RemoteLogRange::lastEpoch).orElse(-1), manifest);
+                return remoteRange(
+                        list, end, end, known.map(RemoteLogRange::lastEpoch).orElse(-1), manifest);
             }
             StoredSegment last = segments.get(segments.size() - 1);
             int lastEpoch = known.isPresent() && knownEnd == last.endOffset()
                     ? known.get().lastEpoch()
                     : lastEpochOrTerm(bucket, folder + ObjectNames.segment(last), last);
-            return mark(
+            return remoteRange(
                     list, Math.max(knownStart, segments.get(0).baseOffset()), last.endOffset(), lastEpoch, manifest);
         } catch (UnreadableObjectException broken) {
             throw Bucket.corrupt(folder + list, String.valueOf(broken.getMessage()));
         }
     }
 
-    private static RemoteLogRange mark(String list, long start, long end, int lastEpoch, Manifest manifest) {
-        return ObjectNames.mark(
+    private static RemoteLogRange remoteRange(String list, long start, long end, int lastEpoch, Manifest manifest) {
+        return ObjectNames.remoteRange(
                 list,
                 start,
                 end,
@@ -65,7 +66,7 @@ final class StoredTier {
             return lastEpoch(bucket, key, segment);
         } catch (IOException failure) {
             if (failure.getCause() instanceof StoreFailure cause && StoreFailure.ofObject(cause)) {
-                return segment.term();
+                return segment.leaderEpoch();
             }
             throw failure;
         }
@@ -74,11 +75,11 @@ final class StoredTier {
     /** Leader epoch of the last record in an object. */
     private static int lastEpoch(Bucket bucket, String key, StoredSegment segment)
             throws IOException, UnreadableObjectException {
-        SegmentFooter tail = SegmentFooter.of(segment, bucket.read(key, segment.recordBytes(), segment.tailBytes()));
+        SegmentFooter tail = SegmentFooter.of(segment, bucket.read(key, segment.recordBytes(), segment.footerBytes()));
         SegmentFooter.Chunk chunk = tail.chunks().get(tail.chunks().size() - 1);
         ByteBuffer bytes = ByteBuffer.wrap(bucket.read(key, chunk.position(), chunk.sizeBytes()));
-        if (!ObjectChecksums.holds(chunk.crc(), bytes.array(), bytes.limit())) {
-            return segment.term(); // An upper bound. Readers will report the corruption.
+        if (!ObjectChecksums.matches(chunk.crc(), bytes.array(), bytes.limit())) {
+            return segment.leaderEpoch(); // An upper bound. Readers will report the corruption.
         }
         RecordBatch batch = new RecordBatch();
         int epoch = segment.firstEpoch();

@@ -1,5 +1,15 @@
 package io.millrace.feature.tiering.runtime;
 
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
+import io.millrace.feature.tiering.backup.BackupCleanup;
+import io.millrace.feature.tiering.backup.BackupContext;
+import io.millrace.feature.tiering.backup.BundleBackups;
+import io.millrace.feature.tiering.backup.CommittedLog;
+import io.millrace.feature.tiering.backup.Steps;
+import io.millrace.feature.tiering.format.ObjectNames;
+import io.millrace.feature.tiering.s3.ObjectStore.ListedObject;
+import io.millrace.feature.tiering.s3.StoreFailure;
 import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
@@ -8,18 +18,8 @@ import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.log.MetadataBackupCodec;
-import io.millrace.common.Outcome;
-import io.millrace.common.TopicId;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
-import io.millrace.feature.tiering.format.ObjectNames;
-import io.millrace.feature.tiering.s3.ObjectStore.Listed;
-import io.millrace.feature.tiering.s3.StoreFailure;
-import io.millrace.feature.tiering.backup.BackupCleanup;
-import io.millrace.feature.tiering.backup.BackupContext;
-import io.millrace.feature.tiering.backup.BundleBackups;
-import io.millrace.feature.tiering.backup.CommittedLog;
-import io.millrace.feature.tiering.backup.Steps;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -53,7 +53,7 @@ final class Backups {
     private final Context control;
     private final HostedPartitions directory;
     private final ClusterView cluster;
-    private final TieringContext tools;
+    private final TieringContext tieringContext;
     private final Map<HostedPartition, LeaderBackup> leaders = new HashMap<>();
     private final BooleanSupplier bundlesSupported;
     private final BundleBackups bundles;
@@ -61,7 +61,7 @@ final class Backups {
     private final Promise<Void> ended = Promise.promise();
     private long copiedVersion = -1;
     private long sweepMs;
-    private boolean underWay;
+    private boolean inProgress;
     private boolean stopped;
 
     /** Failing backups, keyed by partition for a single log and by this object for the whole round. */
@@ -73,26 +73,26 @@ final class Backups {
             Context control,
             HostedPartitions directory,
             ClusterView cluster,
-            TieringContext tools,
+            TieringContext tieringContext,
             boolean standalone) {
         BackupContext backupContext = new BackupContext(
-                tools.nodeId(),
-                tools.store(),
-                tools.store()::names,
-                tools.files(),
-                tools.clock(),
-                tools.random(),
-                tools.mayDelete());
-        this.bundlesSupported = () -> standalone || cluster.level() >= ChangeKind.BACKUP_BUNDLES.number();
+                tieringContext.nodeId(),
+                tieringContext.store(),
+                tieringContext.store()::names,
+                tieringContext.files(),
+                tieringContext.clock(),
+                tieringContext.random(),
+                tieringContext.mayDelete());
+        this.bundlesSupported = () -> standalone || cluster.featureLevel() >= ChangeKind.BACKUP_BUNDLES.number();
         this.bundles = new BundleBackups(backupContext);
-        this.cleanup = new BackupCleanup(backupContext, bundles, tools.orphanAgeMs() / 24);
+        this.cleanup = new BackupCleanup(backupContext, bundles, tieringContext.orphanAgeMs() / 24);
         this.vertx = vertx;
         this.control = control;
         this.directory = directory;
         this.cluster = cluster;
-        this.tools = tools;
-        this.stallTracker = new StallTracker<>(tools.clock());
-        this.sweepMs = tools.clock().monotonicMs() + tools.orphanAgeMs() / 24;
+        this.tieringContext = tieringContext;
+        this.stallTracker = new StallTracker<>(tieringContext.clock());
+        this.sweepMs = tieringContext.clock().monotonicMs() + tieringContext.orphanAgeMs() / 24;
     }
 
     /** Runs a backup immediately and then after each interval. A negative interval disables backups. */
@@ -106,9 +106,9 @@ final class Backups {
         if (stopped) {
             return;
         }
-        underWay = true;
+        inProgress = true;
         Steps.guarded(this::round).onComplete(done -> {
-            underWay = false;
+            inProgress = false;
             if (stopped) {
                 ended.tryComplete();
                 return;
@@ -129,7 +129,7 @@ final class Backups {
     private Future<Void> round() {
         ClusterImage image = cluster.image();
         Set<HostedPartition> led = directory.all().stream()
-                .filter(hosted -> isKept(hosted) && isLed(image, hosted))
+                .filter(hosted -> isBackedUp(hosted) && isLed(image, hosted))
                 .collect(Collectors.toSet());
         stallTracker.keepOnly(work -> work.equals(this) || led.contains(work));
         boolean bundled = bundlesSupported.getAsBoolean();
@@ -144,7 +144,7 @@ final class Backups {
         List<CommittedLog> logs =
                 led.stream().flatMap(hosted -> CommittedLog.of(hosted).stream()).toList();
         return bundles.round(logs).map(failures -> {
-            logs.forEach(source -> note(source.hosted(), failures.get(source.key())));
+            logs.forEach(source -> recordResult(source.hosted(), failures.get(source.key())));
             return null;
         });
     }
@@ -153,7 +153,7 @@ final class Backups {
         return bundles.deleteObsolete()
                 .compose(done -> cleanup.run(
                         topic -> cluster.image().topic(topic).isPresent(),
-                        node -> cluster.image().controllerId() == tools.nodeId()
+                        node -> cluster.image().controllerId() == tieringContext.nodeId()
                                 && !cluster.image().brokers().containsKey(node)));
     }
 
@@ -164,20 +164,20 @@ final class Backups {
             if (stopped) {
                 return Future.failedFuture("the broker is shutting down");
             }
-            LeaderBackup leader = leaders.computeIfAbsent(hosted, first -> new LeaderBackup(hosted, tools));
+            LeaderBackup leader = leaders.computeIfAbsent(hosted, first -> new LeaderBackup(hosted, tieringContext));
             return Steps.guarded(leader::round).transform(done -> {
                 if (done.failed()
                         && (stopped
                                 || (done.cause() instanceof StoreFailure && !StoreFailure.ofObject(done.cause())))) {
                     return Future.failedFuture(done.cause());
                 }
-                note(hosted, done.cause());
+                recordResult(hosted, done.cause());
                 return Future.succeededFuture();
             });
         });
     }
 
-    private void note(HostedPartition hosted, @Nullable Throwable failure) {
+    private void recordResult(HostedPartition hosted, @Nullable Throwable failure) {
         if (failure == null) {
             stallTracker.remove(hosted);
         } else if (stallTracker.add(hosted, hosted.topicPartition().toString(), String.valueOf(failure.getMessage()))) {
@@ -186,12 +186,12 @@ final class Backups {
     }
 
     /** Returns an alert message if backups are overdue. May be called from any thread. */
-    Optional<String> complaint() {
-        return stallTracker.complaint("Backups or deletions of old backups are failing for");
+    Optional<String> alertMessage() {
+        return stallTracker.alertMessage("Backups or deletions of old backups are failing for");
     }
 
     /** Compacted logs and the share group state are backed up. */
-    private static boolean isKept(HostedPartition hosted) {
+    private static boolean isBackedUp(HostedPartition hosted) {
         return hosted.log().config().cleanupCompact()
                 || hosted.topicPartition().topic().equals(InternalTopics.SHARE_GROUP_STATE);
     }
@@ -199,57 +199,63 @@ final class Backups {
     private boolean isLed(ClusterImage image, HostedPartition hosted) {
         Optional<PartitionRegistration> known = image.topic(hosted.topicId())
                 .flatMap(topic -> topic.partition(hosted.topicPartition().partition()));
-        return known.filter(partition -> partition.leader() == tools.nodeId()).isPresent()
+        return known.filter(partition -> partition.leader() == tieringContext.nodeId())
+                        .isPresent()
                 && image.mirrors().sourceOf(hosted.topicId()).isEmpty();
     }
 
     private Future<Void> metadata() {
         ClusterImage image = cluster.image();
-        if (image.controllerId() != tools.nodeId() || image.version() == copiedVersion) {
+        if (image.controllerId() != tieringContext.nodeId() || image.version() == copiedVersion) {
             return Future.succeededFuture();
         }
-        return tools.metadata()
+        return tieringContext
+                .metadata()
                 .<ClusterState>submit(state -> new Decision<>(List.of(), state))
                 .compose(outcome -> outcome instanceof Outcome.Done<ClusterState> done
                         ? copy(done.value())
                         : Future.failedFuture(((Outcome.Refused<ClusterState>) outcome)
-                                .refusal()
+                                .error()
                                 .message()));
     }
 
     private Future<Void> copy(ClusterState state) {
         long version = state.image().version();
-        String folder = tools.store().metadata();
-        String key = folder + ObjectNames.metadata(version, tools.random().nextLong());
-        return tools.files()
+        String folder = tieringContext.store().metadata();
+        String key =
+                folder + ObjectNames.metadata(version, tieringContext.random().nextLong());
+        return tieringContext
+                .files()
                 .run(() -> Buffer.buffer(MetadataBackupCodec.toBytes(state)))
-                .compose(bytes -> tools.store().ask(store -> store.put(key, bytes)))
+                .compose(bytes -> tieringContext.store().execute(store -> store.put(key, bytes)))
                 .onSuccess(written -> copiedVersion = version)
-                .compose(written -> tools.store().ask(store -> store.list(folder, "")))
+                .compose(written -> tieringContext.store().execute(store -> store.list(folder, "")))
                 .compose(page -> {
-                    List<String> keys =
-                            page.objects().stream().map(Listed::key).sorted().toList();
+                    List<String> keys = page.objects().stream()
+                            .map(ListedObject::key)
+                            .sorted()
+                            .toList();
                     return delete(keys.subList(0, Math.max(0, keys.size() - KEPT)));
                 });
     }
 
     /** Deletes the backups of deleted topics, at the same interval as the scan for orphaned objects. */
     private Future<Void> sweep() {
-        long nowMs = tools.clock().monotonicMs();
-        if (nowMs < sweepMs || cluster.image().controllerId() != tools.nodeId()) {
+        long nowMs = tieringContext.clock().monotonicMs();
+        if (nowMs < sweepMs || cluster.image().controllerId() != tieringContext.nodeId()) {
             return Future.succeededFuture();
         }
-        sweepMs = nowMs + tools.orphanAgeMs();
+        sweepMs = nowMs + tieringContext.orphanAgeMs();
         return sweep("");
     }
 
     private Future<Void> sweep(String from) {
-        String folder = tools.store().backups();
-        return tools.store().ask(store -> store.list(folder, from)).compose(page -> {
+        String folder = tieringContext.store().backups();
+        return tieringContext.store().execute(store -> store.list(folder, from)).compose(page -> {
             // The image is newer than the listing, so a listed topic is either in the image or was deleted.
             ClusterImage image = cluster.image();
             List<String> gone = page.objects().stream()
-                    .map(Listed::key)
+                    .map(ListedObject::key)
                     .filter(key -> TopicId.parse(key.substring(folder.length()).split("/", 2)[0])
                             .filter(id -> image.topic(id).isEmpty())
                             .isPresent())
@@ -260,8 +266,8 @@ final class Backups {
     }
 
     private Future<Void> delete(List<String> keys) {
-        return tools.mayDelete().getAsBoolean()
-                ? Steps.forEach(keys, key -> tools.store().ask(store -> store.delete(key)))
+        return tieringContext.mayDelete().getAsBoolean()
+                ? Steps.forEach(keys, key -> tieringContext.store().execute(store -> store.delete(key)))
                 : Future.succeededFuture();
     }
 
@@ -269,7 +275,7 @@ final class Backups {
     Future<Void> stop() {
         control.runOnContext(ignored -> {
             stopped = true;
-            if (!underWay) {
+            if (!inProgress) {
                 ended.tryComplete();
             }
         });

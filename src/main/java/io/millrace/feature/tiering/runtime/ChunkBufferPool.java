@@ -13,16 +13,16 @@ final class ChunkBufferPool {
     /** Array sizes are rounded up to this step, because chunks end on batch boundaries and rarely have equal sizes. */
     private static final int STEP_BYTES = 1 << 20;
 
-    private final int most;
+    private final int maxArrays;
     private final Deque<SoftReference<byte[]>> free = new ArrayDeque<>();
 
-    /** Creates a pool that retains at most {@code most} arrays. */
-    ChunkBufferPool(int most) {
-        this.most = most;
+    /** Creates a pool that retains at most {@code maxArrays} arrays. */
+    ChunkBufferPool(int maxArrays) {
+        this.maxArrays = maxArrays;
     }
 
     /** Returns an array of at least the given size. The caller owns it until it returns it to the pool. */
-    byte[] take(int sizeBytes) {
+    byte[] acquire(int sizeBytes) {
         for (SoftReference<byte[]> one = free.poll(); one != null; one = free.poll()) {
             byte[] array = one.get();
             if (array != null && array.length >= sizeBytes) {
@@ -32,8 +32,8 @@ final class ChunkBufferPool {
         return new byte[(sizeBytes + STEP_BYTES - 1) / STEP_BYTES * STEP_BYTES];
     }
 
-    void giveBack(byte[] array) {
-        if (free.size() < most) {
+    void release(byte[] array) {
+        if (free.size() < maxArrays) {
             free.push(new SoftReference<>(array));
         }
     }

@@ -13,18 +13,18 @@ import java.util.function.Supplier;
  */
 final class ChunkDownloadLimiter {
     private final Context control;
-    private final int most;
+    private final int maxConcurrent;
     private final Deque<Promise<Void>> waiting = new ArrayDeque<>();
-    private int underWay;
+    private int inFlight;
 
-    ChunkDownloadLimiter(Context control, int most) {
+    ChunkDownloadLimiter(Context control, int maxConcurrent) {
         this.control = control;
-        this.most = most;
+        this.maxConcurrent = maxConcurrent;
     }
 
     /** Starts the load when a slot is free. */
     <T> Future<T> run(Supplier<Future<T>> load) {
-        return turn().compose(now -> load.get()).onComplete(done -> passOn());
+        return acquireSlot().compose(now -> load.get()).onComplete(done -> releaseSlot());
     }
 
     /** Starts the load when a slot is free, or runs {@code instead} if none is free within {@code mostWaitMs}. */
@@ -43,14 +43,14 @@ final class ChunkDownloadLimiter {
                 .compose(
                         now -> {
                             control.owner().cancelTimer(timer);
-                            return load.get().onComplete(done -> passOn());
+                            return load.get().onComplete(done -> releaseSlot());
                         },
                         late -> instead.get());
     }
 
     /** Returns whether a new download would have to queue. */
     boolean isBusy() {
-        return underWay >= most;
+        return inFlight >= maxConcurrent;
     }
 
     /** Returns the queue length. The caller is responsible for bounding it. */
@@ -58,9 +58,9 @@ final class ChunkDownloadLimiter {
         return waiting.size();
     }
 
-    private Future<Void> turn() {
+    private Future<Void> acquireSlot() {
         if (!isBusy()) {
-            underWay++;
+            inFlight++;
             return Future.succeededFuture();
         }
         Promise<Void> turn = Promise.promise();
@@ -72,10 +72,10 @@ final class ChunkDownloadLimiter {
      * Hands the slot over in a separate task. Otherwise thousands of loads that fail at once, as during shutdown, would
      * recurse.
      */
-    private void passOn() {
+    private void releaseSlot() {
         Promise<Void> next = waiting.poll();
         if (next == null) {
-            underWay--;
+            inFlight--;
         } else {
             control.runOnContext(later -> next.complete());
         }

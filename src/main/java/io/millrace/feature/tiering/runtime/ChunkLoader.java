@@ -1,21 +1,20 @@
 package io.millrace.feature.tiering.runtime;
 
 import io.millrace.common.PartitionId;
-
-import io.millrace.metadata.RemoteLogRange;
-import io.millrace.partition.waiting.BlockingPool;
-import io.millrace.log.remote.CachedRemoteChunk;
-import io.millrace.log.remote.ChunkFiles;
-import io.millrace.log.remote.CorruptChunkException;
 import io.millrace.feature.tiering.format.Manifest;
 import io.millrace.feature.tiering.format.ObjectChecksums;
 import io.millrace.feature.tiering.format.ObjectNames;
 import io.millrace.feature.tiering.format.SegmentFooter;
 import io.millrace.feature.tiering.format.StoredSegment;
 import io.millrace.feature.tiering.format.UnreadableObjectException;
+import io.millrace.feature.tiering.runtime.ReadCache.ChunkKey;
 import io.millrace.feature.tiering.s3.ObjectStore;
 import io.millrace.feature.tiering.s3.StoreFailure;
-import io.millrace.feature.tiering.runtime.ReadCache.Place;
+import io.millrace.log.remote.CachedRemoteChunk;
+import io.millrace.log.remote.ChunkFiles;
+import io.millrace.log.remote.CorruptChunkException;
+import io.millrace.metadata.RemoteLogRange;
+import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -37,42 +36,42 @@ import java.util.function.Supplier;
  */
 final class ChunkLoader {
     /** The maximum number of concurrent chunk downloads. Each holds 4 MB, so this bounds memory use. */
-    private static final int MOST_UNDER_WAY = 8;
+    private static final int MAX_IN_FLIGHT = 8;
 
     /** The maximum number of additional downloads that failed their fast attempt and may hang for minutes. */
-    private static final int MOST_SLOW = 4;
+    private static final int MAX_SLOW = 4;
 
     private static final long SLOW_WAIT_MS = 60_000;
 
     /** The maximum number of queued downloads. Beyond it, readers wait out their own timeout and retry. */
-    private static final int MOST_WAITING = 10_000;
+    private static final int MAX_QUEUED = 10_000;
 
     /** The maximum number of cached segment footers, a few KB each. */
-    private static final int MOST_TAILS = 2_000;
+    private static final int MAX_CACHED_FOOTERS = 2_000;
 
-    private final ChunkDownloadLimiter turns;
-    private final ChunkDownloadLimiter secondTurns;
+    private final ChunkDownloadLimiter limiter;
+    private final ChunkDownloadLimiter slowLimiter;
     private final StoreAccess store;
     private final RemoteTrafficMetrics traffic;
     private final ReadCache cache;
     private final BlockingPool files;
     private final ChunkFiles chunkFiles;
     private final Path directory;
-    private final Map<PartitionId, OpenList> lists = new ConcurrentHashMap<>();
-    private final Map<String, SegmentFooter> tails = new ConcurrentHashMap<>();
+    private final Map<PartitionId, CachedManifest> manifests = new ConcurrentHashMap<>();
+    private final Map<String, SegmentFooter> footers = new ConcurrentHashMap<>();
 
     /** In-flight loads, by name. */
-    private final Map<Object, Future<?>> underWay = new HashMap<>();
+    private final Map<Object, Future<?>> inFlight = new HashMap<>();
 
-    private final ChunkBufferPool room = new ChunkBufferPool(MOST_UNDER_WAY);
+    private final ChunkBufferPool bufferPool = new ChunkBufferPool(MAX_IN_FLIGHT);
 
     private Future<?> lastWritten = Future.succeededFuture();
     private long nextFile;
 
-    private record OpenList(String name, Manifest manifest) {}
+    private record CachedManifest(String name, Manifest manifest) {}
 
     /** A chunk and the footer of its segment object. Immutable. */
-    record Loaded(CachedRemoteChunk chunk, SegmentFooter tail) {}
+    record Loaded(CachedRemoteChunk chunk, SegmentFooter footer) {}
 
     /** Signals that the download queue is full. The reader retries later. */
     static final class BusyException extends RuntimeException {
@@ -90,8 +89,8 @@ final class ChunkLoader {
             ChunkFiles chunkFiles,
             Path directory,
             Context control) {
-        this.turns = new ChunkDownloadLimiter(control, MOST_UNDER_WAY);
-        this.secondTurns = new ChunkDownloadLimiter(control, MOST_SLOW);
+        this.limiter = new ChunkDownloadLimiter(control, MAX_IN_FLIGHT);
+        this.slowLimiter = new ChunkDownloadLimiter(control, MAX_SLOW);
         this.store = store;
         this.traffic = traffic;
         this.cache = cache;
@@ -105,16 +104,16 @@ final class ChunkLoader {
      * any thread.
      */
     Optional<Loaded> find(PartitionId key, long offset) {
-        OpenList list = lists.get(key);
+        CachedManifest list = manifests.get(key);
         return Optional.ofNullable(list)
                 .flatMap(open -> open.manifest().at(offset))
                 .flatMap(segment -> {
                     String object = store.key(key, segment);
-                    SegmentFooter tail = tails.get(object);
+                    SegmentFooter tail = footers.get(object);
                     if (tail == null) {
                         return Optional.empty();
                     }
-                    return cache.find(new Place(object, tail.at(offset).position()))
+                    return cache.find(new ChunkKey(object, tail.at(offset).position()))
                             .map(chunk -> new Loaded(chunk, tail));
                 });
     }
@@ -126,34 +125,30 @@ final class ChunkLoader {
             return Future.succeededFuture(here.get());
         }
         return segment(key, mark, offset)
-                .compose(segment -> tail(key, segment).compose(tail -> {
+                .compose(segment -> footer(key, segment).compose(tail -> {
                     SegmentFooter.Chunk chunk = tail.at(Math.max(offset, segment.baseOffset()));
-                    return chunk(new Place(store.key(key, segment), chunk.position()), chunk)
+                    return chunk(new ChunkKey(store.key(key, segment), chunk.position()), chunk)
                             .map(loaded -> new Loaded(loaded, tail))
                             .recover(cause -> cause instanceof CorruptChunkException
-                                    ? Future.failedFuture(damaged(key, segment, tail, chunk, cause))
-                                    : blame(key, segment, cause));
+                                    ? Future.failedFuture(corrupt(key, segment, tail, chunk, cause))
+                                    : evictAndFail(key, segment, cause));
                 }));
     }
 
-    private UnreadableRecordsException damaged(
-            PartitionId key,
-            StoredSegment segment,
-            SegmentFooter tail,
-            SegmentFooter.Chunk chunk,
-            Throwable cause) {
-        return UnreadableRecordsException.damaged(
+    private UnreadableRecordsException corrupt(
+            PartitionId key, StoredSegment segment, SegmentFooter tail, SegmentFooter.Chunk chunk, Throwable cause) {
+        return UnreadableRecordsException.corrupt(
                 "Object " + store.key(key, segment) + " is unreadable: " + cause.getMessage() + ".",
                 chunk.baseOffset(),
-                tail.behind(chunk.baseOffset())
+                tail.chunkAfter(chunk.baseOffset())
                         .map(SegmentFooter.Chunk::baseOffset)
                         .orElse(segment.endOffset()));
     }
 
     /** Evicts the cached footer of an object that failed, so that the object is not assumed to be intact. */
-    private <T> Future<T> blame(PartitionId key, StoredSegment segment, Throwable cause) {
+    private <T> Future<T> evictAndFail(PartitionId key, StoredSegment segment, Throwable cause) {
         if (StoreFailure.ofObject(cause)) {
-            tails.remove(store.key(key, segment));
+            footers.remove(store.key(key, segment));
         }
         return Future.failedFuture(UnreadableRecordsException.of(cause, segment.baseOffset(), segment.endOffset()));
     }
@@ -162,27 +157,28 @@ final class ChunkLoader {
      * Checks that the object containing the offset exists and is complete. Fails with {@link UnreadableRecordsException}
      * otherwise.
      */
-    Future<Void> look(PartitionId key, RemoteLogRange mark, long offset) {
+    Future<Void> verifyExists(PartitionId key, RemoteLogRange mark, long offset) {
         return segment(key, mark, offset)
-                .compose(segment -> store.ask(open -> open.read(store.key(key, segment), segment.sizeBytes() - 1, 1))
-                        .recover(cause -> blame(key, segment, cause))
+                .compose(segment -> store.execute(
+                                open -> open.read(store.key(key, segment), segment.sizeBytes() - 1, 1))
+                        .recover(cause -> evictAndFail(key, segment, cause))
                         .mapEmpty());
     }
 
     /**
      * Returns the base offset of the chunk after the one that contains the offset. Neither chunk needs to be cached.
      */
-    Future<Long> behind(PartitionId key, RemoteLogRange mark, long offset) {
+    Future<Long> nextChunkOffset(PartitionId key, RemoteLogRange mark, long offset) {
         return segment(key, mark, offset)
-                .compose(segment -> tail(key, segment)
-                        .map(tail -> tail.behind(Math.max(offset, segment.baseOffset()))
+                .compose(segment -> footer(key, segment)
+                        .map(tail -> tail.chunkAfter(Math.max(offset, segment.baseOffset()))
                                 .map(SegmentFooter.Chunk::baseOffset)
                                 .orElse(segment.endOffset())));
     }
 
     /** Returns the remote segment that contains the offset. */
     Future<StoredSegment> segment(PartitionId key, RemoteLogRange mark, long offset) {
-        return list(key, mark)
+        return manifest(key, mark)
                 .compose(list -> list.at(offset)
                         .map(Future::succeededFuture)
                         .orElseGet(
@@ -190,94 +186,94 @@ final class ChunkLoader {
     }
 
     /** Returns the manifest that the {@link RemoteLogRange} refers to. */
-    Future<Manifest> list(PartitionId key, RemoteLogRange mark) {
+    Future<Manifest> manifest(PartitionId key, RemoteLogRange mark) {
         String name = ObjectNames.manifest(mark);
-        OpenList open = lists.get(key);
+        CachedManifest open = manifests.get(key);
         if (open != null && open.name().equals(name)) {
             return Future.succeededFuture(open.manifest());
         }
         return once(
                 name,
                 () -> traffic.fetches()
-                        .count(0, store.list(key, mark))
+                        .count(0, store.readManifest(key, mark))
                         .map(manifest -> {
-                            lists.put(key, new OpenList(name, manifest));
+                            manifests.put(key, new CachedManifest(name, manifest));
                             return manifest;
                         })
-                        .recover(cause -> Future.failedFuture(UnreadableRecordsException.ofList(cause, mark))));
+                        .recover(cause -> Future.failedFuture(UnreadableRecordsException.ofManifest(cause, mark))));
     }
 
     /** Returns the footer that follows the records of a segment object. */
-    Future<SegmentFooter> tail(PartitionId key, StoredSegment segment) {
-        SegmentFooter known = tails.get(store.key(key, segment));
-        return known == null ? readTail(key, segment) : Future.succeededFuture(known);
+    Future<SegmentFooter> footer(PartitionId key, StoredSegment segment) {
+        SegmentFooter known = footers.get(store.key(key, segment));
+        return known == null ? readFooter(key, segment) : Future.succeededFuture(known);
     }
 
     /** Reads the footer from remote storage, bypassing the cache. */
-    Future<SegmentFooter> readTail(PartitionId key, StoredSegment segment) {
+    Future<SegmentFooter> readFooter(PartitionId key, StoredSegment segment) {
         String object = store.key(key, segment);
         return once(
                 object,
                 () -> traffic.fetches()
                         .count(
-                                segment.tailBytes(),
-                                store.ask(open -> open.read(object, segment.recordBytes(), segment.tailBytes()))
+                                segment.footerBytes(),
+                                store.execute(open -> open.read(object, segment.recordBytes(), segment.footerBytes()))
                                         .compose(bytes -> keep(object, segment, bytes)))
-                        .recover(cause -> blame(key, segment, cause)));
+                        .recover(cause -> evictAndFail(key, segment, cause)));
     }
 
     private Future<SegmentFooter> keep(String object, StoredSegment segment, Buffer bytes) {
         try {
             SegmentFooter tail = SegmentFooter.of(segment, bytes.getBytes());
-            if (tails.size() >= MOST_TAILS) {
-                tails.clear();
+            if (footers.size() >= MAX_CACHED_FOOTERS) {
+                footers.clear();
             }
-            tails.put(object, tail);
+            footers.put(object, tail);
             return Future.succeededFuture(tail);
         } catch (UnreadableObjectException broken) {
             return Future.failedFuture(
-                    StoreFailure.spoilt("Object " + object + " is unreadable: " + broken.getMessage() + "."));
+                    StoreFailure.corrupt("Object " + object + " is unreadable: " + broken.getMessage() + "."));
         }
     }
 
-    private Future<CachedRemoteChunk> chunk(Place place, SegmentFooter.Chunk wanted) {
+    private Future<CachedRemoteChunk> chunk(ChunkKey place, SegmentFooter.Chunk wanted) {
         Optional<CachedRemoteChunk> here = cache.find(place);
         if (here.isPresent()) {
             return Future.succeededFuture(here.get());
         }
-        if (!underWay.containsKey(place) && turns.waiting() + secondTurns.waiting() >= MOST_WAITING) {
+        if (!inFlight.containsKey(place) && limiter.waiting() + slowLimiter.waiting() >= MAX_QUEUED) {
             return Future.failedFuture(new BusyException());
         }
-        return once(place, () -> traffic.fetches().count(wanted.sizeBytes(), bring(place, wanted)));
+        return once(place, () -> traffic.fetches().count(wanted.sizeBytes(), fetchChunk(place, wanted)));
     }
 
     /**
      * A download that has long been queued behind hanging ones returns to fast attempts, because its own failure may
      * have cleared.
      */
-    private Future<CachedRemoteChunk> bring(Place place, SegmentFooter.Chunk wanted) {
-        return store.ask(
-                hasty -> turns.run(() -> download(hasty, place, wanted)),
-                patient -> secondTurns.run(
-                        () -> download(patient, place, wanted), SLOW_WAIT_MS, () -> bring(place, wanted)));
+    private Future<CachedRemoteChunk> fetchChunk(ChunkKey place, SegmentFooter.Chunk wanted) {
+        return store.execute(
+                hasty -> limiter.run(() -> download(hasty, place, wanted)),
+                patient -> slowLimiter.run(
+                        () -> download(patient, place, wanted), SLOW_WAIT_MS, () -> fetchChunk(place, wanted)));
     }
 
     /** Returns whether a new download would have to queue. */
     boolean isBusy() {
-        return turns.isBusy();
+        return limiter.isBusy();
     }
 
-    private Future<CachedRemoteChunk> download(ObjectStore from, Place place, SegmentFooter.Chunk wanted) {
+    private Future<CachedRemoteChunk> download(ObjectStore from, ChunkKey place, SegmentFooter.Chunk wanted) {
         Path file = directory.resolve(nextFile++ + ".chunk");
-        byte[] bytes = room.take(wanted.sizeBytes());
+        byte[] bytes = bufferPool.acquire(wanted.sizeBytes());
         return from.read(place.object(), place.position(), wanted.sizeBytes(), bytes)
                 .compose(read -> next(() -> keep(place, wanted, bytes, file)))
-                .onComplete(done -> room.giveBack(bytes));
+                .onComplete(done -> bufferPool.release(bytes));
     }
 
-    private CachedRemoteChunk keep(Place place, SegmentFooter.Chunk wanted, byte[] bytes, Path file)
+    private CachedRemoteChunk keep(ChunkKey place, SegmentFooter.Chunk wanted, byte[] bytes, Path file)
             throws IOException {
-        if (!ObjectChecksums.holds(wanted.crc(), bytes, wanted.sizeBytes())) {
+        if (!ObjectChecksums.matches(wanted.crc(), bytes, wanted.sizeBytes())) {
             throw new CorruptChunkException("its records are corrupt or were modified after the upload");
         }
         CachedRemoteChunk chunk = chunkFiles.write(file, ByteBuffer.wrap(bytes, 0, wanted.sizeBytes()), "it");
@@ -295,14 +291,14 @@ final class ChunkLoader {
     /** Starts the load, or joins it if it is already in flight. */
     @SuppressWarnings("unchecked")
     private <T> Future<T> once(Object name, Supplier<Future<T>> start) {
-        Future<?> present = underWay.get(name);
+        Future<?> present = inFlight.get(name);
         if (present != null) {
             return (Future<T>) present;
         }
         Future<T> started = start.get();
         if (!started.isComplete()) {
-            underWay.put(name, started);
-            started.onComplete(done -> underWay.remove(name, started));
+            inFlight.put(name, started);
+            started.onComplete(done -> inFlight.remove(name, started));
         }
         return started;
     }

@@ -1,8 +1,8 @@
 package io.millrace.feature.tiering.runtime;
 
 import io.millrace.common.Clock;
-import io.millrace.feature.tiering.s3.ObjectStore.Listed;
 import io.millrace.feature.tiering.backup.Steps;
+import io.millrace.feature.tiering.s3.ObjectStore.ListedObject;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 final class DuplicateBrokerDetector {
     private static final Logger log = LoggerFactory.getLogger(DuplicateBrokerDetector.class);
 
-    private static final String SENTENCE =
+    private static final String ALERT_MESSAGE =
             "Another process is using the bucket with the same cluster ID and node ID as this broker. It"
                     + " may have been started from a copy of the data directory. No objects are deleted while both"
                     + " are running. Stop one of them, or give it a different remote.store.bucket.";
@@ -40,7 +40,7 @@ final class DuplicateBrokerDetector {
      * How long a heartbeat object may stay unchanged before its process counts as dead. Also how long the result of a
      * check is valid.
      */
-    static final long SILENT_MS = 150_000;
+    static final long HEARTBEAT_TIMEOUT_MS = 150_000;
 
     /**
      * Heartbeats cycle through this many object sizes, because not all object stores report reliable modification
@@ -57,13 +57,13 @@ final class DuplicateBrokerDetector {
     private int renewals;
     private boolean stopped;
     private volatile long aloneUntilMs = Long.MIN_VALUE;
-    private volatile boolean twin;
+    private volatile boolean duplicateDetected;
 
     /** The last observed heartbeat object of another process. */
     private record Seen(long sizeBytes, long sinceMs, boolean changed) {}
 
     /**
-     * Creates a detector. {@link #alone} is false until a check has succeeded.
+     * Creates a detector. {@link #isSoleProcess} is false until a check has succeeded.
      *
      * @param folder the key prefix shared by all processes with this node ID
      * @param own the unique name of this process under that prefix
@@ -79,16 +79,16 @@ final class DuplicateBrokerDetector {
     /** Checks now and then once a minute. Must be called on the owning context. */
     void start() {
         if (!stopped) {
-            Steps.guarded(this::look)
+            Steps.guarded(this::check)
                     .onComplete(done -> vertx.setTimer(done.succeeded() ? RENEW_MS : AGAIN_MS, ignored -> start()));
         }
     }
 
     /** Writes this process's heartbeat and lists those of other processes. */
-    Future<Void> look() {
+    Future<Void> check() {
         String key = folder.get() + own;
         Buffer larger = Buffer.buffer(new byte[1 + renewals++ % SIZES]);
-        return store.ask(open -> open.put(key, larger).compose(put -> open.list(folder.get(), "")))
+        return store.execute(open -> open.put(key, larger).compose(put -> open.list(folder.get(), "")))
                 .compose(page -> {
                     found(page.objects(), clock.monotonicMs());
                     return deleteSilent();
@@ -103,40 +103,40 @@ final class DuplicateBrokerDetector {
         long nowMs = clock.monotonicMs();
         Future<Void> deleted = Future.succeededFuture();
         for (Map.Entry<String, Seen> other : Map.copyOf(others).entrySet()) {
-            if (nowMs - other.getValue().sinceMs() >= SILENT_MS) {
-                deleted = deleted.compose(before -> store.ask(open -> open.delete(other.getKey())));
+            if (nowMs - other.getValue().sinceMs() >= HEARTBEAT_TIMEOUT_MS) {
+                deleted = deleted.compose(before -> store.execute(open -> open.delete(other.getKey())));
             }
         }
         return deleted;
     }
 
-    void found(List<Listed> objects, long nowMs) {
+    void found(List<ListedObject> objects, long nowMs) {
         Map<String, Long> sizes = objects.stream()
                 .filter(object -> !object.key().equals(folder.get() + own))
-                .collect(Collectors.toMap(Listed::key, Listed::sizeBytes, Math::max));
+                .collect(Collectors.toMap(ListedObject::key, ListedObject::sizeBytes, Math::max));
         others.keySet().retainAll(sizes.keySet());
         sizes.forEach((key, sizeBytes) -> others.merge(
                 key,
                 new Seen(sizeBytes, nowMs, false),
                 (before, now) -> before.sizeBytes() == sizeBytes ? before : new Seen(sizeBytes, nowMs, true)));
-        boolean alone = others.values().stream().allMatch(other -> nowMs - other.sinceMs() >= SILENT_MS);
-        aloneUntilMs = alone ? nowMs + SILENT_MS : Long.MIN_VALUE;
-        boolean found =
-                others.values().stream().anyMatch(other -> other.changed() && nowMs - other.sinceMs() < SILENT_MS);
-        if (found && !twin) {
-            log.error("{}", SENTENCE);
+        boolean alone = others.values().stream().allMatch(other -> nowMs - other.sinceMs() >= HEARTBEAT_TIMEOUT_MS);
+        aloneUntilMs = alone ? nowMs + HEARTBEAT_TIMEOUT_MS : Long.MIN_VALUE;
+        boolean found = others.values().stream()
+                .anyMatch(other -> other.changed() && nowMs - other.sinceMs() < HEARTBEAT_TIMEOUT_MS);
+        if (found && !duplicateDetected) {
+            log.error("{}", ALERT_MESSAGE);
         }
-        twin = found;
+        duplicateDetected = found;
     }
 
     /** Returns whether deletion is safe because no other process has this node ID. May be called from any thread. */
-    boolean alone() {
+    boolean isSoleProcess() {
         return clock.monotonicMs() < aloneUntilMs;
     }
 
     /** Returns an alert message if a duplicate process was detected. May be called from any thread. */
-    Optional<String> complaint() {
-        return twin ? Optional.of(SENTENCE) : Optional.empty();
+    Optional<String> alertMessage() {
+        return duplicateDetected ? Optional.of(ALERT_MESSAGE) : Optional.empty();
     }
 
     /**
@@ -146,6 +146,6 @@ final class DuplicateBrokerDetector {
     Future<Void> stop() {
         stopped = true;
         String key = folder.get() + own;
-        return store.ask(open -> open.delete(key));
+        return store.execute(open -> open.delete(key));
     }
 }

@@ -1,14 +1,13 @@
 package io.millrace.feature.tiering.runtime;
 
 import io.millrace.common.PartitionId;
-
-import io.millrace.partition.HostedPartition;
-import io.millrace.feature.tiering.format.LogBackup;
-import io.millrace.feature.tiering.format.LogBackup.Piece;
-import io.millrace.feature.tiering.format.ObjectChecksums;
-import io.millrace.feature.tiering.format.ObjectNames;
 import io.millrace.feature.tiering.backup.BundleBackups;
 import io.millrace.feature.tiering.backup.CommittedLog;
+import io.millrace.feature.tiering.format.LogBackup;
+import io.millrace.feature.tiering.format.LogBackup.Part;
+import io.millrace.feature.tiering.format.ObjectChecksums;
+import io.millrace.feature.tiering.format.ObjectNames;
+import io.millrace.partition.HostedPartition;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.HashSet;
@@ -29,21 +28,21 @@ import java.util.Set;
  * at a time.
  */
 final class LeaderBackup {
-    private static final int PIECE_BYTES = 4 << 20;
+    private static final int PART_BYTES = 4 << 20;
 
     /** The number of parts, beyond twice what the log size requires, that triggers a new full backup. */
-    private static final int MOST_SMALL = 100;
+    private static final int MAX_EXTRA_PARTS = 100;
 
     private final HostedPartition hosted;
     private final PartitionId key;
-    private final TieringContext tools;
+    private final TieringContext tieringContext;
 
     /** Objects of superseded manifests, waiting to be deleted. */
-    private final Set<String> over = new HashSet<>();
+    private final Set<String> obsolete = new HashSet<>();
 
-    private int term = -1;
-    private LogBackup pieces = LogBackup.EMPTY;
-    private String list = "";
+    private int backupEpoch = -1;
+    private LogBackup manifest = LogBackup.EMPTY;
+    private String manifestName = "";
 
     /** Increases with each manifest of a leader epoch, even across broker restarts. */
     private long sequence;
@@ -56,36 +55,37 @@ final class LeaderBackup {
     private long listedEnd;
     private long lastReadMs;
 
-    LeaderBackup(HostedPartition hosted, TieringContext tools) {
+    LeaderBackup(HostedPartition hosted, TieringContext tieringContext) {
         this.hosted = hosted;
-        this.key =
-                new PartitionId(hosted.topicId(), hosted.topicPartition().partition());
-        this.tools = tools;
+        this.key = new PartitionId(hosted.topicId(), hosted.topicPartition().partition());
+        this.tieringContext = tieringContext;
     }
 
     /** Uploads new records and writes a manifest that includes them. */
     Future<Void> round() {
         Optional<CommittedLog> committed = CommittedLog.of(hosted);
         if (committed.isEmpty()) {
-            term = -1;
+            backupEpoch = -1;
             return Future.succeededFuture();
         }
         CommittedLog log = committed.get();
-        Future<Void> ready = log.leaderEpoch() != term || (next < log.endOffset() && isWorn())
+        Future<Void> ready = log.leaderEpoch() != backupEpoch || (next < log.endOffset() && needsFullBackup())
                 ? begin(log.leaderEpoch(), log.endOffset())
                 : Future.succeededFuture();
-        return ready.compose(begun -> copyTo(log)).compose(copied -> conclude()).compose(listed -> deleteOver());
+        return ready.compose(begun -> copyTo(log))
+                .compose(copied -> writeManifest())
+                .compose(listed -> deleteObsolete());
     }
 
     /**
      * Returns whether a new full backup is needed, because there are too many parts or because compaction may have
      * removed a tombstone before it was backed up.
      */
-    private boolean isWorn() {
-        long fitting = hosted.log().sizeBytes() / PIECE_BYTES;
-        boolean late =
-                tools.clock().monotonicMs() - lastReadMs > hosted.log().config().deleteRetentionMs();
-        return late || pieces.pieces().size() > MOST_SMALL + 2 * fitting;
+    private boolean needsFullBackup() {
+        long fitting = hosted.log().sizeBytes() / PART_BYTES;
+        boolean late = tieringContext.clock().monotonicMs() - lastReadMs
+                > hosted.log().config().deleteRetentionMs();
+        return late || manifest.parts().size() > MAX_EXTRA_PARTS + 2 * fitting;
     }
 
     /**
@@ -94,18 +94,19 @@ final class LeaderBackup {
      */
     private Future<Void> begin(int leaderEpoch, long end) {
         return names("", new HashSet<>()).map(names -> {
-            over.clear();
+            obsolete.clear();
             names.stream()
-                    .filter(name -> ObjectNames.termOf(name) >= 0 && ObjectNames.termOf(name) <= leaderEpoch)
-                    .forEach(over::add);
-            sequence = over.stream()
-                    .filter(name -> name.endsWith(".list") && ObjectNames.termOf(name) == leaderEpoch)
+                    .filter(name ->
+                            ObjectNames.leaderEpochOf(name) >= 0 && ObjectNames.leaderEpochOf(name) <= leaderEpoch)
+                    .forEach(obsolete::add);
+            sequence = obsolete.stream()
+                    .filter(name -> name.endsWith(".list") && ObjectNames.leaderEpochOf(name) == leaderEpoch)
                     .mapToLong(ObjectNames::sequenceOf)
                     .max()
                     .orElse(0);
-            term = leaderEpoch;
-            pieces = LogBackup.EMPTY;
-            list = "";
+            backupEpoch = leaderEpoch;
+            manifest = LogBackup.EMPTY;
+            manifestName = "";
             next = hosted.log().logStartOffset();
             wholeEnd = end;
             listedEnd = -1;
@@ -114,70 +115,76 @@ final class LeaderBackup {
     }
 
     private Future<Set<String>> names(String from, Set<String> before) {
-        String folder = tools.store().backups(key);
-        return tools.store().ask(store -> store.list(folder, from)).compose(page -> {
+        String folder = tieringContext.store().backups(key);
+        return tieringContext.store().execute(store -> store.list(folder, from)).compose(page -> {
             page.objects().forEach(object -> before.add(object.key().substring(folder.length())));
             return page.next().isEmpty() ? Future.succeededFuture(before) : names(page.next(), before);
         });
     }
 
     private Future<Void> copyTo(CommittedLog log) {
-        long readMs = tools.clock().monotonicMs();
+        long readMs = tieringContext.clock().monotonicMs();
         if (next >= log.endOffset()) {
             lastReadMs = readMs;
             return Future.succeededFuture();
         }
-        return tools.files().run(() -> log.read(next, PIECE_BYTES)).compose(read -> {
+        return tieringContext.files().run(() -> log.read(next, PART_BYTES)).compose(read -> {
             if (read.isEmpty()) {
                 next = log.endOffset(); // Compaction has removed the remaining records.
                 return Future.succeededFuture();
             }
             byte[] batches = read.get().batches();
-            Piece piece = new Piece(
+            Part piece = new Part(
                     read.get().baseOffset(),
                     read.get().endOffset(),
-                    term,
-                    tools.random().nextLong(),
+                    backupEpoch,
+                    tieringContext.random().nextLong(),
                     batches.length,
                     OptionalInt.of(ObjectChecksums.of(batches, batches.length)));
-            String name = tools.store().backups(key) + ObjectNames.piece(piece);
+            String name = tieringContext.store().backups(key) + ObjectNames.part(piece);
             Buffer bytes = Buffer.buffer(batches);
-            return tools.store().ask(store -> store.put(name, bytes)).compose(done -> {
-                pieces = pieces.with(piece);
-                next = piece.endOffset();
-                return copyTo(log);
-            });
+            return tieringContext
+                    .store()
+                    .execute(store -> store.put(name, bytes))
+                    .compose(done -> {
+                        manifest = manifest.with(piece);
+                        next = piece.endOffset();
+                        return copyTo(log);
+                    });
         });
     }
 
-    private Future<Void> conclude() {
+    private Future<Void> writeManifest() {
         if (next == listedEnd || next < wholeEnd) {
             return Future.succeededFuture();
         }
-        String name = ObjectNames.backup(term, ++sequence, tools.random().nextLong());
-        String before = list;
+        String name = ObjectNames.backup(
+                backupEpoch, ++sequence, tieringContext.random().nextLong());
+        String before = manifestName;
         long end = next;
-        return tools.store()
-                .ask(store -> store.put(tools.store().backups(key) + name, Buffer.buffer(pieces.toBytes())))
+        return tieringContext
+                .store()
+                .execute(store ->
+                        store.put(tieringContext.store().backups(key) + name, Buffer.buffer(manifest.toBytes())))
                 .onSuccess(written -> {
-                    list = name;
+                    manifestName = name;
                     listedEnd = end;
                     if (!before.isEmpty()) {
-                        over.add(before);
+                        obsolete.add(before);
                     }
                 })
                 .mapEmpty();
     }
 
-    private Future<Void> deleteOver() {
+    private Future<Void> deleteObsolete() {
         Future<Void> deleted = Future.succeededFuture();
-        if (list.isEmpty() || !tools.mayDelete().getAsBoolean()) {
+        if (manifestName.isEmpty() || !tieringContext.mayDelete().getAsBoolean()) {
             return deleted;
         }
-        for (String name : List.copyOf(over)) {
-            String object = tools.store().backups(key) + name;
-            deleted = deleted.compose(before -> tools.store().ask(store -> store.delete(object)))
-                    .onSuccess(gone -> over.remove(name));
+        for (String name : List.copyOf(obsolete)) {
+            String object = tieringContext.store().backups(key) + name;
+            deleted = deleted.compose(before -> tieringContext.store().execute(store -> store.delete(object)))
+                    .onSuccess(gone -> obsolete.remove(name));
         }
         return deleted;
     }

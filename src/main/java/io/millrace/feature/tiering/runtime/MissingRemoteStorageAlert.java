@@ -1,8 +1,8 @@
 package io.millrace.feature.tiering.runtime;
 
+import io.millrace.common.text.Amounts;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.text.Amounts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,15 +14,15 @@ import java.util.Optional;
 public final class MissingRemoteStorageAlert {
     private MissingRemoteStorageAlert() {}
 
-    /** Returns alert messages by alert name, like {@link Tiering#complaints}. */
-    public static Map<String, String> complaints(ClusterImage image, int nodeId) {
-        return complaint(image, nodeId)
-                .map(sentence -> Map.of(Tiering.AWAY, sentence))
+    /** Returns alert messages by alert name, like {@link Tiering#alertMessages}. */
+    public static Map<String, String> alertMessages(ClusterImage image, int nodeId) {
+        return alertMessage(image, nodeId)
+                .map(sentence -> Map.of(Tiering.OUTAGE_ALERT, sentence))
                 .orElseGet(Map::of);
     }
 
     /** Returns the alert message, or empty if the broker does not need remote storage. */
-    public static Optional<String> complaint(ClusterImage image, int nodeId) {
+    public static Optional<String> alertMessage(ClusterImage image, int nodeId) {
         List<String> topics = image.tiers().entrySet().stream()
                 .filter(stored -> !stored.getValue().isEmpty())
                 .map(Map.Entry::getKey)

@@ -26,24 +26,24 @@ final class ReadCache {
 
     private final Clock clock;
     private final long maxBytes;
-    private final Map<Place, Entry> entries = new ConcurrentHashMap<>();
+    private final Map<ChunkKey, Entry> entries = new ConcurrentHashMap<>();
     private final AtomicLong bytes = new AtomicLong();
 
     /** The object key and byte position at which a chunk starts. Immutable. */
-    record Place(String object, long position) {}
+    record ChunkKey(String object, long position) {}
 
-    private record Entry(Place place, CachedRemoteChunk chunk, AtomicLong usedNanos) {}
+    private record Entry(ChunkKey key, CachedRemoteChunk chunk, AtomicLong usedNanos) {}
 
     ReadCache(Clock clock, long maxBytes) {
         this.clock = clock;
         this.maxBytes = maxBytes;
     }
 
-    boolean has(Place place) {
+    boolean has(ChunkKey place) {
         return entries.containsKey(place);
     }
 
-    Optional<CachedRemoteChunk> find(Place place) {
+    Optional<CachedRemoteChunk> find(ChunkKey place) {
         Entry entry = entries.get(place);
         if (entry == null) {
             return Optional.empty();
@@ -53,17 +53,17 @@ final class ReadCache {
     }
 
     /** Adds a chunk. Blocks while evicted chunks are deleted. */
-    void add(Place place, CachedRemoteChunk chunk) {
+    void add(ChunkKey place, CachedRemoteChunk chunk) {
         Entry before = entries.put(place, new Entry(place, chunk, new AtomicLong(clock.nowNanos())));
         if (before != null) {
             drop(before);
         }
         if (bytes.addAndGet(chunk.sizeBytes()) > maxBytes) {
-            makeRoom();
+            evict();
         }
     }
 
-    private void makeRoom() {
+    private void evict() {
         long nowNanos = clock.nowNanos();
         List<Entry> oldest = entries.values().stream()
                 .sorted(Comparator.comparingLong(entry -> entry.usedNanos().get() - nowNanos))
@@ -72,7 +72,7 @@ final class ReadCache {
             if (bytes.get() <= KEPT * maxBytes) {
                 return;
             }
-            if (entries.remove(entry.place(), entry)) {
+            if (entries.remove(entry.key(), entry)) {
                 drop(entry);
             }
         }

@@ -1,16 +1,15 @@
 package io.millrace.feature.tiering.runtime;
 
-import io.millrace.common.PartitionId;
-
-import io.millrace.metadata.RemoteLogRange;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.Clock;
+import io.millrace.common.PartitionId;
 import io.millrace.common.RecordAmount;
 import io.millrace.common.config.TopicConfig;
+import io.millrace.feature.tiering.format.Manifest;
+import io.millrace.metadata.RemoteLogRange;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.BlockingPool;
-import io.millrace.feature.tiering.format.Manifest;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -48,7 +47,7 @@ public final class RemoteRetentionEstimator {
         for (int partition = 0; partition < topic.partitions().size(); partition++) {
             directory
                     .find(topic.id(), partition)
-                    .filter(hosted -> hosted.snapshot().closed().isEmpty())
+                    .filter(hosted -> hosted.snapshot().clientError().isEmpty())
                     .ifPresent(hosted -> parts.add(expiring(hosted, now, then)));
         }
         return Future.all(parts)
@@ -56,7 +55,7 @@ public final class RemoteRetentionEstimator {
     }
 
     private Future<RecordAmount> expiring(HostedPartition hosted, TopicConfig now, TopicConfig then) {
-        Optional<RemoteLogRange> mark = hosted.tier().filter(known -> !known.isEmpty());
+        Optional<RemoteLogRange> mark = hosted.remoteRange().filter(known -> !known.isEmpty());
         return mark.map(known -> list(hosted, known))
                 .orElseGet(() -> Future.succeededFuture(Manifest.EMPTY))
                 .compose(list -> files.run(() -> {
@@ -75,14 +74,14 @@ public final class RemoteRetentionEstimator {
         Promise<Manifest> read = Promise.promise();
         PartitionId key =
                 new PartitionId(hosted.topicId(), hosted.topicPartition().partition());
-        control.runOnContext(ignored -> store.list(key, mark).onComplete(read));
+        control.runOnContext(ignored -> store.readManifest(key, mark).onComplete(read));
         return read.future();
     }
 
     /** Returns the first offset that the config retains, remotely or locally. */
     private long keptFrom(HostedPartition hosted, Manifest list, TopicConfig config) throws IOException {
         long first = hosted.firstOffset();
-        long copiedEnd = hosted.tier().map(RemoteLogRange::endOffset).orElse(0L);
+        long copiedEnd = hosted.remoteRange().map(RemoteLogRange::endOffset).orElse(0L);
         long inStore = RemoteRetention.startOffset(
                 list.segments(), first, hosted.log().bytesFrom(copiedEnd), config, clock.nowMs());
         long localStart;

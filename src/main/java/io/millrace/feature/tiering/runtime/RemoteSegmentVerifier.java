@@ -1,17 +1,16 @@
 package io.millrace.feature.tiering.runtime;
 
 import io.millrace.common.PartitionId;
-
-import io.millrace.metadata.RemoteLogRange;
 import io.millrace.common.text.Amounts;
-import io.millrace.partition.HostedPartition;
-import io.millrace.partition.HostedPartitions;
-import io.millrace.partition.TieredRetentionHold;
-import io.millrace.log.remote.UploadableSegment;
+import io.millrace.feature.tiering.backup.Steps;
 import io.millrace.feature.tiering.format.StoredSegment;
 import io.millrace.feature.tiering.s3.StoreFailure;
 import io.millrace.feature.tiering.s3.StoreSettings;
-import io.millrace.feature.tiering.backup.Steps;
+import io.millrace.log.remote.UploadableSegment;
+import io.millrace.metadata.RemoteLogRange;
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.TieredRetentionHold;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -31,18 +30,18 @@ import org.slf4j.LoggerFactory;
  * and followers. A missing or replaced object is uploaded again from the local segment. If that is not possible, the
  * segment is retained and an alert is raised.
  *
- * <p>Confined to the context of {@link ChunkLoader}. {@link #complaint} may be called from any thread.
+ * <p>Confined to the context of {@link ChunkLoader}. {@link #alertMessage} may be called from any thread.
  */
 final class RemoteSegmentVerifier {
     private static final Logger log = LoggerFactory.getLogger(RemoteSegmentVerifier.class);
 
-    private static final int AT_ONCE = 8;
+    private static final int MAX_CONCURRENT = 8;
 
     private final HostedPartitions directory;
     private final ChunkLoader loads;
-    private final TieringContext tools;
+    private final TieringContext tieringContext;
     private final Deque<HostedPartition> due = new ArrayDeque<>();
-    private final Set<HostedPartition> underWay = new HashSet<>();
+    private final Set<HostedPartition> inProgress = new HashSet<>();
 
     /**
      * The last re-uploaded segment of each partition, so that an object that is still unreadable is not uploaded
@@ -53,20 +52,22 @@ final class RemoteSegmentVerifier {
     private final Map<HostedPartition, String> held = new ConcurrentHashMap<>();
     private boolean stopped;
 
-    RemoteSegmentVerifier(HostedPartitions directory, ChunkLoader loads, TieringContext tools) {
+    RemoteSegmentVerifier(HostedPartitions directory, ChunkLoader loads, TieringContext tieringContext) {
         this.directory = directory;
         this.loads = loads;
-        this.tools = tools;
+        this.tieringContext = tieringContext;
     }
 
     /** Starts the checks that are due. Call periodically. */
-    void look() {
+    void startDueChecks() {
         Set<HostedPartition> waiting = new HashSet<>();
-        directory.all().stream().filter(hosted -> unseen(hosted).isPresent()).forEach(waiting::add);
+        directory.all().stream()
+                .filter(hosted -> firstUnverified(hosted).isPresent())
+                .forEach(waiting::add);
         held.keySet().retainAll(waiting);
         rewritten.keySet().retainAll(waiting);
         due.retainAll(waiting); // Partitions left over from the last run go first.
-        waiting.removeAll(underWay);
+        waiting.removeAll(inProgress);
         due.forEach(waiting::remove);
         due.addAll(waiting);
         pump();
@@ -79,22 +80,22 @@ final class RemoteSegmentVerifier {
     }
 
     /** Returns the first offset whose remote segment is waiting to be verified. */
-    private static Optional<Long> unseen(HostedPartition hosted) {
-        TieredRetentionHold hold = hosted.storeHold();
-        return hosted.tier()
+    private static Optional<Long> firstUnverified(HostedPartition hosted) {
+        TieredRetentionHold hold = hosted.tieredHold();
+        return hosted.remoteRange()
                 .filter(mark -> hosted.log().config().tier().enabled())
                 .flatMap(mark -> Optional.of(Math.max(
-                                Math.max(hold.seenEnd(), mark.startOffset()),
+                                Math.max(hold.verifiedEnd(), mark.startOffset()),
                                 hosted.log().logStartOffset()))
-                        .filter(offset -> offset < hold.wantedEnd() && mark.has(offset)));
+                        .filter(offset -> offset < hold.requestedEnd() && mark.contains(offset)));
     }
 
     private void pump() {
-        while (underWay.size() < AT_ONCE && !due.isEmpty()) {
+        while (inProgress.size() < MAX_CONCURRENT && !due.isEmpty()) {
             HostedPartition hosted = due.removeFirst();
-            underWay.add(hosted);
+            inProgress.add(hosted);
             Steps.guarded(() -> check(hosted)).onComplete(done -> {
-                underWay.remove(hosted);
+                inProgress.remove(hosted);
                 note(hosted, done.cause());
                 pump();
             });
@@ -102,42 +103,46 @@ final class RemoteSegmentVerifier {
     }
 
     private Future<Void> check(HostedPartition hosted) {
-        Optional<Long> offset = unseen(hosted);
-        Optional<RemoteLogRange> mark = hosted.tier();
+        Optional<Long> offset = firstUnverified(hosted);
+        Optional<RemoteLogRange> mark = hosted.remoteRange();
         if (offset.isEmpty() || mark.isEmpty()) {
             return Future.succeededFuture();
         }
         PartitionId key = TieredReads.keyOf(hosted);
         return loads.segment(key, mark.get(), offset.get())
-                .compose(segment -> loads.readTail(key, segment)
-                        .recover(cause -> rewrite(hosted, segment, cause).compose(done -> loads.readTail(key, segment)))
-                        .onSuccess(tail -> hosted.seenInStore(segment.endOffset())))
+                .compose(segment -> loads.readFooter(key, segment)
+                        .recover(cause ->
+                                rewrite(hosted, segment, cause).compose(done -> loads.readFooter(key, segment)))
+                        .onSuccess(tail -> hosted.onUploadVerified(segment.endOffset())))
                 .compose(seen -> check(hosted));
     }
 
     /** Fails with {@code cause} if the local segment does not produce the same object. */
     private Future<Void> rewrite(HostedPartition hosted, StoredSegment segment, Throwable cause) {
-        if (!TieredReads.isLasting(cause) || segment.equals(rewritten.get(hosted))) {
+        if (!TieredReads.isPermanent(cause) || segment.equals(rewritten.get(hosted))) {
             return Future.failedFuture(cause);
         }
-        return tools.files()
+        return tieringContext
+                .files()
                 .run(() -> UploadableSegment.next(
                         hosted.log(), segment.baseOffset(), segment.endOffset(), StoreSettings.PART_BYTES))
                 .compose(copy -> copy.isEmpty()
                         ? Future.failedFuture(cause)
-                        : send(hosted, segment, copy.get(), cause).onComplete(done -> tools.close(copy.get())));
+                        : send(hosted, segment, copy.get(), cause)
+                                .onComplete(done -> tieringContext.close(copy.get())));
     }
 
     private Future<Void> send(HostedPartition hosted, StoredSegment segment, UploadableSegment copy, Throwable cause) {
-        SegmentObject object = SegmentObject.of(copy, segment.term(), segment.random());
-        if (!object.segment().hasTheBytesOf(segment)) {
+        SegmentObject object = SegmentObject.of(copy, segment.leaderEpoch(), segment.random());
+        if (!object.segment().hasSameContent(segment)) {
             rewritten.put(hosted, segment);
             return Future.failedFuture(cause);
         }
-        String name = tools.store().key(TieredReads.keyOf(hosted), segment);
-        return tools.traffic()
+        String name = tieringContext.store().key(TieredReads.keyOf(hosted), segment);
+        return tieringContext
+                .traffic()
                 .copies()
-                .count(segment.sizeBytes(), tools.store().ask(store -> store.upload(name, object.body())))
+                .count(segment.sizeBytes(), tieringContext.store().execute(store -> store.upload(name, object.body())))
                 .onSuccess(done -> {
                     rewritten.put(hosted, segment);
                     log.warn(
@@ -162,7 +167,7 @@ final class RemoteSegmentVerifier {
     }
 
     /** Returns an alert message if local segments are retained because their remote objects are missing. */
-    Optional<String> complaint() {
+    Optional<String> alertMessage() {
         List<String> sentences = held.values().stream().sorted().toList();
         if (sentences.isEmpty()) {
             return Optional.empty();

@@ -1,8 +1,8 @@
 package io.millrace.feature.tiering.runtime;
 
+import io.millrace.feature.tiering.backup.Steps;
 import io.millrace.feature.tiering.s3.ObjectStore;
 import io.millrace.feature.tiering.s3.StoreFailure;
-import io.millrace.feature.tiering.backup.Steps;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.concurrent.TimeUnit;
@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Confined to the tiered storage context.
  */
 final class RemoteStorageProbe {
-    private static final long PATIENCE_SECONDS = 15;
+    private static final long TIMEOUT_SECONDS = 15;
 
     private final ObjectStore store;
     private final Supplier<String> key;
     private final RemoteStorageHealth health;
-    private @Nullable Future<Void> underWay;
+    private @Nullable Future<Void> inFlight;
 
     RemoteStorageProbe(ObjectStore store, Supplier<String> key, RemoteStorageHealth health) {
         this.store = store;
@@ -31,15 +31,16 @@ final class RemoteStorageProbe {
 
     /** Runs the probe and updates the health state. Concurrent callers share one result. */
     Future<Void> run() {
-        Future<Void> present = underWay;
+        Future<Void> present = inFlight;
         if (present != null) {
             return present;
         }
-        Future<Void> started =
-                Steps.guarded(this::attempt).onSuccess(done -> health.well()).onFailure(health::failed);
+        Future<Void> started = Steps.guarded(this::attempt)
+                .onSuccess(done -> health.recordSuccess())
+                .onFailure(health::recordFailure);
         if (!started.isComplete()) {
-            underWay = started;
-            started.onComplete(done -> underWay = null);
+            inFlight = started;
+            started.onComplete(done -> inFlight = null);
         }
         return started;
     }
@@ -54,7 +55,7 @@ final class RemoteStorageProbe {
                 .recover(
                         failed -> StoreFailure.missing(failed) ? Future.succeededFuture() : Future.failedFuture(failed))
                 .compose(read -> store.delete(name))
-                .timeout(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                .timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     /**
@@ -64,7 +65,7 @@ final class RemoteStorageProbe {
     private Future<Void> shows(ObjectStore.Page listed, String name) {
         return listed.objects().stream().anyMatch(object -> object.key().equals(name))
                 ? Future.succeededFuture()
-                : Future.failedFuture(StoreFailure.unfit("Object " + name + " exists in " + store.address()
+                : Future.failedFuture(StoreFailure.unsupported("Object " + name + " exists in " + store.address()
                         + " but is not listed under that name, so a restore would not find any data. Use a simpler"
                         + " remote.store.prefix, or an object store with strongly consistent listings."));
     }

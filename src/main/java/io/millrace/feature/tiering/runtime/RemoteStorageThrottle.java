@@ -17,7 +17,7 @@ final class RemoteStorageThrottle implements TransferThrottle {
     private static final double MS_PER_SECOND = 1e3;
 
     /** The maximum delay before a rate change takes effect. */
-    private static final long LOOK_MS = 500;
+    private static final long RECHECK_MS = 500;
 
     private final Vertx vertx;
     private final Clock clock;
@@ -49,7 +49,7 @@ final class RemoteStorageThrottle implements TransferThrottle {
         long nowMs = clock.monotonicMs();
         owedBytes = rate == Long.MAX_VALUE ? 0 : Math.max(0, owedBytes - (nowMs - owedAtMs) / MS_PER_SECOND * rate);
         owedAtMs = nowMs;
-        long waitMs = (long) Math.min(LOOK_MS, owedBytes / rate * MS_PER_SECOND);
+        long waitMs = (long) Math.min(RECHECK_MS, owedBytes / rate * MS_PER_SECOND);
         if (waitMs > 0) {
             vertx.setTimer(waitMs, later -> letGo(bytes, turn));
         } else {

@@ -1,54 +1,52 @@
 package io.millrace.feature.tiering.runtime;
 
 import io.millrace.common.PartitionId;
-
-import io.millrace.metadata.RemoteLogRange;
 import io.millrace.common.TimestampOffset;
-import io.millrace.partition.waiting.BlockingPool;
-import io.millrace.log.remote.CachedRemoteChunk;
 import io.millrace.feature.tiering.format.SegmentFooter;
 import io.millrace.feature.tiering.format.StoredSegment;
+import io.millrace.log.remote.CachedRemoteChunk;
+import io.millrace.metadata.RemoteLogRange;
+import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.util.Optional;
 
 /** Looks up offsets by timestamp in remote storage. Confined to the context of {@link ChunkLoader}. */
-record RemoteTimestampSearch(ChunkLoader loads, BlockingPool files) {
+record RemoteTimestampSearch(ChunkLoader loader, BlockingPool files) {
     /**
      * Returns the first remote record at or after {@code fromOffset} whose timestamp is at least {@code timestampMs},
      * if any.
      */
-    Future<Optional<TimestampOffset>> search(
-            PartitionId key, RemoteLogRange mark, long timestampMs, long fromOffset) {
-        return loads.list(key, mark).compose(list -> {
+    Future<Optional<TimestampOffset>> search(PartitionId key, RemoteLogRange mark, long timestampMs, long fromOffset) {
+        return loader.manifest(key, mark).compose(list -> {
             Optional<StoredSegment> segment = list.since(timestampMs, fromOffset);
             if (segment.isEmpty()) {
                 return Future.succeededFuture(Optional.empty());
             }
             long from = Math.max(fromOffset, segment.get().baseOffset());
-            return loads.tail(key, segment.get()).compose(tail -> {
+            return loader.footer(key, segment.get()).compose(tail -> {
                 Optional<SegmentFooter.Chunk> chunk = tail.since(timestampMs, from);
                 if (chunk.isEmpty()) {
                     return search(key, mark, timestampMs, segment.get().endOffset());
                 }
                 long first = Math.max(from, chunk.get().baseOffset());
-                return loads.load(key, mark, first)
+                return loader.load(key, mark, first)
                         .compose(loaded -> files.run(() -> sinceIn(loaded.chunk(), timestampMs, first)))
                         .compose(found -> found.isPresent()
                                 ? Future.succeededFuture(found)
-                                : searchBehind(key, mark, timestampMs, first));
+                                : searchAfter(key, mark, timestampMs, first));
             });
         });
     }
 
-    private Future<Optional<TimestampOffset>> searchBehind(
+    private Future<Optional<TimestampOffset>> searchAfter(
             PartitionId key, RemoteLogRange mark, long timestampMs, long inChunk) {
-        return loads.load(key, mark, inChunk)
+        return loader.load(key, mark, inChunk)
                 .compose(loaded -> search(key, mark, timestampMs, loaded.chunk().endOffset()));
     }
 
     private static Optional<TimestampOffset> sinceIn(CachedRemoteChunk chunk, long timestampMs, long from)
             throws IOException {
-        return chunk.since(timestampMs, from);
+        return chunk.offsetForTimestamp(timestampMs, from);
     }
 }

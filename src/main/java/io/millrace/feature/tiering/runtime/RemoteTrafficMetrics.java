@@ -8,19 +8,19 @@ import java.util.concurrent.atomic.LongAdder;
 final class RemoteTrafficMetrics {
     private static final String PREFIX = "kafka_server_brokertopicmetrics_remote";
 
-    private final Deeds copies = new Deeds("copy", "Segment uploads to remote storage");
-    private final Deeds fetches = new Deeds("fetch", "Reads from remote storage");
-    private final Deeds deletions = new Deeds("delete", "Deletions from remote storage");
+    private final Counters copies = new Counters("copy", "Segment uploads to remote storage");
+    private final Counters fetches = new Counters("fetch", "Reads from remote storage");
+    private final Counters deletions = new Counters("delete", "Deletions from remote storage");
 
     /** The counters for one type of operation. */
-    static final class Deeds {
+    static final class Counters {
         private final String name;
         private final String help;
         private final LongAdder bytes = new LongAdder();
         private final LongAdder requests = new LongAdder();
         private final LongAdder errors = new LongAdder();
 
-        private Deeds(String name, String help) {
+        private Counters(String name, String help) {
             this.name = name;
             this.help = help;
         }
@@ -41,15 +41,15 @@ final class RemoteTrafficMetrics {
         }
     }
 
-    Deeds copies() {
+    Counters copies() {
         return copies;
     }
 
-    Deeds fetches() {
+    Counters fetches() {
         return fetches;
     }
 
-    Deeds deletions() {
+    Counters deletions() {
         return deletions;
     }
 

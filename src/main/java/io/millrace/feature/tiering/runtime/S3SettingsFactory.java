@@ -1,14 +1,14 @@
 package io.millrace.feature.tiering.runtime;
 
 import io.millrace.common.config.RemoteStoreConfig;
-import io.millrace.security.keys.KeySource;
-import io.millrace.security.keys.KeyStores;
-import io.millrace.security.keys.UnusableKeysException;
 import io.millrace.feature.tiering.s3.Checksums;
 import io.millrace.feature.tiering.s3.Credentials;
 import io.millrace.feature.tiering.s3.StoreAddress;
 import io.millrace.feature.tiering.s3.StoreSettings;
 import io.millrace.feature.tiering.s3.TransferThrottle;
+import io.millrace.security.keys.KeySource;
+import io.millrace.security.keys.KeyStores;
+import io.millrace.security.keys.UnusableKeysException;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -34,7 +34,7 @@ final class S3SettingsFactory {
         KeySource file =
                 KeySource.file("remote.store.truststore", config.truststore().get(), config.truststorePassword());
         try {
-            return Optional.of(KeyStores.trustManagers(file.authorities()));
+            return Optional.of(KeyStores.trustManagers(file.trustedCertificates()));
         } catch (UnusableKeysException unusable) {
             throw new IOException(unusable.getMessage(), unusable);
         }

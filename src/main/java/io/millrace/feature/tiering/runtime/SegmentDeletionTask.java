@@ -1,14 +1,13 @@
 package io.millrace.feature.tiering.runtime;
 
-import io.millrace.common.PartitionId;
-
-import io.millrace.metadata.RemoteLogRange;
-import io.millrace.metadata.controller.TierDecisions;
 import io.millrace.common.Outcome;
-import io.millrace.partition.HostedPartition;
+import io.millrace.common.PartitionId;
 import io.millrace.feature.tiering.format.ManifestTracker;
 import io.millrace.feature.tiering.format.ObjectNames;
 import io.millrace.feature.tiering.s3.StoreFailure;
+import io.millrace.metadata.RemoteLogRange;
+import io.millrace.metadata.controller.TierDecisions;
+import io.millrace.partition.HostedPartition;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,11 +29,11 @@ final class SegmentDeletionTask {
      * The first orphan scan runs after a random one to two such fractions of the scan interval, to spread out the
      * partitions.
      */
-    private static final int FIRST_HUNT_PART = 24;
+    private static final int FIRST_SCAN_DIVISOR = 24;
 
     private final HostedPartition hosted;
     private final PartitionId key;
-    private final TieringContext tools;
+    private final TieringContext tieringContext;
 
     /** When each object was first seen as removed. Deletion is delayed so that in-flight reads can finish. */
     private final Map<String, Long> removedMs = new HashMap<>();
@@ -43,14 +42,16 @@ final class SegmentDeletionTask {
     private final Set<String> locked = new HashSet<>();
 
     /** The time of the next orphan scan. */
-    private long huntMs;
+    private long nextOrphanScanMs;
 
-    SegmentDeletionTask(HostedPartition hosted, TieringContext tools) {
+    SegmentDeletionTask(HostedPartition hosted, TieringContext tieringContext) {
         this.hosted = hosted;
         this.key = TieredReads.keyOf(hosted);
-        this.tools = tools;
-        long part = tools.orphanAgeMs() / FIRST_HUNT_PART;
-        this.huntMs = tools.clock().monotonicMs() + part + tools.random().nextLong(part);
+        this.tieringContext = tieringContext;
+        long part = tieringContext.orphanAgeMs() / FIRST_SCAN_DIVISOR;
+        this.nextOrphanScanMs = tieringContext.clock().monotonicMs()
+                + part
+                + tieringContext.random().nextLong(part);
     }
 
     /**
@@ -59,7 +60,7 @@ final class SegmentDeletionTask {
      * @param ends whether all remote data of the partition is being deleted
      */
     Future<Void> round(ManifestTracker book, boolean ends) {
-        return delete(book, ends).compose(deleted -> ends ? end(book) : hunt(book));
+        return delete(book, ends).compose(deleted -> ends ? end(book) : deleteOrphans(book));
     }
 
     /** Returns whether the deletion delay of any removed object has passed. */
@@ -71,7 +72,7 @@ final class SegmentDeletionTask {
     /** Starts the deletion delay for each newly removed object, and returns the current time. */
     private long noteRemoved(ManifestTracker book) {
         List<String> removed = book.manifest().removed();
-        long nowMs = tools.clock().monotonicMs();
+        long nowMs = tieringContext.clock().monotonicMs();
         removedMs.keySet().retainAll(new HashSet<>(removed));
         locked.retainAll(new HashSet<>(removed));
         removed.forEach(name -> removedMs.putIfAbsent(name, nowMs));
@@ -79,7 +80,7 @@ final class SegmentDeletionTask {
     }
 
     private boolean isDue(String name, long nowMs) {
-        return nowMs - removedMs.getOrDefault(name, nowMs) >= tools.deleteDelayMs();
+        return nowMs - removedMs.getOrDefault(name, nowMs) >= tieringContext.deleteDelayMs();
     }
 
     /** @param atOnce whether to skip the deletion delay, because all remote data is being deleted */
@@ -87,7 +88,7 @@ final class SegmentDeletionTask {
         long nowMs = noteRemoved(book);
         Future<Void> done = Future.succeededFuture();
         for (String name : book.deletable()) {
-            if ((atOnce || isDue(name, nowMs)) && tools.mayDelete().getAsBoolean()) {
+            if ((atOnce || isDue(name, nowMs)) && tieringContext.mayDelete().getAsBoolean()) {
                 done = done.compose(before -> delete(book, name));
             }
         }
@@ -96,10 +97,11 @@ final class SegmentDeletionTask {
 
     /** A failure specific to one object does not block other deletions or uploads. */
     private Future<Void> delete(ManifestTracker book, String name) {
-        String object = tools.store().folder(key) + name;
-        return tools.traffic()
+        String object = tieringContext.store().folder(key) + name;
+        return tieringContext
+                .traffic()
                 .deletions()
-                .count(0, tools.store().ask(store -> store.delete(object)))
+                .count(0, tieringContext.store().execute(store -> store.delete(object)))
                 .onSuccess(gone -> {
                     book.deleted(name);
                     locked.remove(name);
@@ -123,28 +125,35 @@ final class SegmentDeletionTask {
      * is uploaded from its start if tiering is enabled again.
      */
     private Future<Void> end(ManifestTracker book) {
-        Optional<RemoteLogRange> last = book.mark();
-        if (last.isEmpty() || !book.isOver()) {
+        Optional<RemoteLogRange> last = book.remoteRange();
+        if (last.isEmpty() || !book.isFullyDeleted()) {
             return Future.succeededFuture();
         }
-        String folder = tools.store().folder(key);
-        return new OrphanObjectCleaner(tools.store(), folder, book, 0)
+        String folder = tieringContext.store().folder(key);
+        return new OrphanObjectCleaner(tieringContext.store(), folder, book, 0)
                 .from("", 0)
-                .compose(swept -> tools.metadata()
-                        .submit(state -> TierDecisions.end(state, key, tools.nodeId(), book.leaderEpoch(), last.get())))
+                .compose(swept -> tieringContext
+                        .metadata()
+                        .submit(state -> TierDecisions.clear(
+                                state, key, tieringContext.nodeId(), book.leaderEpoch(), last.get())))
                 .compose(outcome -> outcome instanceof Outcome.Done<Boolean> done && done.value()
-                        ? tools.store().ask(store -> store.delete(folder + ObjectNames.manifest(last.get())))
+                        ? tieringContext
+                                .store()
+                                .execute(store -> store.delete(folder + ObjectNames.manifest(last.get())))
                         : Future.succeededFuture());
     }
 
     /** Periodically deletes orphans: uploads that never entered a committed manifest. */
-    private Future<Void> hunt(ManifestTracker book) {
-        long nowMs = tools.clock().monotonicMs();
-        if (nowMs < huntMs || hosted.tier().isEmpty() || !tools.mayDelete().getAsBoolean()) {
+    private Future<Void> deleteOrphans(ManifestTracker book) {
+        long nowMs = tieringContext.clock().monotonicMs();
+        if (nowMs < nextOrphanScanMs
+                || hosted.remoteRange().isEmpty()
+                || !tieringContext.mayDelete().getAsBoolean()) {
             return Future.succeededFuture();
         }
-        huntMs = nowMs + tools.orphanAgeMs();
-        return new OrphanObjectCleaner(tools.store(), tools.store().folder(key), book, tools.orphanAgeMs())
+        nextOrphanScanMs = nowMs + tieringContext.orphanAgeMs();
+        return new OrphanObjectCleaner(
+                        tieringContext.store(), tieringContext.store().folder(key), book, tieringContext.orphanAgeMs())
                 .from("", 0)
                 .onSuccess(count -> {
                     if (count > 0) {

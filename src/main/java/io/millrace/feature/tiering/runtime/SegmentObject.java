@@ -1,10 +1,10 @@
 package io.millrace.feature.tiering.runtime;
 
-import io.millrace.log.remote.UploadableSegment;
 import io.millrace.feature.tiering.format.SegmentFooter;
 import io.millrace.feature.tiering.format.StoredSegment;
 import io.millrace.feature.tiering.s3.ObjectBody;
 import io.millrace.feature.tiering.s3.ObjectBody.Part;
+import io.millrace.log.remote.UploadableSegment;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.OptionalInt;
@@ -28,7 +28,7 @@ record SegmentObject(StoredSegment segment, ObjectBody body) {
                         OptionalInt.of(chunk.crc())))
                 .toList();
         byte[] tail = new SegmentFooter(chunks, copy.aborted(), OptionalLong.of(random)).toBytes();
-        List<Part> parts = copy.sums().finish(tail).stream()
+        List<Part> parts = copy.checksums().finish(tail).stream()
                 .map(piece -> new Part(piece.sizeBytes(), piece.crc()))
                 .toList();
         return new SegmentObject(

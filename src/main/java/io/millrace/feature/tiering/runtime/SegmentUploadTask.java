@@ -1,23 +1,22 @@
 package io.millrace.feature.tiering.runtime;
 
-import io.millrace.common.PartitionId;
-
-import io.millrace.metadata.RemoteLogRange;
-import io.millrace.metadata.controller.TierDecisions;
-import io.millrace.metadata.controller.TierProposal;
 import io.millrace.common.Outcome;
+import io.millrace.common.PartitionId;
 import io.millrace.common.config.TopicConfig;
-import io.millrace.partition.HostedPartition;
-import io.millrace.partition.TableRetentionHold;
-import io.millrace.partition.waiting.PartitionSnapshot;
-import io.millrace.log.RetentionHold.Span;
-import io.millrace.log.remote.UploadableSegment;
 import io.millrace.feature.tiering.format.Manifest;
 import io.millrace.feature.tiering.format.ManifestTracker;
 import io.millrace.feature.tiering.format.ManifestTracker.Draft;
 import io.millrace.feature.tiering.format.ObjectNames;
 import io.millrace.feature.tiering.format.StoredSegment;
 import io.millrace.feature.tiering.s3.StoreSettings;
+import io.millrace.log.RetentionHold.OffsetRange;
+import io.millrace.log.remote.UploadableSegment;
+import io.millrace.metadata.RemoteLogRange;
+import io.millrace.metadata.controller.TierDecisions;
+import io.millrace.metadata.controller.TierProposal;
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.TableRetentionHold;
+import io.millrace.partition.waiting.PartitionSnapshot;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
@@ -37,11 +36,11 @@ final class SegmentUploadTask {
     private static final Logger log = LoggerFactory.getLogger(SegmentUploadTask.class);
 
     /** The maximum number of segments added per manifest. */
-    private static final int MOST_AT_ONCE = 8;
+    private static final int MAX_SEGMENTS_PER_ROUND = 8;
 
     private final HostedPartition hosted;
     private final PartitionId key;
-    private final TieringContext tools;
+    private final TieringContext tieringContext;
     private final SegmentDeletionTask deletions;
 
     private final TableRetentionHold tableRetentionHold = new TableRetentionHold();
@@ -52,16 +51,15 @@ final class SegmentUploadTask {
      * Consecutive segments uploaded in this leader epoch that are not in a committed manifest yet. Keeping them avoids
      * a second upload when the metadata commit fails.
      */
-    private final List<Copied> uploaded = new ArrayList<>();
+    private final List<UploadedSegment> uploaded = new ArrayList<>();
 
-    private record Copied(StoredSegment segment, int lastEpoch) {}
+    private record UploadedSegment(StoredSegment segment, int lastEpoch) {}
 
-    SegmentUploadTask(HostedPartition hosted, TieringContext tools) {
+    SegmentUploadTask(HostedPartition hosted, TieringContext tieringContext) {
         this.hosted = hosted;
-        this.key =
-                new PartitionId(hosted.topicId(), hosted.topicPartition().partition());
-        this.tools = tools;
-        this.deletions = new SegmentDeletionTask(hosted, tools);
+        this.key = new PartitionId(hosted.topicId(), hosted.topicPartition().partition());
+        this.tieringContext = tieringContext;
+        this.deletions = new SegmentDeletionTask(hosted, tieringContext);
     }
 
     HostedPartition hosted() {
@@ -73,24 +71,25 @@ final class SegmentUploadTask {
         PartitionSnapshot snapshot = hosted.snapshot();
         TopicConfig config = hosted.log().config();
         boolean wanted = config.tier().enabled()
-                || (config.tier().isTurnedOff() && hosted.tier().isPresent());
-        if (snapshot.closed().isPresent() || !wanted) {
+                || (config.tier().deletesRemoteData() && hosted.remoteRange().isPresent());
+        if (snapshot.clientError().isPresent() || !wanted) {
             ledger = null;
             return Future.succeededFuture(false);
         }
         return open(snapshot.leaderEpoch()).compose(book -> {
-            long next = book.mark()
+            long next = book.remoteRange()
                     .map(RemoteLogRange::endOffset)
                     .orElseGet(() -> hosted.log().logStartOffset());
-            boolean ends = config.tier().isTurnedOff() || hasFilesBeforeWhatWasGivenUp(book);
+            boolean ends = config.tier().deletesRemoteData() || isTieringReenabled(book);
             boolean copies = !ends && !config.tier().copyDisabled();
-            List<Copied> begun = copies ? waiting(book, next) : new ArrayList<>();
+            List<UploadedSegment> begun = copies ? waiting(book, next) : new ArrayList<>();
             long from = begun.isEmpty()
                     ? next
                     : begun.get(begun.size() - 1).segment().endOffset();
-            return due(config, below(snapshot))
-                    .compose(below -> copyFrom(book, from, below, copies ? MOST_AT_ONCE : 0, begun))
-                    .compose(copied -> conclude(book, config, copied).map(copied.size() == MOST_AT_ONCE))
+            return due(config, uploadLimit(snapshot))
+                    .compose(below -> copyFrom(book, from, below, copies ? MAX_SEGMENTS_PER_ROUND : 0, begun))
+                    .compose(
+                            copied -> commitManifest(book, config, copied).map(copied.size() == MAX_SEGMENTS_PER_ROUND))
                     .compose(more -> deletions.round(book, ends).map(more));
         });
     }
@@ -99,9 +98,9 @@ final class SegmentUploadTask {
      * Detects that tiering was re-enabled before the old objects were deleted. The deletion finishes first, so that
      * uploads restart at the local log start offset.
      */
-    private boolean hasFilesBeforeWhatWasGivenUp(ManifestTracker book) {
-        return book.mark()
-                .filter(mark -> mark.isGivenUp() && hosted.log().logStartOffset() < mark.endOffset())
+    private boolean isTieringReenabled(ManifestTracker book) {
+        return book.remoteRange()
+                .filter(mark -> mark.isTieringDisabled() && hosted.log().logStartOffset() < mark.endOffset())
                 .isPresent();
     }
 
@@ -109,10 +108,10 @@ final class SegmentUploadTask {
      * Returns the uploaded segments from offset {@code next} that only await a committed manifest. Forgets them if they
      * no longer continue the remote log.
      */
-    private List<Copied> waiting(ManifestTracker book, long next) {
+    private List<UploadedSegment> waiting(ManifestTracker book, long next) {
         boolean goesOn = !uploaded.isEmpty()
                 && uploaded.get(0).segment().baseOffset() == next
-                && uploaded.get(0).segment().term() == book.leaderEpoch();
+                && uploaded.get(0).segment().leaderEpoch() == book.leaderEpoch();
         if (!goesOn) {
             uploaded.clear();
         }
@@ -120,19 +119,23 @@ final class SegmentUploadTask {
     }
 
     /** Returns the offset up to which the topic's config requires segments to be uploaded by now. */
-    private Future<Long> due(TopicConfig config, long below) {
-        return config.tier().isCopiedAtOnce()
-                ? Future.succeededFuture(below)
-                : tools.files()
+    private Future<Long> due(TopicConfig config, long uploadLimit) {
+        return config.tier().uploadsImmediately()
+                ? Future.succeededFuture(uploadLimit)
+                : tieringContext
+                        .files()
                         .run(() -> Math.min(
-                                below, hosted.log().copyDueEnd(tools.clock().nowMs())));
+                                uploadLimit,
+                                hosted.log()
+                                        .uploadableEndOffset(
+                                                tieringContext.clock().nowMs())));
     }
 
     /**
      * Returns the upload limit: only records that survive both a leader election and a crash of this broker are
      * uploaded.
      */
-    private long below(PartitionSnapshot snapshot) {
+    private long uploadLimit(PartitionSnapshot snapshot) {
         return Math.min(
                 Math.min(
                         snapshot.lastStable().offset(), snapshot.highWatermark().offset()),
@@ -141,21 +144,22 @@ final class SegmentUploadTask {
 
     /** Returns the ledger for this leader epoch, positioned at the committed manifest. */
     private Future<ManifestTracker> open(int leaderEpoch) {
-        Optional<RemoteLogRange> mark = hosted.tier();
+        Optional<RemoteLogRange> mark = hosted.remoteRange();
         ManifestTracker open = ledger;
-        if (open != null && open.leaderEpoch() == leaderEpoch && open.isAbout(mark)) {
+        if (open != null && open.leaderEpoch() == leaderEpoch && open.refersTo(mark)) {
             open.adopt(mark);
             return Future.succeededFuture(open);
         }
         Future<Manifest> list = mark.isEmpty()
                 ? Future.succeededFuture(Manifest.EMPTY)
-                : tools.reads()
-                        .list(hosted, mark.get())
+                : tieringContext
+                        .reads()
+                        .manifest(hosted, mark.get())
                         // A lost manifest does not matter if its records are not needed. Their objects are deleted as
                         // orphans.
                         .recover(cause -> (mark.get().isEmpty()
-                                                || hosted.log().config().tier().isTurnedOff())
-                                        && TieredReads.isLasting(cause)
+                                                || hosted.log().config().tier().deletesRemoteData())
+                                        && TieredReads.isPermanent(cause)
                                 ? Future.succeededFuture(Manifest.EMPTY)
                                 : Future.failedFuture(cause));
         return list.map(manifest -> {
@@ -172,12 +176,14 @@ final class SegmentUploadTask {
 
     // ---- uploads
 
-    private Future<List<Copied>> copyFrom(ManifestTracker book, long from, long below, int most, List<Copied> copied) {
+    private Future<List<UploadedSegment>> copyFrom(
+            ManifestTracker book, long from, long uploadLimit, int most, List<UploadedSegment> copied) {
         if (copied.size() >= most) {
             return Future.succeededFuture(copied);
         }
-        return tools.files()
-                .run(() -> UploadableSegment.next(hosted.log(), from, below, StoreSettings.PART_BYTES))
+        return tieringContext
+                .files()
+                .run(() -> UploadableSegment.next(hosted.log(), from, uploadLimit, StoreSettings.PART_BYTES))
                 .compose(next -> {
                     if (next.isEmpty() || leavesGap(next.get(), from)) {
                         return Future.succeededFuture(copied);
@@ -185,7 +191,7 @@ final class SegmentUploadTask {
                     return upload(book, next.get()).compose(one -> {
                         copied.add(one);
                         uploaded.add(one);
-                        return copyFrom(book, one.segment().endOffset(), below, most, copied);
+                        return copyFrom(book, one.segment().endOffset(), uploadLimit, most, copied);
                     });
                 })
                 // Keep the partial result, so that those segments are not uploaded again.
@@ -197,7 +203,7 @@ final class SegmentUploadTask {
      * remove. The round also ends if another leader has uploaded them in the meantime.
      */
     private boolean leavesGap(UploadableSegment next, long from) {
-        Optional<RemoteLogRange> mark = hosted.tier().filter(known -> !known.isEmpty());
+        Optional<RemoteLogRange> mark = hosted.remoteRange().filter(known -> !known.isEmpty());
         if (next.baseOffset() <= from
                 || mark.isEmpty()
                 || next.baseOffset() <= mark.get().startOffset()) {
@@ -211,37 +217,42 @@ final class SegmentUploadTask {
                     from,
                     next.baseOffset());
         }
-        tools.close(next);
+        tieringContext.close(next);
         return true;
     }
 
-    private Future<Copied> upload(ManifestTracker book, UploadableSegment copy) {
-        SegmentObject object =
-                SegmentObject.of(copy, book.leaderEpoch(), tools.random().nextLong());
+    private Future<UploadedSegment> upload(ManifestTracker book, UploadableSegment copy) {
+        SegmentObject object = SegmentObject.of(
+                copy, book.leaderEpoch(), tieringContext.random().nextLong());
         StoredSegment segment = object.segment();
-        return tools.traffic()
+        return tieringContext
+                .traffic()
                 .copies()
                 .count(
                         segment.sizeBytes(),
-                        tools.store().ask(store -> store.upload(tools.store().key(key, segment), object.body())))
-                .onComplete(done -> tools.close(copy))
-                .map(done -> new Copied(segment, copy.lastEpoch()));
+                        tieringContext
+                                .store()
+                                .execute(store ->
+                                        store.upload(tieringContext.store().key(key, segment), object.body())))
+                .onComplete(done -> tieringContext.close(copy))
+                .map(done -> new UploadedSegment(segment, copy.lastEpoch()));
     }
 
     // ---- manifest
 
     /** Writes a new manifest if anything changed, and commits it to the cluster metadata. */
-    private Future<Void> conclude(ManifestTracker book, TopicConfig config, List<Copied> copied) {
-        if (book.mark().isEmpty() && copied.isEmpty()) {
+    private Future<Void> commitManifest(ManifestTracker book, TopicConfig config, List<UploadedSegment> copied) {
+        if (book.remoteRange().isEmpty() && copied.isEmpty()) {
             return Future.succeededFuture();
         }
-        List<StoredSegment> added = copied.stream().map(Copied::segment).toList();
+        List<StoredSegment> added =
+                copied.stream().map(UploadedSegment::segment).toList();
         List<StoredSegment> all = new ArrayList<>(book.manifest().segments());
         all.addAll(added);
         long end = all.isEmpty() ? 0 : all.get(all.size() - 1).endOffset();
         long first = added.isEmpty() ? 0 : added.get(0).baseOffset();
         long before = Math.max(
-                book.mark().map(RemoteLogRange::startOffset).orElse(first),
+                book.remoteRange().map(RemoteLogRange::startOffset).orElse(first),
                 book.manifest().segments().isEmpty() ? first : 0);
         long start = config.tier().enabled()
                 ? held(
@@ -252,16 +263,18 @@ final class SegmentUploadTask {
                                 before,
                                 hosted.log().bytesFrom(end),
                                 config,
-                                tools.clock().nowMs()),
+                                tieringContext.clock().nowMs()),
                         config)
-                : Math.max(before, book.mark().map(RemoteLogRange::endOffset).orElse(end));
+                : Math.max(
+                        before,
+                        book.remoteRange().map(RemoteLogRange::endOffset).orElse(end));
         boolean dropped = all.isEmpty() ? start > before : all.get(0).endOffset() <= start;
-        boolean due = book.wantsNewList() && deletions.isAnyDue(book);
+        boolean due = book.needsNewManifest() && deletions.isAnyDue(book);
         if (added.isEmpty() && !dropped && !due) {
             return Future.succeededFuture();
         }
         int lastEpoch = copied.isEmpty()
-                ? book.mark()
+                ? book.remoteRange()
                         .filter(kept -> config.tier().enabled())
                         .map(RemoteLogRange::lastEpoch)
                         .orElse(-1)
@@ -272,40 +285,42 @@ final class SegmentUploadTask {
                         added,
                         start,
                         lastEpoch,
-                        tools.clock().nowMs(),
-                        tools.random().nextLong()));
+                        tieringContext.clock().nowMs(),
+                        tieringContext.random().nextLong()));
     }
 
     /** Holds back retention until the records are in the topic's Iceberg table, if it has one. */
     private long held(List<StoredSegment> all, long before, long start, TopicConfig config) {
-        List<Span> expired = all.stream()
+        List<OffsetRange> expired = all.stream()
                 .filter(segment -> segment.endOffset() > before && segment.endOffset() <= start)
-                .map(segment -> new Span(segment.baseOffset(), segment.endOffset()))
+                .map(segment -> new OffsetRange(segment.baseOffset(), segment.endOffset()))
                 .toList();
-        int count = tableRetentionHold.release(
+        int count = tableRetentionHold.deletableCount(
                 expired,
-                hosted.table().endOffset(),
+                hosted.tableWatermark().endOffset(),
                 config.table().enabled() ? config.table().holdRetentionMs() : 0,
-                tools.clock().nowMs());
+                tieringContext.clock().nowMs());
         return count == expired.size()
                 ? start
                 : count == 0 ? before : expired.get(count - 1).endOffset();
     }
 
     private Future<Void> write(ManifestTracker book, Draft draft) {
-        String name = tools.store().folder(key) + draft.name();
-        return tools.store()
-                .ask(store -> store.put(name, Buffer.buffer(draft.manifest().toBytes())))
-                .compose(written -> tools.metadata()
+        String name = tieringContext.store().folder(key) + draft.name();
+        return tieringContext
+                .store()
+                .execute(store -> store.put(name, Buffer.buffer(draft.manifest().toBytes())))
+                .compose(written -> tieringContext
+                        .metadata()
                         .submit(state -> TierDecisions.change(
                                 state,
                                 new TierProposal(
                                         key.topicId(),
                                         key.partition(),
-                                        tools.nodeId(),
+                                        tieringContext.nodeId(),
                                         book.leaderEpoch(),
-                                        book.mark(),
-                                        draft.mark()))))
+                                        book.remoteRange(),
+                                        draft.remoteRange()))))
                 .compose(outcome -> {
                     if (outcome instanceof Outcome.Done<Boolean> done) {
                         if (done.value()) {
@@ -315,7 +330,7 @@ final class SegmentUploadTask {
                         return Future.succeededFuture();
                     }
                     return Future.failedFuture(
-                            ((Outcome.Refused<Boolean>) outcome).refusal().message());
+                            ((Outcome.Refused<Boolean>) outcome).error().message());
                 });
     }
 
@@ -323,6 +338,6 @@ final class SegmentUploadTask {
     @Override
     public String toString() {
         return hosted.topicPartition() + " "
-                + hosted.tier().map(ObjectNames::manifest).orElse("not uploaded");
+                + hosted.remoteRange().map(ObjectNames::manifest).orElse("not uploaded");
     }
 }

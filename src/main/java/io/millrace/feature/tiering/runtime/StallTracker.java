@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  */
 final class StallTracker<K> {
     /** Shorter stalls are normal for object stores and are not reported. */
-    static final long PATIENCE_MS = 60_000;
+    static final long REPORT_AFTER_MS = 60_000;
 
     private static final int NAMED = 3;
 
@@ -27,10 +27,10 @@ final class StallTracker<K> {
     private static final Pattern OBJECT = Pattern.compile("[^/\\s]+\\.(seg|manifest|metadata|list|piece|bundle|index)");
 
     private final Clock clock;
-    private final Map<K, Holdup> holdups = new ConcurrentHashMap<>();
+    private final Map<K, Stall> stalls = new ConcurrentHashMap<>();
 
     /** A stalled task, with a human-readable name and the latest failure reason. Immutable. */
-    record Holdup(String what, long sinceMs, String why) {}
+    record Stall(String name, long sinceMs, String reason) {}
 
     StallTracker(Clock clock) {
         this.clock = clock;
@@ -38,9 +38,9 @@ final class StallTracker<K> {
 
     /** Records that a task is stalled. Returns true if the stall or its reason is new. */
     boolean add(K work, String what, String why) {
-        Holdup before = holdups.get(work);
-        holdups.put(work, new Holdup(what, before == null ? clock.monotonicMs() : before.sinceMs(), why));
-        return before == null || !gist(before.why()).equals(gist(why));
+        Stall before = stalls.get(work);
+        stalls.put(work, new Stall(what, before == null ? clock.monotonicMs() : before.sinceMs(), why));
+        return before == null || !gist(before.reason()).equals(gist(why));
     }
 
     private static String gist(String why) {
@@ -48,25 +48,25 @@ final class StallTracker<K> {
     }
 
     boolean has(K work) {
-        return holdups.containsKey(work);
+        return stalls.containsKey(work);
     }
 
     void remove(K work) {
-        holdups.remove(work);
+        stalls.remove(work);
     }
 
     /** Drops the tasks that this broker is no longer responsible for. */
     void keepOnly(Predicate<K> work) {
-        holdups.keySet().removeIf(work.negate());
+        stalls.keySet().removeIf(work.negate());
     }
 
     /** Returns the persistent stalls of the matching tasks, longest first. */
-    List<Holdup> lasting(Predicate<K> work) {
+    List<Stall> persistentStalls(Predicate<K> work) {
         long nowMs = clock.monotonicMs();
-        return holdups.entrySet().stream()
-                .filter(one -> nowMs - one.getValue().sinceMs() >= PATIENCE_MS && work.test(one.getKey()))
+        return stalls.entrySet().stream()
+                .filter(one -> nowMs - one.getValue().sinceMs() >= REPORT_AFTER_MS && work.test(one.getKey()))
                 .map(Map.Entry::getValue)
-                .sorted(Comparator.comparingLong(Holdup::sinceMs).thenComparing(Holdup::what))
+                .sorted(Comparator.comparingLong(Stall::sinceMs).thenComparing(Stall::name))
                 .toList();
     }
 
@@ -75,16 +75,16 @@ final class StallTracker<K> {
      *
      * @param beginning the start of the message, which the names of the stalled tasks follow
      */
-    Optional<String> complaint(String beginning) {
-        List<Holdup> lasting = lasting(work -> true);
+    Optional<String> alertMessage(String beginning) {
+        List<Stall> lasting = persistentStalls(work -> true);
         if (lasting.isEmpty()) {
             return Optional.empty();
         }
-        List<String> names = lasting.stream().map(Holdup::what).distinct().toList();
-        Holdup longest = lasting.get(0);
+        List<String> names = lasting.stream().map(Stall::name).distinct().toList();
+        Stall longest = lasting.get(0);
         return Optional.of(beginning + " " + String.join(", ", names.subList(0, Math.min(NAMED, names.size())))
                 + (names.size() > NAMED ? " and " + (names.size() - NAMED) + " more" : "") + ". This started "
                 + Amounts.duration(clock.monotonicMs() - longest.sinceMs()) + " ago. "
-                + EmbeddedMessage.ended(longest.why()));
+                + EmbeddedMessage.asSentence(longest.reason()));
     }
 }

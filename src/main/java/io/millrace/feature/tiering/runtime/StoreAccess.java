@@ -1,15 +1,14 @@
 package io.millrace.feature.tiering.runtime;
 
 import io.millrace.common.PartitionId;
-
-import io.millrace.metadata.RemoteLogRange;
+import io.millrace.feature.tiering.backup.StoreRequests;
 import io.millrace.feature.tiering.format.Manifest;
 import io.millrace.feature.tiering.format.ObjectNames;
 import io.millrace.feature.tiering.format.StoredSegment;
 import io.millrace.feature.tiering.format.UnreadableObjectException;
 import io.millrace.feature.tiering.s3.ObjectStore;
 import io.millrace.feature.tiering.s3.StoreFailure;
-import io.millrace.feature.tiering.backup.StoreRequests;
+import io.millrace.metadata.RemoteLogRange;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.function.Function;
@@ -20,37 +19,37 @@ import java.util.function.Supplier;
  * Immutable.
  */
 final class StoreAccess implements StoreRequests {
-    private static final int MAX_LIST_BYTES = 64 << 20;
+    private static final int MAX_MANIFEST_BYTES = 64 << 20;
 
     private final ObjectStore store;
-    private final Optional<ObjectStore> hasty;
+    private final Optional<ObjectStore> fastStore;
     private final Supplier<ObjectNames> names;
     private final RemoteStorageHealth health;
-    private final RemoteStorageProbe trial;
+    private final RemoteStorageProbe probe;
 
-    StoreAccess(ObjectStore store, Supplier<ObjectNames> names, RemoteStorageHealth health, RemoteStorageProbe trial) {
-        this(store, Optional.empty(), names, health, trial);
+    StoreAccess(ObjectStore store, Supplier<ObjectNames> names, RemoteStorageHealth health, RemoteStorageProbe probe) {
+        this(store, Optional.empty(), names, health, probe);
     }
 
     private StoreAccess(
             ObjectStore store,
-            Optional<ObjectStore> hasty,
+            Optional<ObjectStore> fastStore,
             Supplier<ObjectNames> names,
             RemoteStorageHealth health,
-            RemoteStorageProbe trial) {
+            RemoteStorageProbe probe) {
         this.store = store;
-        this.hasty = hasty;
+        this.fastStore = fastStore;
         this.names = names;
         this.health = health;
-        this.trial = trial;
+        this.probe = probe;
     }
 
     /**
      * Returns a variant that first sends each request through a client with a short timeout. Hanging requests are
      * retried on this instance's client, where they do not block healthy ones.
      */
-    StoreAccess firstOver(ObjectStore hastyStore) {
-        return new StoreAccess(store, Optional.of(hastyStore), names, health, trial);
+    StoreAccess withFastAttempt(ObjectStore hastyStore) {
+        return new StoreAccess(store, Optional.of(hastyStore), names, health, probe);
     }
 
     /**
@@ -58,36 +57,38 @@ final class StoreAccess implements StoreRequests {
      * accessible, and to remote storage otherwise.
      */
     @Override
-    public <T> Future<T> ask(Function<ObjectStore, Future<T>> question) {
-        return ask(question, question);
+    public <T> Future<T> execute(Function<ObjectStore, Future<T>> question) {
+        return execute(question, question);
     }
 
     /** Sends a request with separate functions for the short-timeout attempt and the long-timeout attempt. */
-    <T> Future<T> ask(Function<ObjectStore, Future<T>> inHaste, Function<ObjectStore, Future<T>> withPatience) {
-        return hasty.map(first -> inHaste.apply(first)
+    <T> Future<T> execute(Function<ObjectStore, Future<T>> inHaste, Function<ObjectStore, Future<T>> withPatience) {
+        return fastStore
+                .map(first -> inHaste.apply(first)
                         .recover(cause ->
                                 StoreFailure.temporary(cause) ? withPatience.apply(store) : Future.failedFuture(cause)))
                 .orElseGet(() -> withPatience.apply(store))
                 .onSuccess(answer -> {
-                    if (health.trouble().isPresent()) {
-                        trial.run(); // Other operations may still be failing.
+                    if (health.outage().isPresent()) {
+                        probe.run(); // Other operations may still be failing.
                     }
                 })
-                .recover(this::judge);
+                .recover(this::classifyFailure);
     }
 
-    private <T> Future<T> judge(Throwable cause) {
-        Optional<StoreFailure> alone = cause instanceof StoreFailure failure ? failure.alone() : Optional.empty();
-        if (alone.isEmpty() || health.trouble().isPresent()) {
-            health.failedAtWork(cause);
+    private <T> Future<T> classifyFailure(Throwable cause) {
+        Optional<StoreFailure> alone =
+                cause instanceof StoreFailure failure ? failure.objectSpecific() : Optional.empty();
+        if (alone.isEmpty() || health.outage().isPresent()) {
+            health.recordTransferFailure(cause);
             return Future.failedFuture(cause);
         }
-        return trial.run().transform(tried -> {
+        return probe.run().transform(tried -> {
             if (tried.succeeded()) {
                 return Future.failedFuture(alone.get());
             }
             Throwable ofStore = tried.cause() instanceof StoreFailure ? tried.cause() : cause;
-            health.failed(ofStore);
+            health.recordFailure(ofStore);
             return Future.failedFuture(ofStore);
         });
     }
@@ -120,14 +121,14 @@ final class StoreAccess implements StoreRequests {
     }
 
     /** Reads the manifest that the {@link RemoteLogRange} refers to. */
-    Future<Manifest> list(PartitionId partition, RemoteLogRange mark) {
+    Future<Manifest> readManifest(PartitionId partition, RemoteLogRange mark) {
         String key = folder(partition) + ObjectNames.manifest(mark);
-        return ask(open -> open.read(key, MAX_LIST_BYTES)).compose(bytes -> {
+        return execute(open -> open.read(key, MAX_MANIFEST_BYTES)).compose(bytes -> {
             try {
                 return Future.succeededFuture(Manifest.of(bytes.getBytes()));
             } catch (UnreadableObjectException broken) {
                 return Future.failedFuture(
-                        StoreFailure.spoilt("Object " + key + " is unreadable: " + broken.getMessage() + "."));
+                        StoreFailure.corrupt("Object " + key + " is unreadable: " + broken.getMessage() + "."));
             }
         });
     }

@@ -41,7 +41,7 @@ final class StoreCredentials implements Supplier<Credentials> {
                 log.warn(
                         "Failed to read the remote storage credentials from {} (remote.store.credentials.file): {}",
                         file,
-                        FileErrorMessages.of(unreadable));
+                        FileErrorMessages.describe(unreadable));
             }
         } else {
             credentials = of(environment);

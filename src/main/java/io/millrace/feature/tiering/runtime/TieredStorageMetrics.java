@@ -1,9 +1,9 @@
 package io.millrace.feature.tiering.runtime;
 
-import io.millrace.metadata.RemoteLogRange;
 import io.millrace.common.Clock;
 import io.millrace.common.metrics.Exposition;
 import io.millrace.common.metrics.MetricsSource;
+import io.millrace.metadata.RemoteLogRange;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
 import java.util.List;
@@ -29,15 +29,15 @@ public final class TieredStorageMetrics implements MetricsSource {
         out.gauge(
                         "millrace_remote_store_away_seconds",
                         "Duration of the current remote storage outage in seconds; 0 if it is available or not configured")
-                .sample(tiering.map(store -> store.health().awaySeconds()).orElse(0L));
+                .sample(tiering.map(store -> store.health().outageSeconds()).orElse(0L));
         if (tiering.isEmpty()) {
             return;
         }
         List<HostedPartition> led = directory.all().stream()
-                .filter(hosted -> hosted.snapshot().closed().isEmpty())
+                .filter(hosted -> hosted.snapshot().clientError().isEmpty())
                 .toList();
         List<RemoteLogRange> marks =
-                led.stream().flatMap(hosted -> hosted.tier().stream()).toList();
+                led.stream().flatMap(hosted -> hosted.remoteRange().stream()).toList();
         List<UploadBacklog> next = led.stream()
                 .map(hosted -> UploadBacklog.of(hosted, clock.nowMs()))
                 .toList();

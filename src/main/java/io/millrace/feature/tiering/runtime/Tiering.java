@@ -1,5 +1,18 @@
 package io.millrace.feature.tiering.runtime;
 
+import io.millrace.common.Clock;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.config.RemoteStoreConfig;
+import io.millrace.common.metrics.Exposition;
+import io.millrace.feature.tiering.backup.Steps;
+import io.millrace.feature.tiering.backup.TierCheck;
+import io.millrace.feature.tiering.format.ObjectNames;
+import io.millrace.feature.tiering.s3.ObjectStore;
+import io.millrace.feature.tiering.s3.RequestCounts;
+import io.millrace.feature.tiering.s3.RequestRate;
+import io.millrace.feature.tiering.s3.TransferThrottle;
+import io.millrace.log.remote.ChunkFiles;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.metadata.TopicRegistration;
@@ -7,22 +20,9 @@ import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.TierDecisions;
 import io.millrace.metadata.controller.TierProposal;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.common.Clock;
-import io.millrace.common.OperationError.Reason;
-import io.millrace.common.Outcome;
-import io.millrace.common.config.RemoteStoreConfig;
-import io.millrace.common.metrics.Exposition;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.BlockingPool;
-import io.millrace.log.remote.ChunkFiles;
-import io.millrace.feature.tiering.format.ObjectNames;
-import io.millrace.feature.tiering.s3.ObjectStore;
-import io.millrace.feature.tiering.s3.RequestCounts;
-import io.millrace.feature.tiering.s3.RequestRate;
-import io.millrace.feature.tiering.s3.TransferThrottle;
-import io.millrace.feature.tiering.backup.Steps;
-import io.millrace.feature.tiering.backup.TierCheck;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -50,10 +50,10 @@ public final class Tiering {
     private static final long STOP_SECONDS = 20;
 
     /** The timeout of the one small request sent at shutdown, so that an outage does not delay it. */
-    private static final long FAREWELL_SECONDS = 2;
+    private static final long SHUTDOWN_REQUEST_SECONDS = 2;
 
     /** The name of the alert for a remote storage outage. */
-    static final String AWAY = "remote_store_away";
+    static final String OUTAGE_ALERT = "remote_store_away";
 
     private static final int UPLOAD_CONNECTIONS = 8;
     private static final int READ_CONNECTIONS = 16;
@@ -63,12 +63,12 @@ public final class Tiering {
     private static final int READ_ATTEMPTS = 2;
 
     /** A read that is idle for this long is retried on another connection. */
-    private static final int HASTE_MS = 3_000;
+    private static final int FAST_READ_TIMEOUT_MS = 3_000;
 
     /** The read cache uses at most a tenth of the disk. */
     private static final int CACHE_SHARE = 10;
 
-    private final Ports ports;
+    private final Dependencies dependencies;
     private final RemoteStoreConfig config;
     private final StoreCredentials credentials;
     private final ObjectStore uploads;
@@ -76,18 +76,18 @@ public final class Tiering {
     private final ObjectStore slowDownloads;
     private final StoreAccess access;
     private final RemoteStorageHealth health;
-    private final RemoteStorageProbe trial;
+    private final RemoteStorageProbe probe;
     private final BlockingPool files;
-    private final TieringScheduler upkeep;
+    private final TieringScheduler scheduler;
     private final RemoteSegmentVerifier checks;
     private final Backups backups;
-    private final DuplicateBrokerDetector twins;
+    private final DuplicateBrokerDetector duplicateDetector;
     private final Context control;
     private final TieredReads reads;
     private final ReadCache cache;
     private final RemoteTrafficMetrics traffic = new RemoteTrafficMetrics();
     private final RequestRate requests;
-    private final Supplier<RemoteStoreConfig> inForce;
+    private final Supplier<RemoteStoreConfig> activeConfig;
     private long checkTimer;
 
     /**
@@ -97,7 +97,7 @@ public final class Tiering {
      *     clients
      * @param standalone whether the broker runs without a cluster
      */
-    public record Ports(
+    public record Dependencies(
             Vertx vertx,
             Context control,
             int nodeId,
@@ -114,79 +114,97 @@ public final class Tiering {
     /**
      * Creates the components without sending any requests.
      *
-     * @param inForce supplies the current config, because rate limits can change at runtime
+     * @param activeConfig supplies the current config, because rate limits can change at runtime
      * @throws IOException if the read cache directory cannot be cleared or the truststore is unusable
      */
-    public Tiering(Ports ports, Supplier<RemoteStoreConfig> inForce) throws IOException {
-        this.ports = ports;
-        this.inForce = inForce;
-        this.config = inForce.get();
-        this.credentials = new StoreCredentials(config, ports.environment());
+    public Tiering(Dependencies dependencies, Supplier<RemoteStoreConfig> activeConfig) throws IOException {
+        this.dependencies = dependencies;
+        this.activeConfig = activeConfig;
+        this.config = activeConfig.get();
+        this.credentials = new StoreCredentials(config, dependencies.environment());
         S3SettingsFactory ways = new S3SettingsFactory(config, credentials);
-        this.health = new RemoteStorageHealth(ports.clock());
-        this.files = new BlockingPool(ports.vertx(), "millrace-tier", 4);
+        this.health = new RemoteStorageHealth(dependencies.clock());
+        this.files = new BlockingPool(dependencies.vertx(), "millrace-tier", 4);
         this.uploads = new ObjectStore(
-                ports.vertx(),
+                dependencies.vertx(),
                 ways.settings(
                         UPLOAD_CONNECTIONS,
                         UPLOAD_ATTEMPTS,
-                        pace(() -> inForce.get().copyBytesPerSecond())),
-                ports.clock());
-        TransferThrottle reading = pace(() -> inForce.get().fetchBytesPerSecond());
+                        throttle(() -> activeConfig.get().copyBytesPerSecond())),
+                dependencies.clock());
+        TransferThrottle reading = throttle(() -> activeConfig.get().fetchBytesPerSecond());
         this.downloads = new ObjectStore(
-                ports.vertx(), ways.settings(READ_CONNECTIONS, READ_ATTEMPTS, reading), ports.clock(), HASTE_MS);
-        this.slowDownloads = new ObjectStore(ports.vertx(), ways.settings(READ_CONNECTIONS, 1, reading), ports.clock());
+                dependencies.vertx(),
+                ways.settings(READ_CONNECTIONS, READ_ATTEMPTS, reading),
+                dependencies.clock(),
+                FAST_READ_TIMEOUT_MS);
+        this.slowDownloads = new ObjectStore(
+                dependencies.vertx(), ways.settings(READ_CONNECTIONS, 1, reading), dependencies.clock());
         this.requests = new RequestRate(
-                () -> uploads.requests().plus(downloads.requests()).plus(slowDownloads.requests()), ports.clock());
-        Supplier<ObjectNames> names =
-                () -> new ObjectNames(config.prefix(), ports.cluster().image().clusterId());
-        this.trial = new RemoteStorageProbe(
+                () -> uploads.requests().plus(downloads.requests()).plus(slowDownloads.requests()),
+                dependencies.clock());
+        Supplier<ObjectNames> names = () ->
+                new ObjectNames(config.prefix(), dependencies.cluster().image().clusterId());
+        this.probe = new RemoteStorageProbe(
                 uploads,
-                () -> config.prefix() + ports.cluster().image().clusterId() + "/check-" + ports.nodeId(),
+                () -> config.prefix() + dependencies.cluster().image().clusterId() + "/check-" + dependencies.nodeId(),
                 health);
-        this.access = new StoreAccess(uploads, names, health, trial);
-        Path directory = emptied(ports.cacheDirectory());
+        this.access = new StoreAccess(uploads, names, health, probe);
+        Path directory = emptied(dependencies.cacheDirectory());
         long share = Files.getFileStore(directory).getTotalSpace() / CACHE_SHARE;
-        this.cache = new ReadCache(ports.clock(), Math.min(config.cacheBytes(), share));
-        this.control = ports.control();
-        this.twins = new DuplicateBrokerDetector(
-                ports.vertx(),
+        this.cache = new ReadCache(dependencies.clock(), Math.min(config.cacheBytes(), share));
+        this.control = dependencies.control();
+        this.duplicateDetector = new DuplicateBrokerDetector(
+                dependencies.vertx(),
                 access,
-                () -> names.get().processes(ports.nodeId()),
-                HexFormat.of().toHexDigits(ports.random().nextLong()),
-                ports.clock());
-        StoreAccess forReads = new StoreAccess(slowDownloads, names, health, trial).firstOver(downloads);
-        ChunkLoader loads = new ChunkLoader(forReads, traffic, cache, files, ports.chunkFiles(), directory, control);
+                () -> names.get().processes(dependencies.nodeId()),
+                HexFormat.of().toHexDigits(dependencies.random().nextLong()),
+                dependencies.clock());
+        StoreAccess forReads = new StoreAccess(slowDownloads, names, health, probe).withFastAttempt(downloads);
+        ChunkLoader loads =
+                new ChunkLoader(forReads, traffic, cache, files, dependencies.chunkFiles(), directory, control);
         this.reads = new TieredReads(
-                loads, new UnreadableRanges(ports.clock()), ports.vertx(), control, files, ports.clock());
+                loads,
+                new UnreadableRanges(dependencies.clock()),
+                dependencies.vertx(),
+                control,
+                files,
+                dependencies.clock());
         TieringContext tools = new TieringContext(
-                ports.nodeId(),
+                dependencies.nodeId(),
                 access,
                 reads,
                 traffic,
-                ports.metadata(),
+                dependencies.metadata(),
                 files,
-                ports.clock(),
-                ports.random(),
+                dependencies.clock(),
+                dependencies.random(),
                 config.deleteDelayMs(),
                 config.orphanAgeMs(),
                 config.deletedTopicsMs(),
-                twins::alone);
-        this.checks = new RemoteSegmentVerifier(ports.directory(), loads, tools);
-        this.upkeep = new TieringScheduler(ports.vertx(), control, ports.directory(), ports.cluster(), tools, checks);
-        this.backups =
-                new Backups(ports.vertx(), control, ports.directory(), ports.cluster(), tools, ports.standalone());
+                duplicateDetector::isSoleProcess);
+        this.checks = new RemoteSegmentVerifier(dependencies.directory(), loads, tools);
+        this.scheduler = new TieringScheduler(
+                dependencies.vertx(), control, dependencies.directory(), dependencies.cluster(), tools, checks);
+        this.backups = new Backups(
+                dependencies.vertx(),
+                control,
+                dependencies.directory(),
+                dependencies.cluster(),
+                tools,
+                dependencies.standalone());
     }
 
-    private TransferThrottle pace(LongSupplier bytesPerSecond) {
-        return new RemoteStorageThrottle(ports.vertx(), ports.clock(), bytesPerSecond);
+    private TransferThrottle throttle(LongSupplier bytesPerSecond) {
+        return new RemoteStorageThrottle(dependencies.vertx(), dependencies.clock(), bytesPerSecond);
     }
 
     /** Creates an S3 client for read-only use outside a running broker. */
     public static ObjectStore reader(
             Vertx vertx, RemoteStoreConfig config, Map<String, String> environment, Clock clock) throws IOException {
         S3SettingsFactory ways = new S3SettingsFactory(config, new StoreCredentials(config, environment));
-        return new ObjectStore(vertx, ways.settings(READ_CONNECTIONS, UPLOAD_ATTEMPTS, TransferThrottle.FREE), clock);
+        return new ObjectStore(
+                vertx, ways.settings(READ_CONNECTIONS, UPLOAD_ATTEMPTS, TransferThrottle.UNLIMITED), clock);
     }
 
     /** Clears the cache files of the previous run, which cannot be reused. */
@@ -202,35 +220,35 @@ public final class Tiering {
 
     public void start() {
         check();
-        checkTimer = ports.vertx().setPeriodic(CHECK_MS, ignored -> {
+        checkTimer = dependencies.vertx().setPeriodic(CHECK_MS, ignored -> {
             requests.sample();
             files.run(() -> {
                 credentials.refresh();
                 return null;
             });
-            if (health.trouble().isPresent()) {
+            if (health.outage().isPresent()) {
                 check();
             } else {
-                reads.look();
+                reads.checkRecovery();
             }
         });
-        control.runOnContext(ignored -> twins.start());
-        upkeep.start(config.intervalMs());
+        control.runOnContext(ignored -> duplicateDetector.start());
+        scheduler.start(config.intervalMs());
         backups.start(config.backupIntervalMs());
     }
 
     private void check() {
-        control.runOnContext(ignored -> trial.run());
+        control.runOnContext(ignored -> probe.run());
     }
 
     /** Stops tiered storage. Completes when all its file I/O has finished. */
     public Future<Void> stop() {
-        ports.vertx().cancelTimer(checkTimer);
-        Future<Void> ended = Future.join(upkeep.stop(), backups.stop()).mapEmpty();
+        dependencies.vertx().cancelTimer(checkTimer);
+        Future<Void> ended = Future.join(scheduler.stop(), backups.stop()).mapEmpty();
         Promise<Void> left = Promise.promise();
-        control.runOnContext(ignored -> twins.stop().onComplete(done -> left.complete()));
+        control.runOnContext(ignored -> duplicateDetector.stop().onComplete(done -> left.complete()));
         return left.future()
-                .timeout(FAREWELL_SECONDS, TimeUnit.SECONDS)
+                .timeout(SHUTDOWN_REQUEST_SECONDS, TimeUnit.SECONDS)
                 .transform(done -> Future.join(uploads.close(), downloads.close(), slowDownloads.close()))
                 .transform(closed -> ended.timeout(STOP_SECONDS, TimeUnit.SECONDS))
                 .transform(done -> files.drain());
@@ -241,13 +259,13 @@ public final class Tiering {
     }
 
     /** Returns the estimator of how much tiered data a config change would delete. */
-    public RemoteRetentionEstimator losses() {
-        return new RemoteRetentionEstimator(ports.directory(), access, control, files, ports.clock());
+    public RemoteRetentionEstimator retentionEstimator() {
+        return new RemoteRetentionEstimator(dependencies.directory(), access, control, files, dependencies.clock());
     }
 
     /** Returns the view of upload progress by topic. */
-    public UploadStatus standing() {
-        return new UploadStatus(ports.directory(), health, upkeep.holdups(), requests, ports.clock());
+    public UploadStatus uploadStatus() {
+        return new UploadStatus(dependencies.directory(), health, scheduler.stalls(), requests, dependencies.clock());
     }
 
     /**
@@ -257,7 +275,7 @@ public final class Tiering {
     public Future<List<String>> missingRecords(TopicRegistration topic) {
         Promise<List<String>> result = Promise.promise();
         control.runOnContext(ignored -> Steps.guarded(() -> TierCheck.missing(
-                        access, access.names(), ports.cluster().image(), topic))
+                        access, access.names(), dependencies.cluster().image(), topic))
                 .onComplete(result));
         return result.future();
     }
@@ -270,19 +288,20 @@ public final class Tiering {
      * Returns the messages of the active tiered storage alerts, by alert name. An outage must have lasted at least
      * {@code lastingMs}.
      */
-    public Map<String, String> complaints(long lastingMs) {
+    public Map<String, String> alertMessages(long lastingMs) {
         Map<String, String> complaints = new TreeMap<>();
-        health.complaint(lastingMs).ifPresent(sentence -> complaints.put(AWAY, sentence));
-        if (health.trouble().isEmpty()) {
-            upkeep.holdups()
-                    .complaint("Uploads or deletions in remote storage are failing for")
+        health.alertMessage(lastingMs).ifPresent(sentence -> complaints.put(OUTAGE_ALERT, sentence));
+        if (health.outage().isEmpty()) {
+            scheduler
+                    .stalls()
+                    .alertMessage("Uploads or deletions in remote storage are failing for")
                     .ifPresent(sentence -> complaints.put("remote_copies_held_up", sentence));
-            backups.complaint().ifPresent(sentence -> complaints.put("remote_backups_held_up", sentence));
-            reads.waiting().ifPresent(sentence -> complaints.put("remote_reads_held_up", sentence));
+            backups.alertMessage().ifPresent(sentence -> complaints.put("remote_backups_held_up", sentence));
+            reads.slowReadAlert().ifPresent(sentence -> complaints.put("remote_reads_held_up", sentence));
         }
-        reads.complaint().ifPresent(sentence -> complaints.put("remote_records_unreadable", sentence));
-        checks.complaint().ifPresent(sentence -> complaints.put("remote_copies_missing", sentence));
-        twins.complaint().ifPresent(sentence -> complaints.put("remote_store_shared", sentence));
+        reads.unreadableAlert().ifPresent(sentence -> complaints.put("remote_records_unreadable", sentence));
+        checks.alertMessage().ifPresent(sentence -> complaints.put("remote_copies_missing", sentence));
+        duplicateDetector.alertMessage().ifPresent(sentence -> complaints.put("remote_store_shared", sentence));
         return complaints;
     }
 
@@ -295,7 +314,7 @@ public final class Tiering {
                 .sample(total.lists(), "operation", "list")
                 .sample(total.reads(), "operation", "read")
                 .sample(total.deletes(), "operation", "delete");
-        RemoteStoreConfig prices = inForce.get();
+        RemoteStoreConfig prices = activeConfig.get();
         out.gauge(
                         "millrace_remote_store_request_cost_per_month",
                         "Projected monthly cost of remote storage requests, at the rate of the last hour")
@@ -315,13 +334,14 @@ public final class Tiering {
     /** Advances the remote log start offset of a partition that this broker leads. The objects are deleted later. */
     public static Future<Outcome<Boolean>> deleteBefore(
             MetadataCommands metadata, int nodeId, HostedPartition hosted, long offset) {
-        Optional<RemoteLogRange> mark = hosted.tier();
+        Optional<RemoteLogRange> mark = hosted.remoteRange();
         if (mark.isEmpty() || mark.get().startOffset() >= offset) {
             return Future.succeededFuture(Outcome.done(true));
         }
         return metadata.submit(state -> {
                     Optional<RemoteLogRange> now = state.image()
-                            .tier(hosted.topicId(), hosted.topicPartition().partition());
+                            .remoteLogRange(
+                                    hosted.topicId(), hosted.topicPartition().partition());
                     return now.isEmpty()
                             ? new Decision<>(List.of(), true)
                             : TierDecisions.change(

@@ -1,16 +1,16 @@
 package io.millrace.feature.tiering.runtime;
 
-import io.millrace.metadata.runtime.MetadataCommands;
 import io.millrace.common.Clock;
-import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.log.remote.UploadableSegment;
+import io.millrace.metadata.runtime.MetadataCommands;
+import io.millrace.partition.waiting.BlockingPool;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /**
  * The dependencies shared by the tiered storage tasks of all partitions. Immutable.
  *
- * @param shelfMs how long a deleted topic can be undeleted
+ * @param softDeleteMs how long a deleted topic can be undeleted
  * @param mayDelete whether deletion is safe because no other process can need the expired objects
  */
 record TieringContext(
@@ -24,7 +24,7 @@ record TieringContext(
         RandomGenerator random,
         long deleteDelayMs,
         long orphanAgeMs,
-        long shelfMs,
+        long softDeleteMs,
         BooleanSupplier mayDelete) {
 
     /** Closes the segment file on a thread that may block. */

@@ -1,16 +1,15 @@
 package io.millrace.feature.tiering.runtime;
 
+import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
-
+import io.millrace.feature.tiering.backup.Steps;
+import io.millrace.feature.tiering.s3.StoreFailure;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.controller.SoftDeleteDecisions;
 import io.millrace.metadata.controller.TierDecisions;
-import io.millrace.common.Outcome;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
-import io.millrace.feature.tiering.s3.StoreFailure;
-import io.millrace.feature.tiering.backup.Steps;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -36,20 +35,20 @@ import org.slf4j.LoggerFactory;
 final class TieringScheduler {
     private static final Logger log = LoggerFactory.getLogger(TieringScheduler.class);
 
-    private static final int AT_ONCE = 4;
-    private static final int FAILED_AT_ONCE = 2;
-    private static final int MOST_SWEPT = 100;
+    private static final int MAX_CONCURRENT = 4;
+    private static final int MAX_CONCURRENT_FAILED = 2;
+    private static final int MAX_SWEPT = 100;
 
     private final Vertx vertx;
     private final Context control;
     private final HostedPartitions directory;
     private final ClusterView cluster;
-    private final TieringContext tools;
+    private final TieringContext tieringContext;
     private final RemoteSegmentVerifier checks;
     private final StallTracker<HostedPartition> stallTracker;
     private final Map<HostedPartition, SegmentUploadTask> leaders = new HashMap<>();
     private final Set<SegmentUploadTask> due = new LinkedHashSet<>();
-    private final Set<SegmentUploadTask> underWay = new HashSet<>();
+    private final Set<SegmentUploadTask> inProgress = new HashSet<>();
 
     /** When the prefix of each deleted partition was first found empty. */
     private final Map<PartitionId, Long> emptyMs = new HashMap<>();
@@ -64,15 +63,15 @@ final class TieringScheduler {
             Context control,
             HostedPartitions directory,
             ClusterView cluster,
-            TieringContext tools,
+            TieringContext tieringContext,
             RemoteSegmentVerifier checks) {
         this.checks = checks;
         this.vertx = vertx;
         this.control = control;
         this.directory = directory;
         this.cluster = cluster;
-        this.tools = tools;
-        this.stallTracker = new StallTracker<>(tools.clock());
+        this.tieringContext = tieringContext;
+        this.stallTracker = new StallTracker<>(tieringContext.clock());
     }
 
     void start(long intervalMs) {
@@ -82,8 +81,8 @@ final class TieringScheduler {
     private void repeat(long intervalMs) {
         if (!stopped) {
             vertx.setTimer(intervalMs, ignored -> repeat(intervalMs));
-            attempt("uploads and deletions", this::look);
-            attempt("checks of uploaded segments", checks::look);
+            attempt("uploads and deletions", this::poll);
+            attempt("checks of uploaded segments", checks::startDueChecks);
         }
     }
 
@@ -95,18 +94,18 @@ final class TieringScheduler {
         }
     }
 
-    private void look() {
+    private void poll() {
         ClusterImage image = cluster.image();
         Set<HostedPartition> here = new HashSet<>();
         for (HostedPartition hosted : directory.all()) {
-            boolean tiered =
-                    hosted.log().config().tier().enabled() || hosted.tier().isPresent();
+            boolean tiered = hosted.log().config().tier().enabled()
+                    || hosted.remoteRange().isPresent();
             boolean mirrors = image.mirrors().sourceOf(hosted.topicId()).isPresent();
-            if (tiered && !mirrors && hosted.snapshot().closed().isEmpty()) {
+            if (tiered && !mirrors && hosted.snapshot().clientError().isEmpty()) {
                 here.add(hosted);
                 SegmentUploadTask leader =
-                        leaders.computeIfAbsent(hosted, first -> new SegmentUploadTask(hosted, tools));
-                if (!underWay.contains(leader)) {
+                        leaders.computeIfAbsent(hosted, first -> new SegmentUploadTask(hosted, tieringContext));
+                if (!inProgress.contains(leader)) {
                     due.add(leader);
                 }
             }
@@ -115,9 +114,9 @@ final class TieringScheduler {
         stallTracker.keepOnly(here::contains);
         due.removeIf(leader -> !here.contains(leader.hosted()));
         pump();
-        if (image.controllerId() == tools.nodeId()
+        if (image.controllerId() == tieringContext.nodeId()
                 && !sweeping
-                && tools.mayDelete().getAsBoolean()) {
+                && tieringContext.mayDelete().getAsBoolean()) {
             sweep(image);
         }
     }
@@ -136,14 +135,14 @@ final class TieringScheduler {
     }
 
     private void startRounds() {
-        while (!stopped && underWay.size() < AT_ONCE) {
+        while (!stopped && inProgress.size() < MAX_CONCURRENT) {
             SegmentUploadTask leader = next();
             if (leader == null) {
                 return;
             }
-            underWay.add(leader);
+            inProgress.add(leader);
             Steps.guarded(leader::round).onComplete(done -> {
-                underWay.remove(leader);
+                inProgress.remove(leader);
                 if (!stopped) {
                     note(leader.hosted(), done.cause());
                 }
@@ -158,10 +157,10 @@ final class TieringScheduler {
 
     /** Partitions whose last round failed may hang again, so they get only some of the slots. */
     private @Nullable SegmentUploadTask next() {
-        boolean takesFailed = underWay.stream()
+        boolean takesFailed = inProgress.stream()
                         .filter(leader -> stallTracker.has(leader.hosted()))
                         .count()
-                < FAILED_AT_ONCE;
+                < MAX_CONCURRENT_FAILED;
         for (Iterator<SegmentUploadTask> waiting = due.iterator(); waiting.hasNext(); ) {
             SegmentUploadTask leader = waiting.next();
             if (takesFailed || !stallTracker.has(leader.hosted())) {
@@ -186,7 +185,7 @@ final class TieringScheduler {
     }
 
     /** Returns the partitions whose rounds are failing. May be called from any thread. */
-    StallTracker<HostedPartition> holdups() {
+    StallTracker<HostedPartition> stalls() {
         return stallTracker;
     }
 
@@ -204,13 +203,14 @@ final class TieringScheduler {
             return;
         }
         sweeping = true;
-        Steps.guarded(() -> tools.metadata()
-                        .submit(state ->
-                                SoftDeleteDecisions.sweep(state, tools.clock().nowMs(), tools.shelfMs())))
+        Steps.guarded(() -> tieringContext
+                        .metadata()
+                        .submit(state -> SoftDeleteDecisions.expire(
+                                state, tieringContext.clock().nowMs(), tieringContext.softDeleteMs())))
                 .compose(outcome -> outcome instanceof Outcome.Done<List<PartitionId>> done
                         ? sweep(done.value())
                         : Future.failedFuture(((Outcome.Refused<List<PartitionId>>) outcome)
-                                .refusal()
+                                .error()
                                 .message()))
                 .onComplete(end -> {
                     sweeping = false;
@@ -224,14 +224,14 @@ final class TieringScheduler {
     }
 
     private Future<Void> sweep(List<PartitionId> over) {
-        List<PartitionId> gone = over.stream().limit(MOST_SWEPT).toList();
+        List<PartitionId> gone = over.stream().limit(MAX_SWEPT).toList();
         emptyMs.keySet().retainAll(new HashSet<>(gone));
         List<PartitionId> swept = new ArrayList<>();
         Future<Void> done = Future.succeededFuture();
         for (PartitionId key : gone) {
-            done = done.compose(before -> deleteAll(tools.store().folder(key), false))
+            done = done.compose(before -> deleteAll(tieringContext.store().folder(key), false))
                     .onSuccess(deleted -> {
-                        if (isEmptyForGood(key, deleted)) {
+                        if (isPermanentlyEmpty(key, deleted)) {
                             swept.add(key);
                         }
                     })
@@ -239,15 +239,16 @@ final class TieringScheduler {
         }
         return done.compose(all -> swept.isEmpty()
                 ? Future.succeededFuture()
-                : tools.metadata()
-                        .submit(state -> TierDecisions.forget(state, swept))
+                : tieringContext
+                        .metadata()
+                        .submit(state -> TierDecisions.clearDeleted(state, swept))
                         .mapEmpty());
     }
 
-    private boolean isEmptyForGood(PartitionId key, boolean deleted) {
-        long nowMs = tools.clock().monotonicMs();
+    private boolean isPermanentlyEmpty(PartitionId key, boolean deleted) {
+        long nowMs = tieringContext.clock().monotonicMs();
         long sinceMs = emptyMs.merge(key, nowMs, (before, now) -> deleted ? now : before);
-        return !deleted && nowMs - sinceMs >= tools.deleteDelayMs();
+        return !deleted && nowMs - sinceMs >= tieringContext.deleteDelayMs();
     }
 
     /** The result is true if any object was deleted. */
@@ -255,9 +256,9 @@ final class TieringScheduler {
         if (stopped) {
             return Future.failedFuture("the broker is shutting down");
         }
-        return tools.store().ask(store -> store.list(folder, "")).compose(page -> {
-            Future<Void> deleted =
-                    Steps.forEach(page.objects(), object -> tools.store().ask(store -> store.delete(object.key())));
+        return tieringContext.store().execute(store -> store.list(folder, "")).compose(page -> {
+            Future<Void> deleted = Steps.forEach(
+                    page.objects(), object -> tieringContext.store().execute(store -> store.delete(object.key())));
             return page.objects().isEmpty()
                     ? Future.succeededFuture(deletedBefore)
                     : deleted.compose(all -> deleteAll(folder, true));
@@ -276,7 +277,7 @@ final class TieringScheduler {
     }
 
     private void endIfDone() {
-        if (stopped && underWay.isEmpty() && !sweeping) {
+        if (stopped && inProgress.isEmpty() && !sweeping) {
             ended.tryComplete();
         }
     }

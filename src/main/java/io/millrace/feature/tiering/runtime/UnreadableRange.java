@@ -10,13 +10,13 @@ import java.util.stream.Collectors;
  * A contiguous range of unreadable offsets in a partition, as reported to operators. Immutable.
  *
  * @param next the first readable offset after the range
- * @param why the failure reason of the first object
+ * @param reason the failure reason of the first object
  */
-record UnreadableRange(TopicPartition partition, long from, long next, String why) {
+record UnreadableRange(TopicPartition partition, long from, long next, String reason) {
     private static final int NAMED = 3;
 
     /** Returns an alert message with the problem and its remedy, or empty if there are no ranges. */
-    static Optional<String> complaint(List<UnreadableRange> runs) {
+    static Optional<String> alertMessage(List<UnreadableRange> runs) {
         if (runs.isEmpty()) {
             return Optional.empty();
         }
@@ -27,7 +27,7 @@ record UnreadableRange(TopicPartition partition, long from, long next, String wh
         return Optional.of("Records in remote storage are unreadable: "
                 + runs.stream().limit(NAMED).map(UnreadableRange::describe).collect(Collectors.joining("; ")) + more
                 + ". "
-                + first.why() + " Restore the original object, or move consumer groups past the gap: millrace group"
+                + first.reason() + " Restore the original object, or move consumer groups past the gap: millrace group"
                 + " reset-offsets GROUP --topic " + first.partition().topic() + ":"
                 + first.partition().partition() + " --to " + first.next() + " --execute");
     }

@@ -1,8 +1,8 @@
 package io.millrace.feature.tiering.runtime;
 
+import io.millrace.feature.tiering.runtime.UnreadableRanges.Hole;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.partition.HostedPartition;
-import io.millrace.feature.tiering.runtime.UnreadableRanges.Hole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 final class UnreadableRangeMonitor {
     private static final Logger log = LoggerFactory.getLogger(UnreadableRangeMonitor.class);
 
-    private static final int MOST_AT_ONCE = 50;
+    private static final int MAX_AT_ONCE = 50;
 
     private final ChunkLoader loads;
     private final UnreadableRanges unreadableRanges;
@@ -27,47 +27,47 @@ final class UnreadableRangeMonitor {
     }
 
     /** Records a failed read. Readers are notified once the next readable offset is known. */
-    void found(HostedPartition hosted, UnreadableRecordsException what) {
+    void recordFailure(HostedPartition hosted, UnreadableRecordsException what) {
         boolean wanted =
                 what.from() < what.to(); // The range is empty if all records of a missing manifest were deleted.
         if (wanted && unreadableRanges.add(hosted, what)) {
-            lookBehind(hosted, what.to(), new ArrayList<>(List.of(what.from())));
+            probeFollowing(hosted, what.to(), new ArrayList<>(List.of(what.from())));
         }
     }
 
     /** Probes the following objects, which are often missing too. */
-    private void lookBehind(HostedPartition hosted, long next, List<Long> found) {
-        Optional<RemoteLogRange> mark = hosted.tier().filter(known -> known.has(next));
+    private void probeFollowing(HostedPartition hosted, long next, List<Long> recordFailure) {
+        Optional<RemoteLogRange> mark = hosted.remoteRange().filter(known -> known.contains(next));
         if (mark.isEmpty()
                 || next >= hosted.log().logStartOffset()
                 || unreadableRanges.at(hosted, next).isPresent()) {
-            tell(hosted, found);
+            report(hosted, recordFailure);
             return;
         }
-        loads.look(TieredReads.keyOf(hosted), mark.get(), next).onComplete(looked -> {
-            if (looked.cause() instanceof UnreadableRecordsException what && what.lasting() && what.to() > next) {
+        loads.verifyExists(TieredReads.keyOf(hosted), mark.get(), next).onComplete(looked -> {
+            if (looked.cause() instanceof UnreadableRecordsException what && what.permanent() && what.to() > next) {
                 if (unreadableRanges.add(hosted, what)) {
-                    found.add(what.from());
+                    recordFailure.add(what.from());
                 }
-                lookBehind(hosted, what.to(), found);
+                probeFollowing(hosted, what.to(), recordFailure);
             } else {
-                tell(hosted, found);
+                report(hosted, recordFailure);
             }
         });
     }
 
-    private void tell(HostedPartition hosted, List<Long> found) {
-        found.forEach(from -> unreadableRanges
+    private void report(HostedPartition hosted, List<Long> recordFailure) {
+        recordFailure.forEach(from -> unreadableRanges
                 .at(hosted, from)
                 .ifPresent(hole -> log.warn("{}", unreadableRanges.describeAlone(hole))));
-        hosted.arrived();
+        hosted.onRemoteRead();
     }
 
     /** Records that the offset was read successfully. */
-    void well(HostedPartition hosted, long offset) {
+    void recordSuccess(HostedPartition hosted, long offset) {
         unreadableRanges
-                .well(hosted, offset)
-                .filter(Hole::lasting)
+                .recordSuccess(hosted, offset)
+                .filter(Hole::persistent)
                 .ifPresent(hole -> log.info(
                         "{}: offsets {} to {} are readable from remote storage again",
                         hosted.topicPartition(),
@@ -76,21 +76,21 @@ final class UnreadableRangeMonitor {
     }
 
     /** Checks whether unreadable ranges have recovered. Call periodically. */
-    void look() {
-        for (Hole hole : unreadableRanges.due(MOST_AT_ONCE)) {
+    void checkRecovery() {
+        for (Hole hole : unreadableRanges.due(MAX_AT_ONCE)) {
             HostedPartition hosted = hole.hosted();
-            Optional<RemoteLogRange> mark = hosted.tier();
-            if (hole.isOver() || mark.isEmpty()) {
+            Optional<RemoteLogRange> mark = hosted.remoteRange();
+            if (hole.isObsolete() || mark.isEmpty()) {
                 unreadableRanges.remove(hole);
                 continue;
             }
             long first = Math.max(hole.from(), mark.get().startOffset());
             loads.load(TieredReads.keyOf(hosted), mark.get(), first).onComplete(read -> {
                 if (read.succeeded()) {
-                    well(hosted, first);
-                    hosted.arrived();
+                    recordSuccess(hosted, first);
+                    hosted.onRemoteRead();
                 } else if (read.cause() instanceof UnreadableRecordsException what) {
-                    found(hosted, what);
+                    recordFailure(hosted, what);
                 }
             });
         }

@@ -1,8 +1,7 @@
 package io.millrace.feature.tiering.runtime;
 
-import io.millrace.common.PartitionId;
-
 import io.millrace.common.Clock;
+import io.millrace.common.PartitionId;
 import io.millrace.partition.HostedPartition;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,12 +20,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class UnreadableRanges {
     /** How long a transient failure of a single object may last before it counts as persistent. */
-    private static final long PATIENCE_MS = 60_000;
+    private static final long PERSISTENT_AFTER_MS = 60_000;
 
     /** The initial backoff before a recovery check that requires a full download. */
-    private static final long AGAIN_MS = 9_000;
+    private static final long RECHECK_BACKOFF_MS = 9_000;
 
-    private static final int MOST_DOUBLED = 5;
+    private static final int MAX_DOUBLINGS = 5;
 
     private final Clock clock;
     private final Map<PartitionId, NavigableMap<Long, Hole>> holes = new ConcurrentHashMap<>();
@@ -35,23 +34,25 @@ final class UnreadableRanges {
      * An unreadable offset range. Immutable.
      *
      * @param to the end offset, exclusive
-     * @param lasting whether readers get an error instead of waiting
-     * @param againMs the time of the next recovery check
+     * @param persistent whether readers get an error instead of waiting
+     * @param nextCheckMs the time of the next recovery check
      */
     record Hole(
             HostedPartition hosted,
             long from,
             long to,
-            String why,
-            boolean lasting,
+            String reason,
+            boolean persistent,
             long sinceMs,
-            long againMs,
-            int looks) {
+            long nextCheckMs,
+            int checks) {
         /** Returns whether these records can no longer be fetched anyway. */
-        boolean isOver() {
-            return hosted.snapshot().closed().isPresent()
+        boolean isObsolete() {
+            return hosted.snapshot().clientError().isPresent()
                     || to <= hosted.firstOffset()
-                    || hosted.tier().filter(mark -> mark.has(to - 1)).isEmpty();
+                    || hosted.remoteRange()
+                            .filter(mark -> mark.contains(to - 1))
+                            .isEmpty();
         }
     }
 
@@ -66,16 +67,16 @@ final class UnreadableRanges {
                 holes.computeIfAbsent(TieredReads.keyOf(hosted), first -> new ConcurrentSkipListMap<>());
         Hole before = there.get(what.from());
         long sinceMs = before == null ? nowMs : before.sinceMs();
-        boolean early = before != null && nowMs < before.againMs(); // Another reader hit the same range.
-        int looks = before == null ? 0 : early ? before.looks() : before.looks() + 1;
-        long pauseMs = what.costly() ? AGAIN_MS << Math.min(looks, MOST_DOUBLED) : 0;
-        long againMs = before != null && early ? before.againMs() : nowMs + pauseMs;
+        boolean early = before != null && nowMs < before.nextCheckMs(); // Another reader hit the same range.
+        int looks = before == null ? 0 : early ? before.checks() : before.checks() + 1;
+        long pauseMs = what.costly() ? RECHECK_BACKOFF_MS << Math.min(looks, MAX_DOUBLINGS) : 0;
+        long againMs = before != null && early ? before.nextCheckMs() : nowMs + pauseMs;
         Hole now = new Hole(
                 hosted,
                 what.from(),
                 what.to(),
-                what.sentence(),
-                what.lasting() || nowMs - sinceMs >= PATIENCE_MS,
+                what.description(),
+                what.permanent() || nowMs - sinceMs >= PERSISTENT_AFTER_MS,
                 sinceMs,
                 againMs,
                 looks);
@@ -85,11 +86,11 @@ final class UnreadableRanges {
         if (below != null && below.getValue().to() > now.from()) {
             there.remove(below.getKey()); // The wider range recorded earlier is stale.
         }
-        return now.lasting() && (before == null || !before.lasting());
+        return now.persistent() && (before == null || !before.persistent());
     }
 
     /** Records that the offset was read successfully. Removes and returns the range that contained it, if any. */
-    Optional<Hole> well(HostedPartition hosted, long offset) {
+    Optional<Hole> recordSuccess(HostedPartition hosted, long offset) {
         NavigableMap<Long, Hole> there = holes.get(TieredReads.keyOf(hosted));
         Optional<Hole> hole = in(there, offset);
         hole.ifPresent(this::remove);
@@ -108,15 +109,15 @@ final class UnreadableRanges {
         long nowMs = clock.monotonicMs();
         return holes.values().stream()
                 .flatMap(there -> there.values().stream())
-                .filter(hole -> hole.againMs() <= nowMs)
-                .sorted(Comparator.comparingLong(Hole::againMs))
+                .filter(hole -> hole.nextCheckMs() <= nowMs)
+                .sorted(Comparator.comparingLong(Hole::nextCheckMs))
                 .limit(most)
                 .toList();
     }
 
     /** Returns the persistently unreadable range that contains the offset. */
     Optional<Hole> at(HostedPartition hosted, long offset) {
-        return in(holes.get(TieredReads.keyOf(hosted)), offset).filter(Hole::lasting);
+        return in(holes.get(TieredReads.keyOf(hosted)), offset).filter(Hole::persistent);
     }
 
     private static Optional<Hole> in(@Nullable NavigableMap<Long, Hole> there, long offset) {
@@ -154,7 +155,7 @@ final class UnreadableRanges {
                         hole.hosted().topicPartition(),
                         hole.from(),
                         end - 1,
-                        hole.why(),
+                        hole.reason(),
                         readableFrom(hole.hosted(), hole.from()));
     }
 
@@ -167,11 +168,11 @@ final class UnreadableRanges {
                 HostedPartition hosted = hole.hosted();
                 long from = Math.max(hole.from(), hosted.firstOffset());
                 if (from >= done
-                        && hole.lasting()
-                        && !hole.isOver()
+                        && hole.persistent()
+                        && !hole.isObsolete()
                         && from < hosted.log().logStartOffset()) {
                     done = readableFrom(hosted, from);
-                    runs.add(new UnreadableRange(hosted.topicPartition(), from, done, hole.why()));
+                    runs.add(new UnreadableRange(hosted.topicPartition(), from, done, hole.reason()));
                 }
             }
         }

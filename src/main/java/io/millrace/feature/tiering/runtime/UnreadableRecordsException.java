@@ -1,8 +1,8 @@
 package io.millrace.feature.tiering.runtime;
 
-import io.millrace.metadata.RemoteLogRange;
 import io.millrace.feature.tiering.s3.StoreFailure;
 import io.millrace.feature.tiering.s3.StoreFailure.Kind;
+import io.millrace.metadata.RemoteLogRange;
 
 /**
  * Signals that an offset range is unreadable because of a problem with its object, rather than an outage or a problem
@@ -13,18 +13,18 @@ final class UnreadableRecordsException extends RuntimeException {
             " If remote.store.endpoint, remote.store.bucket or remote.store.prefix was changed, no data"
                     + " is lost. Revert the change, and do not skip or delete any records.";
 
-    private final String sentence;
+    private final String description;
     private final long from;
     private final long to;
-    private final boolean lasting;
+    private final boolean permanent;
     private final boolean costly;
 
     private UnreadableRecordsException(StoreFailure cause, String more, long from, long to, boolean costly) {
-        super(cause.sentence() + more, null, false, false);
-        this.sentence = cause.sentence() + more;
+        super(cause.description() + more, null, false, false);
+        this.description = cause.description() + more;
         this.from = from;
         this.to = to;
-        this.lasting = cause.kind() != Kind.TEMPORARY;
+        this.permanent = cause.kind() != Kind.TEMPORARY;
         this.costly = costly;
     }
 
@@ -38,7 +38,7 @@ final class UnreadableRecordsException extends RuntimeException {
     }
 
     /** Wraps a failure to read the manifest, which affects all remote records of the partition. */
-    static Throwable ofList(Throwable cause, RemoteLogRange mark) {
+    static Throwable ofManifest(Throwable cause, RemoteLogRange mark) {
         String more = " This object is the partition's manifest." + (StoreFailure.missing(cause) ? ELSEWHERE : "")
                 + " Uploads are suspended until the manifest is restored or all records before offset "
                 + mark.endOffset() + " are deleted.";
@@ -49,13 +49,13 @@ final class UnreadableRecordsException extends RuntimeException {
     }
 
     /** Creates the exception for records that were downloaded but are corrupt. */
-    static UnreadableRecordsException damaged(String sentence, long from, long to) {
-        return new UnreadableRecordsException(StoreFailure.spoilt(sentence), "", from, to, true);
+    static UnreadableRecordsException corrupt(String description, long from, long to) {
+        return new UnreadableRecordsException(StoreFailure.corrupt(description), "", from, to, true);
     }
 
     /** Returns the description of the object's problem. */
-    String sentence() {
-        return sentence;
+    String description() {
+        return description;
     }
 
     long from() {
@@ -68,8 +68,8 @@ final class UnreadableRecordsException extends RuntimeException {
     }
 
     /** Returns whether the failure is known to be permanent. */
-    boolean lasting() {
-        return lasting;
+    boolean permanent() {
+        return permanent;
     }
 
     /** Returns whether checking for recovery requires a full download. */

@@ -1,9 +1,9 @@
 package io.millrace.feature.tiering.runtime;
 
-import io.millrace.metadata.RemoteLogRange;
 import io.millrace.common.config.TierSettings;
-import io.millrace.partition.HostedPartition;
 import io.millrace.log.PartitionLog;
+import io.millrace.metadata.RemoteLogRange;
+import io.millrace.partition.HostedPartition;
 import java.util.OptionalLong;
 
 /**
@@ -21,12 +21,12 @@ public record UploadBacklog(int waitingSegments, long waitingBytes, OptionalLong
     public static UploadBacklog of(HostedPartition hosted, long nowMs) {
         PartitionLog log = hosted.log();
         TierSettings tier = log.config().tier();
-        long copiedEnd = hosted.tier().map(RemoteLogRange::endOffset).orElse(0L);
+        long copiedEnd = hosted.remoteRange().map(RemoteLogRange::endOffset).orElse(0L);
         if (!tier.enabled() || tier.copyDisabled() || log.logEnd().offset() <= copiedEnd) {
             return NONE;
         }
-        int segments = log.fullSegmentsFrom(copiedEnd);
-        long dueInMs = segments > 0 ? 0 : Math.max(0, log.activeUntilMs() - nowMs);
-        return new UploadBacklog(segments, log.fullBytesFrom(copiedEnd), OptionalLong.of(dueInMs));
+        int segments = log.sealedSegmentsFrom(copiedEnd);
+        long dueInMs = segments > 0 ? 0 : Math.max(0, log.rollDeadlineMs() - nowMs);
+        return new UploadBacklog(segments, log.sealedBytesFrom(copiedEnd), OptionalLong.of(dueInMs));
     }
 }

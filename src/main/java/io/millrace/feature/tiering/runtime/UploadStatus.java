@@ -2,9 +2,9 @@ package io.millrace.feature.tiering.runtime;
 
 import io.millrace.common.Clock;
 import io.millrace.common.TopicId;
+import io.millrace.feature.tiering.s3.RequestRate;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
-import io.millrace.feature.tiering.s3.RequestRate;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,10 +22,11 @@ public final class UploadStatus {
      * @param firstOffset the log start offset, whether local or remote
      * @param diskStartOffset the local log start offset
      */
-    public record Led(int partition, long firstOffset, long diskStartOffset, long diskBytes, UploadBacklog next) {}
+    public record PartitionStatus(
+            int partition, long firstOffset, long diskStartOffset, long diskBytes, UploadBacklog next) {}
 
     /** The duration and cause of a remote storage outage. Immutable. */
-    public record Away(long seconds, String sentence) {}
+    public record Outage(long seconds, String message) {}
 
     UploadStatus(
             HostedPartitions directory,
@@ -45,15 +46,15 @@ public final class UploadStatus {
         return requests;
     }
 
-    public List<Led> of(TopicId topic) {
+    public List<PartitionStatus> of(TopicId topic) {
         return directory.ofTopic(topic).stream()
-                .filter(hosted -> hosted.snapshot().closed().isEmpty())
+                .filter(hosted -> hosted.snapshot().clientError().isEmpty())
                 .map(this::led)
                 .toList();
     }
 
-    private Led led(HostedPartition hosted) {
-        return new Led(
+    private PartitionStatus led(HostedPartition hosted) {
+        return new PartitionStatus(
                 hosted.topicPartition().partition(),
                 hosted.firstOffset(),
                 hosted.log().logStartOffset(),
@@ -65,11 +66,13 @@ public final class UploadStatus {
      * Returns the outage that affects the topic, or empty while remote storage is reachable and accepts the topic's
      * uploads.
      */
-    public Optional<Away> away(TopicId topic) {
-        return health.trouble()
-                .map(trouble -> new Away(health.awaySeconds(), trouble.sentence()))
-                .or(() -> stallTracker.lasting(hosted -> hosted.topicId().equals(topic)).stream()
+    public Optional<Outage> outage(TopicId topic) {
+        return health.outage()
+                .map(trouble -> new Outage(health.outageSeconds(), trouble.message()))
+                .or(() -> stallTracker
+                        .persistentStalls(hosted -> hosted.topicId().equals(topic))
+                        .stream()
                         .findFirst()
-                        .map(held -> new Away((clock.monotonicMs() - held.sinceMs()) / 1_000, held.why())));
+                        .map(held -> new Outage((clock.monotonicMs() - held.sinceMs()) / 1_000, held.reason())));
     }
 }

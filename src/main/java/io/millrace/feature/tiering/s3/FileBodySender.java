@@ -20,7 +20,7 @@ import java.util.concurrent.ArrayBlockingQueue;
  */
 final class FileBodySender {
     /** Large, because each part costs thread handoffs. */
-    private static final int PIECE_BYTES = 1 << 20;
+    private static final int CHUNK_BYTES = 1 << 20;
 
     private final Vertx vertx;
     private final Queue<ByteBuffer> free;
@@ -37,7 +37,7 @@ final class FileBodySender {
             return request.end(body.tail());
         }
         ByteBuffer used = free.poll();
-        ByteBuffer room = used == null ? ByteBuffer.allocateDirect(PIECE_BYTES) : used;
+        ByteBuffer room = used == null ? ByteBuffer.allocateDirect(CHUNK_BYTES) : used;
         Promise<Void> through = Promise.promise();
         sendFrom(0, body, room, request, through);
         return through.future().andThen(done -> free.offer(room)).compose(sent -> request.end(body.tail()));
@@ -45,7 +45,7 @@ final class FileBodySender {
 
     private void sendFrom(
             long from, ObjectBody body, ByteBuffer room, HttpClientRequest request, Promise<Void> through) {
-        int length = (int) Math.min(PIECE_BYTES, body.fileBytes() - from);
+        int length = (int) Math.min(CHUNK_BYTES, body.fileBytes() - from);
         if (length == 0) {
             through.complete();
             return;

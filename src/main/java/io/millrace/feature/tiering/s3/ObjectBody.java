@@ -27,7 +27,7 @@ public record ObjectBody(Path file, long position, long fileBytes, Buffer tail, 
     }
 
     /** Returns one part as a separate body. {@code from} is its position in the whole body. */
-    ObjectBody piece(Part part, long from) {
+    ObjectBody partBody(Part part, long from) {
         long left = Math.max(0, fileBytes - from);
         long fromFile = Math.min(left, part.sizeBytes());
         int tailFrom = (int) Math.max(0, from - fileBytes);

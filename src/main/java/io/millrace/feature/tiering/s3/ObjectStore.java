@@ -29,10 +29,10 @@ public final class ObjectStore {
     private static final int ERROR_BYTES = 64 << 10;
     private static final int HEAD_BYTES = 4 << 10;
     private static final int LIST_BYTES = 8 << 20;
-    private static final long FIRST_PAUSE_MS = 200;
+    private static final long INITIAL_BACKOFF_MS = 200;
 
     /** The idle timeout, both for responses and for request bodies being sent. */
-    private static final int SILENCE_MS = 60_000;
+    private static final int IDLE_TIMEOUT_MS = 60_000;
 
     private final Vertx vertx;
     private final StoreSettings settings;
@@ -42,7 +42,7 @@ public final class ObjectStore {
     private volatile boolean closed;
 
     public ObjectStore(Vertx vertx, StoreSettings settings, Clock clock) {
-        this(vertx, settings, clock, SILENCE_MS);
+        this(vertx, settings, clock, IDLE_TIMEOUT_MS);
     }
 
     /** Creates a client that aborts a request after {@code silenceMs} of inactivity, or five times that in total. */
@@ -54,14 +54,14 @@ public final class ObjectStore {
     }
 
     /** A listed object with its size and its modification time as the object store reports it. */
-    public record Listed(String key, long sizeBytes, String modified) {}
+    public record ListedObject(String key, long sizeBytes, String modified) {}
 
     /**
      * One page of a listing.
      *
      * @param next the continuation token; empty on the last page
      */
-    public record Page(List<Listed> objects, String next, String now) {}
+    public record Page(List<ListedObject> objects, String next, String now) {}
 
     public StoreAddress address() {
         return settings.address();
@@ -84,11 +84,11 @@ public final class ObjectStore {
             StoreRequest request = StoreRequest.of(HttpMethod.PUT, key);
             return send(checked(request, body.parts().get(0)), body).compose(response -> confirm(key, body, response));
         }
-        StoreRequest begin = StoreRequest.of(HttpMethod.POST, key).asking("uploads", "");
+        StoreRequest begin = StoreRequest.of(HttpMethod.POST, key).withQuery("uploads", "");
         if (settings.checksums() == Checksums.CRC32C) {
             begin = begin.with("x-amz-checksum-algorithm", "CRC32C");
         }
-        return ask(begin, ObjectBody.of(Buffer.buffer())).compose(begun -> {
+        return execute(begin, ObjectBody.of(Buffer.buffer())).compose(begun -> {
             String id = XmlFields.of(begun.body()).first("UploadId");
             return sendParts(key, id, body)
                     .compose(tags -> finish(key, id, body, tags))
@@ -118,10 +118,10 @@ public final class ObjectStore {
         long from = 0;
         for (int index = 0; index < body.parts().size(); index++) {
             Part part = body.parts().get(index);
-            ObjectBody piece = body.piece(part, from);
+            ObjectBody piece = body.partBody(part, from);
             StoreRequest request = StoreRequest.of(HttpMethod.PUT, key)
-                    .asking("partNumber", Integer.toString(index + 1))
-                    .asking("uploadId", id);
+                    .withQuery("partNumber", Integer.toString(index + 1))
+                    .withQuery("uploadId", id);
             tags = tags.compose(before -> send(checked(request, part), piece).map(answer -> {
                 before.add(answer.header("etag"));
                 return before;
@@ -132,7 +132,7 @@ public final class ObjectStore {
     }
 
     private Future<StoreResponse> send(StoreRequest request, ObjectBody piece) {
-        return settings.pace().admit(piece.sizeBytes()).compose(now -> ask(request, piece));
+        return settings.throttle().admit(piece.sizeBytes()).compose(now -> execute(request, piece));
     }
 
     private Future<Void> finish(String key, String id, ObjectBody body, List<String> tags) {
@@ -149,13 +149,13 @@ public final class ObjectStore {
             xml.append("</Part>");
         }
         xml.append("</CompleteMultipartUpload>");
-        StoreRequest request = StoreRequest.of(HttpMethod.POST, key).asking("uploadId", id);
-        return ask(request, ObjectBody.of(Buffer.buffer(xml.toString()))).mapEmpty();
+        StoreRequest request = StoreRequest.of(HttpMethod.POST, key).withQuery("uploadId", id);
+        return execute(request, ObjectBody.of(Buffer.buffer(xml.toString()))).mapEmpty();
     }
 
     private Future<Void> abort(String key, String id) {
-        StoreRequest request = StoreRequest.of(HttpMethod.DELETE, key).asking("uploadId", id);
-        return once(request, ObjectBody.of(Buffer.buffer()), ResponseBodySink.buffer(0, ERROR_BYTES))
+        StoreRequest request = StoreRequest.of(HttpMethod.DELETE, key).withQuery("uploadId", id);
+        return sendOnce(request, ObjectBody.of(Buffer.buffer()), ResponseBodySink.buffer(0, ERROR_BYTES))
                 .mapEmpty();
     }
 
@@ -170,13 +170,13 @@ public final class ObjectStore {
     /** Reads a whole object of at most {@code maxBytes}. */
     public Future<Buffer> read(String key, int maxBytes) {
         StoreRequest request = StoreRequest.of(HttpMethod.GET, key);
-        return ask(request, ObjectBody.of(Buffer.buffer()), ERROR_BYTES, maxBytes + ERROR_BYTES)
+        return execute(request, ObjectBody.of(Buffer.buffer()), ERROR_BYTES, maxBytes + ERROR_BYTES)
                 .map(StoreResponse::body);
     }
 
     /** Reads exactly {@code length} bytes of an object, starting at {@code position}. */
     public Future<Buffer> read(String key, long position, int length) {
-        return ask(range(key, position, length), ObjectBody.of(Buffer.buffer()), length, length + ERROR_BYTES)
+        return execute(range(key, position, length), ObjectBody.of(Buffer.buffer()), length, length + ERROR_BYTES)
                 .compose(answer -> answer.body().length() == length
                         ? Future.succeededFuture(answer.body())
                         : Future.failedFuture(tooShort(key, answer)));
@@ -187,14 +187,17 @@ public final class ObjectStore {
      * until the future completes.
      */
     public Future<Void> read(String key, long position, int length, byte[] into) {
-        return settings.pace().admit(length).compose(now -> readNow(key, position, length, into));
+        return settings.throttle().admit(length).compose(now -> readNow(key, position, length, into));
     }
 
     private Future<Void> readNow(String key, long position, int length, byte[] into) {
-        return again(
+        return withRetries(
                         () -> {
                             ResponseBodySink responseBodySink = ResponseBodySink.into(into, length, ERROR_BYTES);
-                            return once(range(key, position, length), ObjectBody.of(Buffer.buffer()), responseBodySink)
+                            return sendOnce(
+                                            range(key, position, length),
+                                            ObjectBody.of(Buffer.buffer()),
+                                            responseBodySink)
                                     .compose(answer -> responseBodySink.count() == length
                                             ? Future.succeededFuture(answer)
                                             : Future.failedFuture(tooShort(key, answer)));
@@ -214,22 +217,22 @@ public final class ObjectStore {
         }
         return answer.isFramed()
                 ? new StoreFailure(Kind.SPOILT, "Object " + key + " in " + address() + " is truncated.")
-                : StoreErrors.brokeOff(address());
+                : StoreErrors.truncatedResponse(address());
     }
 
     /** Lists one page of the objects with a key prefix, starting at a continuation token. */
     public Future<Page> list(String prefix, String from) {
         StoreRequest request =
-                StoreRequest.of(HttpMethod.GET, "").asking("list-type", "2").asking("prefix", prefix);
-        StoreRequest next = from.isEmpty() ? request : request.asking("continuation-token", from);
-        return ask(next, ObjectBody.of(Buffer.buffer()), ERROR_BYTES, LIST_BYTES)
+                StoreRequest.of(HttpMethod.GET, "").withQuery("list-type", "2").withQuery("prefix", prefix);
+        StoreRequest next = from.isEmpty() ? request : request.withQuery("continuation-token", from);
+        return execute(next, ObjectBody.of(Buffer.buffer()), ERROR_BYTES, LIST_BYTES)
                 .map(answer -> {
                     XmlFields fields = XmlFields.of(answer.body());
                     List<String> keys = fields.all("Key");
-                    List<Listed> objects = new ArrayList<>(keys.size());
+                    List<ListedObject> objects = new ArrayList<>(keys.size());
                     for (int index = 0; index < keys.size(); index++) {
                         long sizeBytes = Long.parseLong(fields.all("Size").get(index));
-                        objects.add(new Listed(
+                        objects.add(new ListedObject(
                                 keys.get(index),
                                 sizeBytes,
                                 fields.all("LastModified").get(index)));
@@ -249,11 +252,11 @@ public final class ObjectStore {
 
     private Future<List<String>> folders(String prefix, String from, List<String> folders) {
         StoreRequest request = StoreRequest.of(HttpMethod.GET, "")
-                .asking("list-type", "2")
-                .asking("prefix", prefix)
-                .asking("delimiter", "/");
-        StoreRequest page = from.isEmpty() ? request : request.asking("continuation-token", from);
-        return ask(page, ObjectBody.of(Buffer.buffer()), ERROR_BYTES, LIST_BYTES)
+                .withQuery("list-type", "2")
+                .withQuery("prefix", prefix)
+                .withQuery("delimiter", "/");
+        StoreRequest page = from.isEmpty() ? request : request.withQuery("continuation-token", from);
+        return execute(page, ObjectBody.of(Buffer.buffer()), ERROR_BYTES, LIST_BYTES)
                 .compose(answer -> {
                     XmlFields fields = XmlFields.of(answer.body());
                     fields.all("Prefix").stream()
@@ -269,7 +272,7 @@ public final class ObjectStore {
 
     /** Deletes an object. Succeeds if it does not exist. */
     public Future<Void> delete(String key) {
-        return ask(StoreRequest.of(HttpMethod.DELETE, key), ObjectBody.of(Buffer.buffer()))
+        return execute(StoreRequest.of(HttpMethod.DELETE, key), ObjectBody.of(Buffer.buffer()))
                 .<Void>mapEmpty()
                 .recover(failed ->
                         StoreFailure.missing(failed) ? Future.succeededFuture() : Future.failedFuture(failed));
@@ -277,15 +280,15 @@ public final class ObjectStore {
 
     // ---- requests
 
-    private Future<StoreResponse> ask(StoreRequest request, ObjectBody body) {
-        return ask(request, body, 0, ERROR_BYTES);
+    private Future<StoreResponse> execute(StoreRequest request, ObjectBody body) {
+        return execute(request, body, 0, ERROR_BYTES);
     }
 
-    private Future<StoreResponse> ask(StoreRequest request, ObjectBody body, int expectedBytes, int maxBytes) {
-        return again(() -> once(request, body, ResponseBodySink.buffer(expectedBytes, maxBytes)), 1);
+    private Future<StoreResponse> execute(StoreRequest request, ObjectBody body, int expectedBytes, int maxBytes) {
+        return withRetries(() -> sendOnce(request, body, ResponseBodySink.buffer(expectedBytes, maxBytes)), 1);
     }
 
-    private Future<StoreResponse> once(StoreRequest request, ObjectBody body, ResponseBodySink responseBodySink) {
+    private Future<StoreResponse> sendOnce(StoreRequest request, ObjectBody body, ResponseBodySink responseBodySink) {
         if (closed) {
             return Future.failedFuture("the broker is shutting down");
         }
@@ -294,17 +297,17 @@ public final class ObjectStore {
                 .recover(failed -> Future.failedFuture(
                         failed instanceof UncheckedIOException gone
                                 ? gone
-                                : StoreErrors.silent(address(), request, failed)))
+                                : StoreErrors.noResponse(address(), request, failed)))
                 .compose(answer -> accept(
                         request,
-                        responseBodySink.isLent()
+                        responseBodySink.usesTarget()
                                 ? new StoreResponse(
                                         answer.status(), answer.headers(), responseBodySink.head(HEAD_BYTES))
                                 : answer));
     }
 
     private Future<StoreResponse> accept(StoreRequest request, StoreResponse response) {
-        if (!response.done() || ResponseCheck.isError(response)) {
+        if (!response.isSuccess() || ResponseCheck.isError(response)) {
             return Future.failedFuture(
                     StoreErrors.of(address(), settings.credentials().get(), request, response));
         }
@@ -315,18 +318,18 @@ public final class ObjectStore {
     }
 
     /** Retries are idempotent, because the content under a key never changes. */
-    private Future<StoreResponse> again(Supplier<Future<StoreResponse>> attempt, int number) {
+    private Future<StoreResponse> withRetries(Supplier<Future<StoreResponse>> attempt, int number) {
         long beganMs = clock.monotonicMs();
         return attempt.get().recover(failed -> {
             boolean hung = clock.monotonicMs() - beganMs
-                    >= SILENCE_MS; // Do not retry after a hang, which has already delayed other work.
+                    >= IDLE_TIMEOUT_MS; // Do not retry after a hang, which has already delayed other work.
             if (closed || hung || number >= settings.attempts() || !StoreFailure.temporary(failed)) {
                 return Future.failedFuture(failed);
             }
             Promise<StoreResponse> later = Promise.promise();
             vertx.setTimer(
-                    FIRST_PAUSE_MS << (number - 1),
-                    ignored -> again(attempt, number + 1).onComplete(later));
+                    INITIAL_BACKOFF_MS << (number - 1),
+                    ignored -> withRetries(attempt, number + 1).onComplete(later));
             return later.future();
         });
     }

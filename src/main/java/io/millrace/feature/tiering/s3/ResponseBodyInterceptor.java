@@ -55,7 +55,7 @@ final class ResponseBodyInterceptor extends ChannelInboundHandlerAdapter {
             ReferenceCountUtil.release(message);
         } else if (message instanceof HttpContent part
                 && part.content().isReadable()
-                && responseBodySink.take(part.content().nioBuffer())) {
+                && responseBodySink.append(part.content().nioBuffer())) {
             part.release();
             if (part instanceof LastHttpContent last) {
                 context.fireChannelRead(last.replace(Unpooled.EMPTY_BUFFER));

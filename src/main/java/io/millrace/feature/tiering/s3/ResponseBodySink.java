@@ -11,19 +11,19 @@ import java.util.concurrent.locks.ReentrantLock;
  * the response is complete.
  */
 final class ResponseBodySink {
-    private final byte[] lent;
-    private final int lentBytes;
+    private final byte[] target;
+    private final int targetBytes;
     private final int maxBytes;
     private final Buffer buffer;
     private final CooperativeYield cooperativeYield = new CooperativeYield();
     private final ReentrantLock lock = new ReentrantLock();
-    private boolean isLent;
+    private boolean usesTarget;
     private boolean over;
     private int count;
 
-    private ResponseBodySink(byte[] lent, int lentBytes, int expectedBytes, int maxBytes) {
-        this.lent = lent;
-        this.lentBytes = lentBytes;
+    private ResponseBodySink(byte[] target, int targetBytes, int expectedBytes, int maxBytes) {
+        this.target = target;
+        this.targetBytes = targetBytes;
         this.maxBytes = maxBytes;
         this.buffer = Buffer.buffer(expectedBytes);
     }
@@ -37,31 +37,31 @@ final class ResponseBodySink {
         return new ResponseBodySink(new byte[0], 0, expectedBytes, maxBytes);
     }
 
-    /** Creates a sink that fills the first {@code lentBytes} of an array. An error body goes to a separate buffer. */
-    static ResponseBodySink into(byte[] lent, int lentBytes, int maxErrorBytes) {
-        return new ResponseBodySink(lent, lentBytes, 0, maxErrorBytes);
+    /** Creates a sink that fills the first {@code targetBytes} of an array. An error body goes to a separate buffer. */
+    static ResponseBodySink into(byte[] target, int targetBytes, int maxErrorBytes) {
+        return new ResponseBodySink(target, targetBytes, 0, maxErrorBytes);
     }
 
     /** Called when the response starts. */
     void begin(int status) {
-        isLent = lentBytes > 0 && status / 100 == 2;
+        usesTarget = targetBytes > 0 && status / 100 == 2;
     }
 
     /** Appends the next bytes. Returns false if they exceed the limit. */
-    boolean take(ByteBuffer part) {
+    boolean append(ByteBuffer part) {
         int length = part.remaining();
         boolean fits;
         lock.lock();
         try {
-            fits = takeLocked(part);
+            fits = appendLocked(part);
         } finally {
             lock.unlock();
         }
-        cooperativeYield.after(length);
+        cooperativeYield.onProcessed(length);
         return fits;
     }
 
-    private boolean takeLocked(ByteBuffer part) {
+    private boolean appendLocked(ByteBuffer part) {
         if (over) {
             return true; // The caller may already be reusing the array.
         }
@@ -69,8 +69,8 @@ final class ResponseBodySink {
         if (count + length > maxBytes()) {
             return false;
         }
-        if (isLent) {
-            part.get(lent, count, length);
+        if (usesTarget) {
+            part.get(target, count, length);
         } else {
             buffer.setBytes(count, part.slice());
         }
@@ -79,7 +79,7 @@ final class ResponseBodySink {
     }
 
     int maxBytes() {
-        return isLent ? lentBytes : maxBytes;
+        return usesTarget ? targetBytes : maxBytes;
     }
 
     /** Returns the bytes that did not go to the caller's array. */
@@ -90,11 +90,11 @@ final class ResponseBodySink {
     /** Returns a copy of the first bytes received, from either destination. */
     Buffer head(int maxLength) {
         int length = Math.min(count, maxLength);
-        return isLent ? Buffer.buffer(length).appendBytes(lent, 0, length) : buffer.getBuffer(0, length);
+        return usesTarget ? Buffer.buffer(length).appendBytes(target, 0, length) : buffer.getBuffer(0, length);
     }
 
-    boolean isLent() {
-        return isLent;
+    boolean usesTarget() {
+        return usesTarget;
     }
 
     /** Returns the number of bytes received. */

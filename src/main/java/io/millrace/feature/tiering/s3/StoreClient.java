@@ -21,30 +21,30 @@ import java.util.concurrent.TimeUnit;
 final class StoreClient {
     private static final int CONNECT_TIMEOUT_MS = 10_000;
     /** The total timeout of a request once it has a connection, as a multiple of the idle timeout. */
-    private static final int MOST_SILENCES = 5;
+    private static final int TOTAL_TIMEOUT_FACTOR = 5;
     /** The maximum number of requests waiting for a connection. */
-    private static final int MOST_WAITING = 10_000;
+    private static final int MAX_WAITING = 10_000;
 
-    private static final int PIECE_BYTES = 1 << 20;
+    private static final int CHUNK_BYTES = 1 << 20;
 
     private final FileBodySender files;
     private final StoreSettings settings;
     private final Clock clock;
-    private final int silenceMs;
+    private final int idleTimeoutMs;
     private final HttpClient client;
 
-    /** Creates a client that closes a connection after {@code silenceMs} of inactivity. */
-    StoreClient(Vertx vertx, StoreSettings settings, Clock clock, int silenceMs) {
+    /** Creates a client that closes a connection after {@code idleTimeoutMs} of inactivity. */
+    StoreClient(Vertx vertx, StoreSettings settings, Clock clock, int idleTimeoutMs) {
         this.files = new FileBodySender(vertx, settings.connections());
         this.settings = settings;
         this.clock = clock;
-        this.silenceMs = silenceMs;
+        this.idleTimeoutMs = idleTimeoutMs;
         HttpClientOptions options = new HttpClientOptions()
                 .setConnectTimeout(CONNECT_TIMEOUT_MS)
                 .setKeepAliveTimeout(20)
-                .setIdleTimeout(silenceMs) // The per-request idle timeout ends at the response headers.
+                .setIdleTimeout(idleTimeoutMs) // The per-request idle timeout ends at the response headers.
                 .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
-                .setMaxChunkSize(PIECE_BYTES) // Otherwise every 8 KB passes through the whole pipeline.
+                .setMaxChunkSize(CHUNK_BYTES) // Otherwise every 8 KB passes through the whole pipeline.
                 .setDecompressionSupported(false);
         if (settings.address().tls() && OpenSSLEngineOptions.isAvailable()) {
             options.setSslEngineOptions(new OpenSSLEngineOptions()); // The JDK engine needs a full core for 20 MB/s.
@@ -52,7 +52,7 @@ final class StoreClient {
         settings.trust().map(TrustOptions::wrap).ifPresent(options::setTrustOptions);
         this.client = vertx.createHttpClient(
                 options,
-                new PoolOptions().setHttp1MaxSize(settings.connections()).setMaxWaitQueueSize(MOST_WAITING));
+                new PoolOptions().setHttp1MaxSize(settings.connections()).setMaxWaitQueueSize(MAX_WAITING));
     }
 
     /** Sends a request. The future succeeds for any HTTP status. */
@@ -69,28 +69,28 @@ final class StoreClient {
                 .setSsl(address.tls())
                 .setURI(address.path(request.key()) + (query.isEmpty() ? "" : "?" + query))
                 .setConnectTimeout(CONNECT_TIMEOUT_MS)
-                .setIdleTimeout(silenceMs)
+                .setIdleTimeout(idleTimeoutMs)
                 .setFollowRedirects(false);
         headers.forEach(options::putHeader);
         options.putHeader("content-length", Long.toString(body.sizeBytes()));
         return client.request(options)
-                .compose(open -> answer(open, body, responseBodySink))
+                .compose(open -> exchange(open, body, responseBodySink))
                 .onComplete(done -> responseBodySink.end());
     }
 
     /** The response may arrive before the body is fully sent, because the server can reject a request early. */
-    private Future<StoreResponse> answer(HttpClientRequest open, ObjectBody body, ResponseBodySink responseBodySink) {
+    private Future<StoreResponse> exchange(HttpClientRequest open, ObjectBody body, ResponseBodySink responseBodySink) {
         open.exceptionHandler(told -> {}); // The response reports the failure too.
         open.connection().exceptionHandler(told -> {}); // Likewise.
         ResponseBodyInterceptor.divert(open, responseBodySink);
         Future<Void> sent = files.send(body, open).onFailure(failed -> open.reset(0, failed));
         return open.response()
                 .compose(response -> read(response, responseBodySink))
-                .timeout((long) MOST_SILENCES * silenceMs, TimeUnit.MILLISECONDS)
+                .timeout((long) TOTAL_TIMEOUT_FACTOR * idleTimeoutMs, TimeUnit.MILLISECONDS)
                 .recover(failed ->
                         Future.failedFuture(sent.cause() instanceof UncheckedIOException ofFile ? ofFile : failed))
                 .onSuccess(answer -> {
-                    if (!answer.done() && !sent.isComplete()) {
+                    if (!answer.isSuccess() && !sent.isComplete()) {
                         open.connection().close(); // Drop the unsent body. A reset would leave the connection open.
                     }
                 })

@@ -19,11 +19,12 @@ final class StoreErrors {
         String code = fields.first("Code");
         String object = "Object " + request.key() + " in " + address;
         if (credentials.areMissing() && isAboutAuthentication(answer, code)) {
-            String said = answer.status() + (code.isEmpty() ? "" : " " + EmbeddedMessage.inside(code));
-            return inDoubt(
-                    refused(
+            String said = answer.status() + (code.isEmpty() ? "" : " " + EmbeddedMessage.asClause(code));
+            return maybeObjectSpecific(
+                    rejected(
                             address,
-                            "no credentials were found, and anonymous requests are not allowed to " + deed(request)
+                            "no credentials were found, and anonymous requests are not allowed to "
+                                    + operationName(request)
                                     + " objects (" + said
                                     + "). Set remote.store.access.key and remote.store.secret.key, or"
                                     + " remote.store.credentials.file, or both AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY."
@@ -33,8 +34,8 @@ final class StoreErrors {
                     said);
         }
         if (answer.status() == 507) {
-            return inDoubt(
-                    refused(address, "the object store is full (" + code + "). Free up space or add capacity."),
+            return maybeObjectSpecific(
+                    rejected(address, "the object store is full (" + code + "). Free up space or add capacity."),
                     request,
                     object,
                     "507 Insufficient Storage");
@@ -44,7 +45,7 @@ final class StoreErrors {
                 || code.equals("RequestTimeout")
                 || code.equals("SlowDown")) {
             String said = answer.status() + (code.isEmpty() ? "" : " " + code);
-            return inDoubt(
+            return maybeObjectSpecific(
                     new StoreFailure(
                             Kind.TEMPORARY,
                             "Remote storage (" + address + ") is overloaded or unavailable: the response was " + said
@@ -54,32 +55,32 @@ final class StoreErrors {
                     said);
         }
         return switch (code) {
-            case "NoSuchBucket" -> refused(address, "it does not exist. Create it, or correct remote.store.bucket.");
+            case "NoSuchBucket" -> rejected(address, "it does not exist. Create it, or correct remote.store.bucket.");
             case "InvalidAccessKeyId" ->
-                refused(
+                rejected(
                         address,
                         "the access key is not recognized. Correct remote.store.access.key or, if it is not set,"
                                 + " remote.store.credentials.file or AWS_ACCESS_KEY_ID.");
             case "SignatureDoesNotMatch" ->
-                refused(
+                rejected(
                         address,
                         "the secret key does not match the access key, or the region is wrong. Correct"
                                 + " remote.store.secret.key or remote.store.region.");
             case "RequestTimeTooSkewed" ->
-                refused(
+                rejected(
                         address,
                         "the clock skew between this broker and the object store is too large. The object store's"
                                 + " time is " + answer.header("date") + ". Synchronize the broker's clock.");
             case "AuthorizationHeaderMalformed" ->
-                refused(
+                rejected(
                         address,
                         isAboutRegion(address, fields, answer)
                                 ? elsewhere(fields, answer)
                                 : "the credentials are malformed ("
-                                        + EmbeddedMessage.inside(words(code, fields.first("Message")))
+                                        + EmbeddedMessage.asClause(words(code, fields.first("Message")))
                                         + "). Check the access key for stray characters.");
             case "PermanentRedirect", "TemporaryRedirect", "IllegalLocationConstraintException" ->
-                refused(address, elsewhere(fields, answer));
+                rejected(address, elsewhere(fields, answer));
             case "NoSuchUpload" ->
                 new StoreFailure(
                         Kind.TEMPORARY, "The object store no longer has a multipart upload that was in progress.");
@@ -120,46 +121,47 @@ final class StoreErrors {
         String region = region(fields, answer);
         return region.isEmpty()
                 ? "the bucket is in another region. Correct remote.store.region or remote.store.endpoint."
-                : "the bucket is in another region. Set remote.store.region=" + EmbeddedMessage.inside(region) + ".";
+                : "the bucket is in another region. Set remote.store.region=" + EmbeddedMessage.asClause(region) + ".";
     }
 
     private static StoreFailure other(
             StoreAddress address, StoreRequest request, StoreResponse answer, XmlFields fields, String code) {
         String object = "Object " + request.key() + " in " + address;
-        if (answer.done()) {
+        if (answer.isSuccess()) {
             return unexpected(
                     address,
                     request,
                     answer,
-                    "an error (" + EmbeddedMessage.inside(words(code, fields.first("Message"))) + ")");
+                    "an error (" + EmbeddedMessage.asClause(words(code, fields.first("Message"))) + ")");
         }
         if (answer.status() == 404) {
             return request.key().isEmpty()
-                    ? refused(address, "it does not exist. Create it, or correct remote.store.bucket.")
+                    ? rejected(address, "it does not exist. Create it, or correct remote.store.bucket.")
                     : new StoreFailure(Kind.MISSING, "Object " + request.key() + " does not exist in " + address + ".");
         }
         if (answer.status() == 416) {
             return new StoreFailure(Kind.SPOILT, object + " is truncated.");
         }
         String said =
-                EmbeddedMessage.inside(code.isEmpty() ? text(answer.body()) : words(code, fields.first("Message")));
+                EmbeddedMessage.asClause(code.isEmpty() ? text(answer.body()) : words(code, fields.first("Message")));
         boolean forbidden = answer.status() == 403 || answer.status() == 401;
         StoreFailure failure = forbidden
-                ? refused(
+                ? rejected(
                         address,
-                        "the access key is not allowed to " + deed(request) + " objects (" + said
+                        "the access key is not allowed to " + operationName(request) + " objects (" + said
                                 + "). Check the credentials and their permissions.")
-                : refused(address, "the request failed with status " + answer.status() + " (" + said + ").");
-        return inDoubt(failure, request, object, answer.status() + " (" + said + ")");
+                : rejected(address, "the request failed with status " + answer.status() + " (" + said + ").");
+        return maybeObjectSpecific(failure, request, object, answer.status() + " (" + said + ")");
     }
 
     /** For a response with a 2xx status and without the expected content. The request is retried. */
     static StoreFailure unexpected(StoreAddress address, StoreRequest request, StoreResponse answer, String content) {
         String said = answer.status() + " with " + content;
-        return inDoubt(
+        return maybeObjectSpecific(
                 new StoreFailure(
                         Kind.TEMPORARY,
-                        "A request to " + deed(request) + " objects in " + address + " failed: the response has status "
+                        "A request to " + operationName(request) + " objects in " + address
+                                + " failed: the response has status "
                                 + said
                                 + ". If this persists, check remote.store.endpoint and any proxy in front of the object store."),
                 request,
@@ -168,14 +170,15 @@ final class StoreErrors {
     }
 
     /** An error for a request with an object key may be specific to that object. */
-    private static StoreFailure inDoubt(StoreFailure failure, StoreRequest request, String object, String said) {
+    private static StoreFailure maybeObjectSpecific(
+            StoreFailure failure, StoreRequest request, String object, String said) {
         return request.key().isEmpty()
                 ? failure
-                : failure.unlessAlone(object + ": the " + deed(request) + " request returned " + said
+                : failure.withObjectMessage(object + ": the " + operationName(request) + " request returned " + said
                         + ", although requests for other objects succeed.");
     }
 
-    private static String deed(StoreRequest request) {
+    private static String operationName(StoreRequest request) {
         HttpMethod method = request.method();
         if (method.equals(HttpMethod.GET)) {
             return request.key().isEmpty() ? "list" : "read";
@@ -191,11 +194,11 @@ final class StoreErrors {
         return body.getString(0, Math.min(200, body.length()));
     }
 
-    private static StoreFailure refused(StoreAddress address, String why) {
+    private static StoreFailure rejected(StoreAddress address, String why) {
         return new StoreFailure(Kind.REFUSED, "Cannot use " + address + ": " + why);
     }
 
-    static StoreFailure brokeOff(StoreAddress address) {
+    static StoreFailure truncatedResponse(StoreAddress address) {
         return new StoreFailure(
                 Kind.TEMPORARY,
                 "Remote storage (" + address
@@ -206,25 +209,27 @@ final class StoreErrors {
      * For a request that received no response. An object store may hang on only some objects, as Ceph does while their
      * disks are down.
      */
-    static StoreFailure silent(StoreAddress address, StoreRequest request, Throwable cause) {
-        StoreFailure failure = silent(address, cause);
+    static StoreFailure noResponse(StoreAddress address, StoreRequest request, Throwable cause) {
+        StoreFailure failure = noResponse(address, cause);
         // Exclude deletions, which would move on to the next object and time out on each one.
         boolean mayBeAlone = !request.key().isEmpty() && !request.method().equals(HttpMethod.DELETE);
         return mayBeAlone && !(cause instanceof StoreFailure)
-                ? failure.unlessAlone("Object " + request.key() + " in " + address + ": the " + deed(request)
-                        + " request received no complete response, although requests for other objects succeed.")
+                ? failure.withObjectMessage(
+                        "Object " + request.key() + " in " + address + ": the " + operationName(request)
+                                + " request received no complete response, although requests for other objects succeed.")
                 : failure;
     }
 
-    private static StoreFailure silent(StoreAddress address, Throwable cause) {
+    private static StoreFailure noResponse(StoreAddress address, Throwable cause) {
         if (cause instanceof HttpClosedException || cause instanceof TimeoutException) {
-            return brokeOff(address);
+            return truncatedResponse(address);
         }
         return cause instanceof StoreFailure said
                 ? said
                 : new StoreFailure(
                         Kind.TEMPORARY,
-                        "Remote storage (" + address + ") is not responding: " + SocketErrorMessages.of(cause) + "."
+                        "Remote storage (" + address + ") is not responding: " + SocketErrorMessages.describe(cause)
+                                + "."
                                 + (cause instanceof SSLException
                                         ? " Check that remote.store.endpoint supports HTTPS, and that its certificate matches the host"
                                                 + " name and is signed by a CA in the JVM truststore or in remote.store.truststore.location."

@@ -20,45 +20,45 @@ public final class StoreFailure extends RuntimeException {
     }
 
     private final Kind kind;
-    private final String sentence;
+    private final String description;
     private final boolean ofObject;
 
     /** The message to use if requests for other objects succeed; empty if the scope of the failure is already known. */
-    private final String alone;
+    private final String objectSpecific;
 
-    StoreFailure(Kind kind, String sentence) {
-        this(kind, sentence, kind == Kind.MISSING || kind == Kind.SPOILT, "");
+    StoreFailure(Kind kind, String description) {
+        this(kind, description, kind == Kind.MISSING || kind == Kind.SPOILT, "");
     }
 
-    private StoreFailure(Kind kind, String sentence, boolean ofObject, String alone) {
-        super(sentence, null, false, false);
+    private StoreFailure(Kind kind, String description, boolean ofObject, String objectSpecific) {
+        super(description, null, false, false);
         this.kind = kind;
-        this.sentence = sentence;
+        this.description = description;
         this.ofObject = ofObject;
-        this.alone = alone;
+        this.objectSpecific = objectSpecific;
     }
 
     /** Creates the failure for an object that was downloaded but is corrupt. */
-    public static StoreFailure spoilt(String sentence) {
-        return new StoreFailure(Kind.SPOILT, sentence);
+    public static StoreFailure corrupt(String description) {
+        return new StoreFailure(Kind.SPOILT, description);
     }
 
     /** Creates the failure for an object store that responds but lacks required behavior. */
-    public static StoreFailure unfit(String sentence) {
-        return new StoreFailure(Kind.REFUSED, sentence);
+    public static StoreFailure unsupported(String description) {
+        return new StoreFailure(Kind.REFUSED, description);
     }
 
     /**
      * Returns this failure marked as possibly specific to one object, with the message to use if other objects turn out
      * to be accessible.
      */
-    StoreFailure unlessAlone(String sentenceOfObject) {
-        return new StoreFailure(kind, sentence, false, sentenceOfObject);
+    StoreFailure withObjectMessage(String sentenceOfObject) {
+        return new StoreFailure(kind, description, false, sentenceOfObject);
     }
 
     /** Returns the message, which states the cause and the remedy. */
-    public String sentence() {
-        return sentence;
+    public String description() {
+        return description;
     }
 
     public Kind kind() {
@@ -66,8 +66,10 @@ public final class StoreFailure extends RuntimeException {
     }
 
     /** Returns the failure to report if requests for other objects succeed, or empty if that makes no difference. */
-    public Optional<StoreFailure> alone() {
-        return alone.isEmpty() ? Optional.empty() : Optional.of(new StoreFailure(kind, alone, true, ""));
+    public Optional<StoreFailure> objectSpecific() {
+        return objectSpecific.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new StoreFailure(kind, objectSpecific, true, ""));
     }
 
     /** Returns whether the failure means that the object does not exist. */

@@ -19,7 +19,7 @@ record StoreRequest(HttpMethod method, String key, Map<String, String> query, Ma
         return new StoreRequest(method, key, Map.of(), Map.of());
     }
 
-    StoreRequest asking(String name, String value) {
+    StoreRequest withQuery(String name, String value) {
         Map<String, String> more = new HashMap<>(query);
         more.put(name, value);
         return new StoreRequest(method, key, more, headers);

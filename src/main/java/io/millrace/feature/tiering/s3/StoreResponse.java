@@ -5,7 +5,7 @@ import io.vertx.core.buffer.Buffer;
 
 /** An HTTP response from the object store, with any status. Effectively immutable. */
 record StoreResponse(int status, MultiMap headers, Buffer body) {
-    boolean done() {
+    boolean isSuccess() {
         return status / 100 == 2;
     }
 

@@ -10,7 +10,7 @@ import javax.net.ssl.TrustManagerFactory;
  * @param credentials queried before each request, because the credentials file may change
  * @param partBytes the part size of multipart uploads; S3 requires at least 5 MiB
  * @param connections the maximum number of concurrent connections
- * @param pace the transfer throttle
+ * @param throttle the transfer throttle
  * @param trust the trusted CAs; empty for the JDK's default truststore
  */
 public record StoreSettings(
@@ -20,7 +20,7 @@ public record StoreSettings(
         long partBytes,
         int connections,
         int attempts,
-        TransferThrottle pace,
+        TransferThrottle throttle,
         Optional<TrustManagerFactory> trust) {
     public static final long PART_BYTES = 16 << 20;
 }

@@ -8,7 +8,7 @@ import io.vertx.core.Future;
  */
 @FunctionalInterface
 public interface TransferThrottle {
-    TransferThrottle FREE = bytes -> Future.succeededFuture();
+    TransferThrottle UNLIMITED = bytes -> Future.succeededFuture();
 
     /** Completes when the given number of bytes may be transferred. */
     Future<Void> admit(long bytes);

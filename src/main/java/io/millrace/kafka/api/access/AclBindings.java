@@ -22,22 +22,22 @@ final class AclBindings {
 
     private AclBindings() {}
 
-    static AclBinding of(AclEntry rule) {
-        ResourcePattern pattern = rule.pattern();
+    static AclBinding of(AclEntry toAcl) {
+        ResourcePattern pattern = toAcl.pattern();
         return new AclBinding(
                 new org.apache.kafka.common.resource.ResourcePattern(
                         ResourceType.fromCode((byte) pattern.kind().code()),
                         pattern.name(),
                         pattern.prefixed() ? PatternType.PREFIXED : PatternType.LITERAL),
                 new AccessControlEntry(
-                        rule.principal(),
-                        rule.host(),
-                        AclOperation.fromCode((byte) rule.operation().code()),
-                        rule.allows() ? AclPermissionType.ALLOW : AclPermissionType.DENY));
+                        toAcl.principal(),
+                        toAcl.host(),
+                        AclOperation.fromCode((byte) toAcl.operation().code()),
+                        toAcl.allows() ? AclPermissionType.ALLOW : AclPermissionType.DENY));
     }
 
     /** Returns the validation error for an ACL, if any. */
-    static Optional<String> complaint(AclCreation wanted) {
+    static Optional<String> validationError(AclCreation wanted) {
         Optional<ResourceKind> kind = ResourceKind.of(wanted.resourceType());
         if (kind.isEmpty()) {
             return Optional.of("Invalid resource type " + wanted.resourceType()
@@ -72,11 +72,11 @@ final class AclBindings {
                 .anyMatch(text -> text.length() > MAX_LENGTH)) {
             return Optional.of("Names in an ACL must be at most " + MAX_LENGTH + " characters long.");
         }
-        return RoleMember.complaint(rule(wanted));
+        return RoleMember.validate(toAcl(wanted));
     }
 
-    /** Converts a requested ACL that passed {@link #complaint}. */
-    static AclEntry rule(AclCreation wanted) {
+    /** Converts a requested ACL that passed {@link #validationError}. */
+    static AclEntry toAcl(AclCreation wanted) {
         return new AclEntry(
                 new ResourcePattern(
                         ResourceKind.of(wanted.resourceType()).orElseThrow(),

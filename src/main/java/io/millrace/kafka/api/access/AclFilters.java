@@ -42,7 +42,7 @@ final class AclFilters {
     }
 
     /** Returns the validation error for a filter that can never match, if any. */
-    static Optional<String> complaint(AclBindingFilter filter) {
+    static Optional<String> validationError(AclBindingFilter filter) {
         return filter.isUnknown()
                 ? Optional.of(
                         "The filter contains an unknown resource type, pattern type, operation or permission type: "

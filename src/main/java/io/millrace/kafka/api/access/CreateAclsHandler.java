@@ -1,11 +1,11 @@
 package io.millrace.kafka.api.access;
 
+import io.millrace.common.Outcome;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
-import io.millrace.common.Outcome;
-import io.millrace.security.access.AclEntry;
 import io.millrace.metadata.access.AccessService;
+import io.millrace.security.access.AclEntry;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +22,7 @@ import org.apache.kafka.common.protocol.Errors;
  */
 final class CreateAclsHandler implements ApiHandler<CreateAclsRequestData, CreateAclsResponseData> {
     /** As in Kafka, whose controller writes at most this many records per operation. */
-    private static final int MAX_RULES = 10_000;
+    private static final int MAX_ACLS = 10_000;
 
     private final AccessService access;
 
@@ -32,14 +32,14 @@ final class CreateAclsHandler implements ApiHandler<CreateAclsRequestData, Creat
 
     @Override
     public Future<CreateAclsResponseData> handle(RequestContext context, CreateAclsRequestData request) {
-        if (!access.isOn()) {
-            return refuseAll(request, Errors.SECURITY_DISABLED, DescribeAclsHandler.NO_ACCESS_CONTROL);
+        if (!access.isEnabled()) {
+            return rejectAll(request, Errors.SECURITY_DISABLED, DescribeAclsHandler.NO_ACCESS_CONTROL);
         }
-        if (request.creations().size() > MAX_RULES) {
-            return refuseAll(
+        if (request.creations().size() > MAX_ACLS) {
+            return rejectAll(
                     request,
                     Errors.INVALID_REQUEST,
-                    "A request can create at most " + MAX_RULES + " ACLs. Split it into several requests.");
+                    "A request can create at most " + MAX_ACLS + " ACLs. Split it into several requests.");
         }
         List<AclCreationResult> results = new ArrayList<>();
         List<AclCreationResult> pending = new ArrayList<>();
@@ -47,11 +47,11 @@ final class CreateAclsHandler implements ApiHandler<CreateAclsRequestData, Creat
         for (AclCreation wanted : request.creations()) {
             AclCreationResult result = new AclCreationResult();
             results.add(result);
-            Optional<String> complaint = AclBindings.complaint(wanted);
+            Optional<String> complaint = AclBindings.validationError(wanted);
             if (complaint.isPresent()) {
                 result.setErrorCode(Errors.INVALID_REQUEST.code()).setErrorMessage(complaint.get());
             } else {
-                rules.add(AclBindings.rule(wanted));
+                rules.add(AclBindings.toAcl(wanted));
                 pending.add(result);
             }
         }
@@ -62,13 +62,13 @@ final class CreateAclsHandler implements ApiHandler<CreateAclsRequestData, Creat
                     if (outcome instanceof Outcome.Refused<Integer> refused) {
                         pending.forEach(result -> result.setErrorCode(
                                         ErrorCodes.of(outcome).code())
-                                .setErrorMessage(refused.refusal().message()));
+                                .setErrorMessage(refused.error().message()));
                     }
                     return answer;
                 });
     }
 
-    private static Future<CreateAclsResponseData> refuseAll(
+    private static Future<CreateAclsResponseData> rejectAll(
             CreateAclsRequestData request, Errors error, String message) {
         return Future.succeededFuture(new CreateAclsResponseData()
                 .setResults(request.creations().stream()

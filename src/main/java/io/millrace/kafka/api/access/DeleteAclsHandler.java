@@ -1,11 +1,11 @@
 package io.millrace.kafka.api.access;
 
+import io.millrace.common.Outcome;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
-import io.millrace.common.Outcome;
-import io.millrace.security.access.AclEntry;
 import io.millrace.metadata.access.AccessService;
+import io.millrace.security.access.AclEntry;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,11 +40,11 @@ final class DeleteAclsHandler implements ApiHandler<DeleteAclsRequestData, Delet
             DeleteAclsFilterResult result = new DeleteAclsFilterResult();
             results.add(result);
             AclBindingFilter filter = AclFilters.of(wanted);
-            Optional<String> complaint = AclFilters.complaint(filter);
-            if (!access.isOn()) {
-                refuse(result, Errors.SECURITY_DISABLED, DescribeAclsHandler.NO_ACCESS_CONTROL);
+            Optional<String> complaint = AclFilters.validationError(filter);
+            if (!access.isEnabled()) {
+                reject(result, Errors.SECURITY_DISABLED, DescribeAclsHandler.NO_ACCESS_CONTROL);
             } else if (complaint.isPresent()) {
-                refuse(result, Errors.INVALID_REQUEST, complaint.get());
+                reject(result, Errors.INVALID_REQUEST, complaint.get());
             } else {
                 filters.add(rule -> filter.matches(AclBindings.of(rule)));
                 pending.add(result);
@@ -67,17 +67,17 @@ final class DeleteAclsHandler implements ApiHandler<DeleteAclsRequestData, Delet
                                 .map(rule -> DeleteAclsResponse.matchingAcl(AclBindings.of(rule), ApiError.NONE))
                                 .toList());
             } else {
-                refuse(
+                reject(
                         results.get(index),
                         ErrorCodes.of(outcome),
                         ((Outcome.Refused<List<List<AclEntry>>>) outcome)
-                                .refusal()
+                                .error()
                                 .message());
             }
         }
     }
 
-    private static void refuse(DeleteAclsFilterResult result, Errors error, String message) {
+    private static void reject(DeleteAclsFilterResult result, Errors error, String message) {
         result.setErrorCode(error.code()).setErrorMessage(message);
     }
 }

@@ -2,8 +2,8 @@ package io.millrace.kafka.api.access;
 
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.RequestContext;
-import io.millrace.security.access.RoleMember;
 import io.millrace.metadata.access.AccessService;
+import io.millrace.security.access.RoleMember;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -33,17 +33,17 @@ final class DescribeAclsHandler implements ApiHandler<DescribeAclsRequestData, D
     @Override
     public Future<DescribeAclsResponseData> handle(RequestContext context, DescribeAclsRequestData request) {
         DescribeAclsResponseData answer = new DescribeAclsResponseData();
-        if (!access.isOn()) {
+        if (!access.isEnabled()) {
             return Future.succeededFuture(
                     answer.setErrorCode(Errors.SECURITY_DISABLED.code()).setErrorMessage(NO_ACCESS_CONTROL));
         }
         AclBindingFilter filter = AclFilters.of(request);
-        Optional<String> complaint = AclFilters.complaint(filter);
+        Optional<String> complaint = AclFilters.validationError(filter);
         if (complaint.isPresent()) {
             return Future.succeededFuture(
                     answer.setErrorCode(Errors.INVALID_REQUEST.code()).setErrorMessage(complaint.get()));
         }
-        List<AclBinding> found = Stream.concat(access.rules().stream(), access.roles().asRules().stream())
+        List<AclBinding> found = Stream.concat(access.acls().stream(), access.roles().toAcls().stream())
                 .map(AclBindings::of)
                 .filter(filter::matches)
                 .toList();

@@ -34,14 +34,14 @@ public final class AdminApis {
                         ApiKeys.DESCRIBE_CONFIGS,
                         1,
                         4,
-                        RequiredPermission.nothing(),
+                        RequiredPermission.none(),
                         new DescribeConfigsHandler(configs, loggers))
-                .add(ApiKeys.ALTER_CONFIGS, 0, 2, RequiredPermission.nothing(), new AlterConfigsHandler(alterations))
+                .add(ApiKeys.ALTER_CONFIGS, 0, 2, RequiredPermission.none(), new AlterConfigsHandler(alterations))
                 .add(
                         ApiKeys.INCREMENTAL_ALTER_CONFIGS,
                         0,
                         1,
-                        RequiredPermission.nothing(),
+                        RequiredPermission.none(),
                         new IncrementalAlterConfigsHandler(alterations))
                 .add(
                         ApiKeys.LIST_CONFIG_RESOURCES,
@@ -61,7 +61,7 @@ public final class AdminApis {
                         2,
                         RequiredPermission.onCluster(ALTER),
                         new AlterReplicaLogDirsHandler(logDirs))
-                .add(ApiKeys.DESCRIBE_CLUSTER, 0, 2, RequiredPermission.nothing(), new DescribeClusterHandler(cluster))
+                .add(ApiKeys.DESCRIBE_CLUSTER, 0, 2, RequiredPermission.none(), new DescribeClusterHandler(cluster))
                 .add(
                         ApiKeys.ELECT_LEADERS,
                         0,
@@ -109,7 +109,7 @@ public final class AdminApis {
                         ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS,
                         0,
                         0,
-                        RequiredPermission.nothing(),
+                        RequiredPermission.none(),
                         new DescribeUserScramCredentialsHandler(users))
                 .add(
                         ApiKeys.ALTER_USER_SCRAM_CREDENTIALS,

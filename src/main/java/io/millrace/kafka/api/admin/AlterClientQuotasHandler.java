@@ -1,13 +1,13 @@
 package io.millrace.kafka.api.admin;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
-import io.millrace.common.OperationError;
-import io.millrace.common.Outcome;
+import io.millrace.metadata.service.QuotaService;
 import io.millrace.security.quota.QuotaChange;
 import io.millrace.security.quota.QuotaEntity;
-import io.millrace.metadata.service.QuotaService;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -40,7 +40,7 @@ final class AlterClientQuotasHandler
         Set<QuotaEntity> seen = new HashSet<>();
         for (AlterClientQuotasRequestData.EntryData entry : request.entries()) {
             QuotaChange change = change(entry);
-            Optional<String> complaint = change.complaint()
+            Optional<String> complaint = change.validate()
                     .or(() -> seen.add(change.entity())
                             ? Optional.empty()
                             : Optional.of("The quota entity " + change.entity().describe()
@@ -51,30 +51,31 @@ final class AlterClientQuotasHandler
             }
         }
         return request.validateOnly() || changes.isEmpty()
-                ? Future.succeededFuture(answer(request, complaints, ApiError.NONE))
-                : quotas.alter(changes).map(outcome -> answer(request, complaints, error(outcome)));
+                ? Future.succeededFuture(toResponse(request, complaints, ApiError.NONE))
+                : quotas.alter(changes).map(outcome -> toResponse(request, complaints, error(outcome)));
     }
 
     private static QuotaChange change(AlterClientQuotasRequestData.EntryData entry) {
         return new QuotaChange(
                 entry.entity().stream()
-                        .map(part -> new QuotaChange.Name(part.entityType(), Optional.ofNullable(part.entityName())))
+                        .map(part -> new QuotaChange.EntityComponent(
+                                part.entityType(), Optional.ofNullable(part.entityName())))
                         .toList(),
                 entry.ops().stream()
-                        .map(wish -> new QuotaChange.Wish(
+                        .map(wish -> new QuotaChange.Op(
                                 wish.key(), wish.remove() ? Optional.empty() : Optional.of(wish.value())))
                         .toList());
     }
 
     private static ApiError error(Outcome<Boolean> outcome) {
         if (outcome instanceof Outcome.Refused<Boolean> refused) {
-            OperationError operationError = refused.refusal();
+            OperationError operationError = refused.error();
             return new ApiError(ErrorCodes.of(operationError.reason()), operationError.message());
         }
         return ApiError.NONE;
     }
 
-    private static AlterClientQuotasResponseData answer(
+    private static AlterClientQuotasResponseData toResponse(
             AlterClientQuotasRequestData request, List<Optional<ApiError>> complaints, ApiError outcome) {
         List<EntryData> entries = new ArrayList<>();
         for (int index = 0; index < complaints.size(); index++) {

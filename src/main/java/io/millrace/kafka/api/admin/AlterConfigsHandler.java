@@ -2,13 +2,13 @@ package io.millrace.kafka.api.admin;
 
 import static io.millrace.security.access.Operation.ALTER_CONFIGS;
 
+import io.millrace.common.OperationError;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.kafka.api.RequestDeniedException;
 import io.millrace.kafka.api.admin.ConfigAlterations.Alteration;
 import io.millrace.metadata.controller.ConfigOperation;
-import io.millrace.common.OperationError;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +35,7 @@ final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequestData, A
         AlterConfigsResponseData response = new AlterConfigsResponseData();
         List<Alteration> wanted = new ArrayList<>();
         for (AlterConfigsResource resource : request.resources()) {
-            Optional<RequestDeniedException> missing = ConfigAuthorization.missing(
+            Optional<RequestDeniedException> missing = ConfigAuthorization.authorizationError(
                     context, ALTER_CONFIGS, resource.resourceType(), resource.resourceName());
             if (missing.isPresent()) {
                 response.responses()
@@ -54,13 +54,13 @@ final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequestData, A
         }
         return alterations.alter(wanted, request.validateOnly()).map(refusals -> {
             for (int index = 0; index < wanted.size(); index++) {
-                response.responses().add(answer(wanted.get(index), refusals.get(index)));
+                response.responses().add(toResponse(wanted.get(index), refusals.get(index)));
             }
             return response;
         });
     }
 
-    private static AlterConfigsResourceResponse answer(Alteration alteration, Optional<OperationError> refusal) {
+    private static AlterConfigsResourceResponse toResponse(Alteration alteration, Optional<OperationError> refusal) {
         return new AlterConfigsResourceResponse()
                 .setResourceType(alteration.type())
                 .setResourceName(alteration.name())

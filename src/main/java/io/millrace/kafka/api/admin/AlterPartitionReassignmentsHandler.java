@@ -1,11 +1,11 @@
 package io.millrace.kafka.api.admin;
 
+import io.millrace.common.Outcome;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.metadata.MetadataChange.PartitionChanged;
 import io.millrace.metadata.controller.AlterReassignment;
-import io.millrace.common.Outcome;
 import io.millrace.metadata.service.PartitionAdminService;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -45,10 +45,10 @@ final class AlterPartitionReassignmentsHandler
                         request.allowReplicationFactorChange()));
             }
         }
-        return partitions.reassign(commands).map(outcomes -> answer(request, outcomes));
+        return partitions.reassign(commands).map(outcomes -> toResponse(request, outcomes));
     }
 
-    private static AlterPartitionReassignmentsResponseData answer(
+    private static AlterPartitionReassignmentsResponseData toResponse(
             AlterPartitionReassignmentsRequestData request, List<Outcome<PartitionChanged>> outcomes) {
         Iterator<Outcome<PartitionChanged>> outcome = outcomes.iterator();
         AlterPartitionReassignmentsResponseData response = new AlterPartitionReassignmentsResponseData()
@@ -57,20 +57,20 @@ final class AlterPartitionReassignmentsHandler
         for (ReassignableTopic topic : request.topics()) {
             ReassignableTopicResponse answered = new ReassignableTopicResponse().setName(topic.name());
             topic.partitions()
-                    .forEach(
-                            partition -> answered.partitions().add(answer(partition.partitionIndex(), outcome.next())));
+                    .forEach(partition ->
+                            answered.partitions().add(toResponse(partition.partitionIndex(), outcome.next())));
             response.responses().add(answered);
         }
         return response;
     }
 
-    private static ReassignablePartitionResponse answer(int partition, Outcome<PartitionChanged> outcome) {
+    private static ReassignablePartitionResponse toResponse(int partition, Outcome<PartitionChanged> outcome) {
         ReassignablePartitionResponse response =
                 new ReassignablePartitionResponse().setPartitionIndex(partition).setErrorMessage(null);
         if (outcome instanceof Outcome.Refused<PartitionChanged> refused) {
-            Errors error = ErrorCodes.of(refused.refusal().reason());
+            Errors error = ErrorCodes.of(refused.error().reason());
             return response.setErrorCode(error.code())
-                    .setErrorMessage(refused.refusal().message());
+                    .setErrorMessage(refused.error().message());
         }
         return response;
     }

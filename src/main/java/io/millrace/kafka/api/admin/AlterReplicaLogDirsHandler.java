@@ -1,10 +1,10 @@
 package io.millrace.kafka.api.admin;
 
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicPartition;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
-import io.millrace.common.Outcome;
-import io.millrace.common.TopicPartition;
 import io.millrace.partition.logdir.LogDirService;
 import io.millrace.partition.logdir.LogDirService.ReplicaMove;
 import io.vertx.core.Future;
@@ -39,7 +39,7 @@ final class AlterReplicaLogDirsHandler
             RequestContext context, AlterReplicaLogDirsRequestData request) {
         Map<String, AlterReplicaLogDirTopicResult> results = new TreeMap<>();
         List<ReplicaMove> moves = new ArrayList<>();
-        wanted(request)
+        targetDirs(request)
                 .forEach((replica, dir) -> path(dir)
                         .ifPresentOrElse(
                                 path -> moves.add(new ReplicaMove(replica, path)),
@@ -56,7 +56,7 @@ final class AlterReplicaLogDirsHandler
     /**
      * Returns each replica's target directory. If a replica is listed under several, the last one wins, as in Kafka.
      */
-    private static Map<TopicPartition, String> wanted(AlterReplicaLogDirsRequestData request) {
+    private static Map<TopicPartition, String> targetDirs(AlterReplicaLogDirsRequestData request) {
         Map<TopicPartition, String> wanted = new LinkedHashMap<>();
         request.dirs()
                 .forEach(dir -> dir.topics()
@@ -76,7 +76,7 @@ final class AlterReplicaLogDirsHandler
 
     private static Errors error(Outcome<Path> outcome) {
         return outcome instanceof Outcome.Refused<Path> refused
-                ? ErrorCodes.of(refused.refusal().reason())
+                ? ErrorCodes.of(refused.error().reason())
                 : Errors.NONE;
     }
 

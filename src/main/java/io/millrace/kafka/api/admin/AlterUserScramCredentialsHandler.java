@@ -1,14 +1,14 @@
 package io.millrace.kafka.api.admin;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.metadata.controller.UserChange;
-import io.millrace.common.OperationError;
-import io.millrace.common.Outcome;
+import io.millrace.metadata.service.UserService;
 import io.millrace.security.login.ScramCredential;
 import io.millrace.security.login.ScramMechanism;
-import io.millrace.metadata.service.UserService;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -45,17 +45,19 @@ final class AlterUserScramCredentialsHandler
         Map<String, ApiError> errors = new LinkedHashMap<>();
         Map<String, UserChange> changes = new LinkedHashMap<>();
         request.deletions()
-                .forEach(deletion -> note(deletion.name(), deletion.mechanism(), Optional.empty(), changes, errors));
+                .forEach(deletion ->
+                        collectChange(deletion.name(), deletion.mechanism(), Optional.empty(), changes, errors));
         request.upsertions()
-                .forEach(wanted -> note(wanted.name(), wanted.mechanism(), Optional.of(wanted), changes, errors));
+                .forEach(wanted ->
+                        collectChange(wanted.name(), wanted.mechanism(), Optional.of(wanted), changes, errors));
         if (!request.upsertions().isEmpty() && !context.isConfidential()) {
-            changes.values().removeIf(change -> change.credential().isPresent() && refuseOpen(change.user(), errors));
+            changes.values().removeIf(change -> change.credential().isPresent() && rejectUser(change.user(), errors));
         }
         List<UserChange> wanted = List.copyOf(changes.values());
-        return users.alter(wanted).map(outcome -> answer(wanted, outcome, errors));
+        return users.alter(wanted).map(outcome -> toResponse(wanted, outcome, errors));
     }
 
-    private static boolean refuseOpen(String user, Map<String, ApiError> errors) {
+    private static boolean rejectUser(String user, Map<String, ApiError> errors) {
         errors.put(
                 user,
                 new ApiError(
@@ -64,7 +66,7 @@ final class AlterUserScramCredentialsHandler
         return true;
     }
 
-    private void note(
+    private void collectChange(
             String user,
             byte code,
             Optional<ScramCredentialUpsertion> wanted,
@@ -87,9 +89,9 @@ final class AlterUserScramCredentialsHandler
         } else if (wanted.isEmpty()
                 && users.users().credential(user, mechanism.get()).isEmpty()) {
             errors.put(user, NOTHING_TO_DELETE);
-        } else if (wanted.isPresent() && wanted.get().iterations() < ScramCredential.MIN_ROUNDS) {
+        } else if (wanted.isPresent() && wanted.get().iterations() < ScramCredential.MIN_ITERATIONS) {
             errors.put(user, new ApiError(Errors.UNACCEPTABLE_CREDENTIAL, "Too few iterations"));
-        } else if (wanted.isPresent() && wanted.get().iterations() > ScramCredential.MAX_ROUNDS) {
+        } else if (wanted.isPresent() && wanted.get().iterations() > ScramCredential.MAX_ITERATIONS) {
             errors.put(user, new ApiError(Errors.UNACCEPTABLE_CREDENTIAL, "Too many iterations"));
         } else {
             Optional<ScramCredential> credential = wanted.map(one ->
@@ -98,7 +100,7 @@ final class AlterUserScramCredentialsHandler
         }
     }
 
-    private static AlterUserScramCredentialsResponseData answer(
+    private static AlterUserScramCredentialsResponseData toResponse(
             List<UserChange> changes, Outcome<List<Boolean>> outcome, Map<String, ApiError> errors) {
         List<AlterUserScramCredentialsResult> results = new ArrayList<>();
         for (int index = 0; index < changes.size(); index++) {
@@ -107,7 +109,7 @@ final class AlterUserScramCredentialsHandler
                 boolean made = done.value().get(index);
                 results.add(result(user, made ? ApiError.NONE : NOTHING_TO_DELETE));
             } else {
-                OperationError operationError = ((Outcome.Refused<List<Boolean>>) outcome).refusal();
+                OperationError operationError = ((Outcome.Refused<List<Boolean>>) outcome).error();
                 results.add(
                         result(user, new ApiError(ErrorCodes.of(operationError.reason()), operationError.message())));
             }

@@ -14,12 +14,12 @@ final class BrokerNames {
                 return Outcome.done(nodeId);
             }
         } catch (NumberFormatException notANumber) {
-            return refuse(name);
+            return reject(name);
         }
-        return refuse(name);
+        return reject(name);
     }
 
-    private static Outcome<Integer> refuse(String name) {
+    private static Outcome<Integer> reject(String name) {
         return Outcome.refused(
                 Reason.INVALID_REQUEST,
                 "'" + name + "' is not a valid broker ID. Use an empty name for the cluster-wide default.");

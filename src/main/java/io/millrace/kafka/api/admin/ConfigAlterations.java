@@ -1,5 +1,8 @@
 package io.millrace.kafka.api.admin;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.controller.AlterConfig;
 import io.millrace.metadata.controller.AlterConfig.BrokerTarget;
@@ -8,9 +11,6 @@ import io.millrace.metadata.controller.AlterConfig.GroupTarget;
 import io.millrace.metadata.controller.AlterConfig.Target;
 import io.millrace.metadata.controller.AlterConfig.TopicTarget;
 import io.millrace.metadata.controller.ConfigOperation;
-import io.millrace.common.OperationError;
-import io.millrace.common.OperationError.Reason;
-import io.millrace.common.Outcome;
 import io.millrace.metadata.service.ConfigService;
 import io.millrace.partition.logdir.LoggerLevels;
 import io.vertx.core.Future;
@@ -52,13 +52,13 @@ final class ConfigAlterations {
 
     /** Applies the valid alterations, and returns each alteration's error, if any, in the same order. */
     Future<List<Optional<OperationError>>> alter(List<Alteration> alterations, boolean validateOnly) {
-        Set<ResourceName> twice = namedTwice(alterations);
+        Set<ResourceName> twice = duplicates(alterations);
         List<Optional<OperationError>> answers = new ArrayList<>();
         Map<Integer, AlterConfig> commands = new LinkedHashMap<>();
         for (Alteration alteration : alterations) {
             Optional<OperationError> malformed = twice.contains(alteration.resource())
-                    ? refusal(Reason.INVALID_REQUEST, "Duplicate resource in the request.")
-                    : malformed(alteration.operations());
+                    ? error(Reason.INVALID_REQUEST, "Duplicate resource in the request.")
+                    : validationError(alteration.operations());
             if (malformed.isPresent()) {
                 answers.add(malformed);
             } else if (alteration.kind() == ConfigResource.Type.BROKER_LOGGER) {
@@ -68,7 +68,7 @@ final class ConfigAlterations {
                         answers.size(), new AlterConfig(done.value(), alteration.operations(), alteration.replace()));
                 answers.add(Optional.empty());
             } else {
-                answers.add(refusalOf(target(alteration)));
+                answers.add(errorOf(target(alteration)));
             }
         }
         if (commands.isEmpty()) {
@@ -77,13 +77,13 @@ final class ConfigAlterations {
         return configs.alter(List.copyOf(commands.values()), validateOnly).map(outcomes -> {
             int index = 0;
             for (int position : commands.keySet()) {
-                answers.set(position, refusalOf(outcomes.get(index++)));
+                answers.set(position, errorOf(outcomes.get(index++)));
             }
             return answers;
         });
     }
 
-    private static Set<ResourceName> namedTwice(List<Alteration> alterations) {
+    private static Set<ResourceName> duplicates(List<Alteration> alterations) {
         Set<ResourceName> seen = new HashSet<>();
         Set<ResourceName> twice = new HashSet<>();
         alterations.stream()
@@ -94,19 +94,19 @@ final class ConfigAlterations {
     }
 
     /** Validation that is independent of the resource. Kafka does it before checking that the resource exists. */
-    private static Optional<OperationError> malformed(List<ConfigOperation> operations) {
+    private static Optional<OperationError> validationError(List<ConfigOperation> operations) {
         Set<String> keys = new HashSet<>();
         for (ConfigOperation operation : operations) {
             if (!keys.add(operation.key())) {
-                return refusal(Reason.INVALID_REQUEST, "Duplicate config key " + operation.key() + ".");
+                return error(Reason.INVALID_REQUEST, "Duplicate config key " + operation.key() + ".");
             }
         }
         return operations.stream()
                 .filter(operation -> operation.kind() != ConfigOperation.Kind.DELETE
                         && operation.value().isEmpty())
                 .findFirst()
-                .flatMap(operation ->
-                        refusal(Reason.INVALID_REQUEST, "Config " + operation.key() + " requires a value."));
+                .flatMap(
+                        operation -> error(Reason.INVALID_REQUEST, "Config " + operation.key() + " requires a value."));
     }
 
     private static Outcome<Target> target(Alteration alteration) {
@@ -133,13 +133,13 @@ final class ConfigAlterations {
     private Optional<OperationError> alterLoggers(Alteration alteration, boolean validateOnly) {
         Outcome<Integer> broker = BrokerNames.parse(alteration.name());
         if (!broker.equals(Outcome.done(nodeId)) || alteration.replace()) {
-            return refusal(
+            return error(
                     Reason.INVALID_REQUEST,
                     "Log levels can be changed only with an IncrementalAlterConfigs request to the broker itself."
                             + " This is broker " + nodeId + ".");
         }
         for (ConfigOperation operation : alteration.operations()) {
-            Optional<OperationError> complaint = refusalOf(check(operation));
+            Optional<OperationError> complaint = errorOf(check(operation));
             if (complaint.isPresent()) {
                 return complaint;
             }
@@ -167,11 +167,11 @@ final class ConfigAlterations {
         }
     }
 
-    private static Optional<OperationError> refusal(Reason reason, String message) {
+    private static Optional<OperationError> error(Reason reason, String message) {
         return Optional.of(new OperationError(reason, message));
     }
 
-    private static Optional<OperationError> refusalOf(Outcome<?> outcome) {
-        return outcome instanceof Outcome.Refused<?> refused ? Optional.of(refused.refusal()) : Optional.empty();
+    private static Optional<OperationError> errorOf(Outcome<?> outcome) {
+        return outcome instanceof Outcome.Refused<?> refused ? Optional.of(refused.error()) : Optional.empty();
     }
 }

@@ -15,13 +15,13 @@ final class ConfigAuthorization {
     private ConfigAuthorization() {}
 
     /** Returns the reason for denying an operation on a resource's configs, if any. */
-    static Optional<RequestDeniedException> missing(
+    static Optional<RequestDeniedException> authorizationError(
             RequestContext context, Operation operation, byte type, String name) {
         if (type == ConfigResource.Type.TOPIC.id()) {
-            return context.missing(operation, ResourceKind.TOPIC, name);
+            return context.authorizationError(operation, ResourceKind.TOPIC, name);
         }
         return type == ConfigResource.Type.GROUP.id()
-                ? context.missing(operation, ResourceKind.GROUP, name)
-                : context.missing(operation, ResourceKind.CLUSTER, ResourcePattern.CLUSTER_NAME);
+                ? context.authorizationError(operation, ResourceKind.GROUP, name)
+                : context.authorizationError(operation, ResourceKind.CLUSTER, ResourcePattern.CLUSTER_NAME);
     }
 }

@@ -1,14 +1,14 @@
 package io.millrace.kafka.api.admin;
 
+import io.millrace.common.IpAddress;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.RequestContext;
-import io.millrace.common.IpAddress;
+import io.millrace.metadata.service.QuotaService;
 import io.millrace.security.quota.QuotaEntity;
 import io.millrace.security.quota.QuotaEntityType;
 import io.millrace.security.quota.QuotaFilter;
 import io.millrace.security.quota.QuotaFilter.Match;
 import io.millrace.security.quota.QuotaKind;
-import io.millrace.metadata.service.QuotaService;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -45,35 +45,35 @@ final class DescribeClientQuotasHandler
         Map<QuotaEntityType, Match> parts = new EnumMap<>(QuotaEntityType.class);
         for (ComponentData component : request.components()) {
             if (component.entityType().isEmpty()) {
-                return refuse(Errors.INVALID_REQUEST, "A filter component has no entity type.");
+                return reject(Errors.INVALID_REQUEST, "A filter component has no entity type.");
             }
-            Optional<QuotaEntityType> subject = QuotaEntityType.named(component.entityType());
+            Optional<QuotaEntityType> subject = QuotaEntityType.forName(component.entityType());
             if (subject.isEmpty()) {
-                return refuse(
+                return reject(
                         Errors.UNSUPPORTED_VERSION,
                         "Unsupported quota entity type '" + component.entityType()
                                 + "'. The supported types are user, client-id and ip.");
             }
             boolean known = component.matchType() >= EXACT && component.matchType() <= ANY;
             if (!known || (component.matchType() == EXACT) == (component.match() == null)) {
-                return refuse(
+                return reject(
                         Errors.INVALID_REQUEST,
                         "The match type must be 0 (exact name), 1 (default) or 2 (any specified name), and only type"
                                 + " 0 takes a name.");
             }
             if (parts.put(subject.get(), match(component)) != null) {
-                return refuse(
+                return reject(
                         Errors.INVALID_REQUEST,
                         "Entity type '" + component.entityType() + "' appears more than once in the filter.");
             }
         }
         if (parts.containsKey(QuotaEntityType.IP) && parts.size() > 1) {
-            return refuse(Errors.INVALID_REQUEST, "The ip entity type cannot be combined with user or client-id.");
+            return reject(Errors.INVALID_REQUEST, "The ip entity type cannot be combined with user or client-id.");
         }
         QuotaFilter filter = new QuotaFilter(parts, request.strict());
         List<EntryData> entries = new ArrayList<>();
         quotas.quotas().limits().forEach((entity, limits) -> {
-            if (filter.takes(entity)) {
+            if (filter.matches(entity)) {
                 entries.add(entry(entity, limits));
             }
         });
@@ -85,7 +85,7 @@ final class DescribeClientQuotasHandler
         return switch (component.matchType()) {
             case EXACT ->
                 new Match.Named(
-                        component.entityType().equals(QuotaEntityType.IP.word())
+                        component.entityType().equals(QuotaEntityType.IP.kafkaName())
                                 ? IpAddress.canonical(component.match())
                                 : component.match());
             case DEFAULT -> new Match.Default();
@@ -96,15 +96,15 @@ final class DescribeClientQuotasHandler
     private static EntryData entry(QuotaEntity entity, Map<QuotaKind, Double> limits) {
         List<EntityData> names = new ArrayList<>();
         entity.names()
-                .forEach((subject, name) ->
-                        names.add(new EntityData().setEntityType(subject.word()).setEntityName(name.orElse(null))));
+                .forEach((subject, name) -> names.add(
+                        new EntityData().setEntityType(subject.kafkaName()).setEntityName(name.orElse(null))));
         List<ValueData> values = new ArrayList<>();
-        limits.forEach(
-                (kind, rate) -> values.add(new ValueData().setKey(kind.word()).setValue(rate)));
+        limits.forEach((kind, rate) ->
+                values.add(new ValueData().setKey(kind.kafkaName()).setValue(rate)));
         return new EntryData().setEntity(names).setValues(values);
     }
 
-    private static Future<DescribeClientQuotasResponseData> refuse(Errors error, String message) {
+    private static Future<DescribeClientQuotasResponseData> reject(Errors error, String message) {
         return Future.succeededFuture(new DescribeClientQuotasResponseData()
                 .setErrorCode(error.code())
                 .setErrorMessage(message)

@@ -57,6 +57,6 @@ final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequestD
                 .setClusterAuthorizedOperations(
                         request.includeClusterAuthorizedOperations()
                                 ? AuthorizedOperations.ofCluster(context.access())
-                                : AuthorizedOperations.NOT_ASKED));
+                                : AuthorizedOperations.OMITTED));
     }
 }

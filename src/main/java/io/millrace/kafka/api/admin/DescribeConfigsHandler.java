@@ -4,15 +4,15 @@ import static io.millrace.security.access.Operation.DESCRIBE_CONFIGS;
 import static io.millrace.security.access.ResourceKind.GROUP;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.config.ConfigValue;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ConfigCodes;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.kafka.api.RequestDeniedException;
-import io.millrace.common.OperationError;
-import io.millrace.common.OperationError.Reason;
-import io.millrace.common.Outcome;
-import io.millrace.common.config.ConfigValue;
 import io.millrace.metadata.service.ConfigService;
 import io.millrace.partition.logdir.LoggerLevels;
 import io.vertx.core.Future;
@@ -37,7 +37,7 @@ import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfi
  * request bytes could otherwise produce kilobytes of response. An unknown resource type fails only its own entry.
  */
 final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestData, DescribeConfigsResponseData> {
-    private static final Outcome<List<DescribeConfigsResourceResult>> NAMED_TWICE =
+    private static final Outcome<List<DescribeConfigsResourceResult>> DUPLICATE_RESOURCE =
             Outcome.refused(Reason.INVALID_REQUEST, "Duplicate resource in the request.");
 
     private final ConfigService configs;
@@ -54,7 +54,7 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
         List<DescribeConfigsResult> results =
                 new ArrayList<>(request.resources().size());
         for (DescribeConfigsResource resource : request.resources()) {
-            Optional<RequestDeniedException> missing = ConfigAuthorization.missing(
+            Optional<RequestDeniedException> missing = ConfigAuthorization.authorizationError(
                     context, DESCRIBE_CONFIGS, resource.resourceType(), resource.resourceName());
             if (missing.isPresent()) {
                 results.add(new DescribeConfigsResult()
@@ -65,7 +65,7 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
                 continue;
             }
             boolean first = described.add(new ResourceName(resource.resourceType(), resource.resourceName()));
-            results.add(result(resource, first ? find(resource, request) : NAMED_TWICE));
+            results.add(result(resource, first ? find(resource, request) : DUPLICATE_RESOURCE));
         }
         return Future.succeededFuture(new DescribeConfigsResponseData().setResults(results));
     }
@@ -76,7 +76,7 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
                 .setResourceType(resource.resourceType())
                 .setResourceName(resource.resourceName());
         if (found instanceof Outcome.Refused<List<DescribeConfigsResourceResult>> refused) {
-            OperationError operationError = refused.refusal();
+            OperationError operationError = refused.error();
             return result.setErrorCode(ErrorCodes.of(operationError.reason()).code())
                     .setErrorMessage(operationError.message());
         }

@@ -3,8 +3,8 @@ package io.millrace.kafka.api.admin;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.partition.logdir.LogDirService;
-import io.millrace.partition.logdir.LogDirService.LogDirFacts;
-import io.millrace.partition.logdir.LogDirService.ReplicaFacts;
+import io.millrace.partition.logdir.LogDirService.LogDirDescription;
+import io.millrace.partition.logdir.LogDirService.ReplicaInfo;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,7 +34,7 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequestD
 
     @Override
     public Future<DescribeLogDirsResponseData> handle(RequestContext context, DescribeLogDirsRequestData request) {
-        Predicate<ReplicaFacts> wanted = wanted(request);
+        Predicate<ReplicaInfo> wanted = replicaFilter(request);
         return logDirs.describe()
                 .map(directories -> new DescribeLogDirsResponseData()
                         .setResults(directories.stream()
@@ -42,7 +42,7 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequestD
                                 .toList()));
     }
 
-    private static Predicate<ReplicaFacts> wanted(DescribeLogDirsRequestData request) {
+    private static Predicate<ReplicaInfo> replicaFilter(DescribeLogDirsRequestData request) {
         if (request.topics() == null) {
             return replica -> true;
         }
@@ -56,14 +56,14 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequestD
                 .contains(replica.topicPartition().partition());
     }
 
-    private static DescribeLogDirsResult result(LogDirFacts directory, Predicate<ReplicaFacts> wanted) {
+    private static DescribeLogDirsResult result(LogDirDescription directory, Predicate<ReplicaInfo> replicaFilter) {
         DescribeLogDirsResult result =
                 new DescribeLogDirsResult().setLogDir(directory.path().toString());
         if (directory.offlineReason().isPresent()) {
             return result.setErrorCode(Errors.KAFKA_STORAGE_ERROR.code());
         }
         Map<String, List<DescribeLogDirsPartition>> topics = directory.replicas().stream()
-                .filter(wanted)
+                .filter(replicaFilter)
                 .collect(Collectors.groupingBy(
                         replica -> replica.topicPartition().topic(),
                         TreeMap::new,
@@ -77,7 +77,7 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequestD
                         .toList());
     }
 
-    private static DescribeLogDirsPartition partition(ReplicaFacts replica) {
+    private static DescribeLogDirsPartition partition(ReplicaInfo replica) {
         return new DescribeLogDirsPartition()
                 .setPartitionIndex(replica.topicPartition().partition())
                 .setPartitionSize(replica.sizeBytes())

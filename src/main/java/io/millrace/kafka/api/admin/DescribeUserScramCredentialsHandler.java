@@ -6,10 +6,10 @@ import static io.millrace.security.access.ResourceKind.CLUSTER;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.kafka.api.RequestDeniedException;
+import io.millrace.metadata.service.UserService;
 import io.millrace.security.access.ResourcePattern;
 import io.millrace.security.login.ScramCredential;
 import io.millrace.security.login.Users;
-import io.millrace.metadata.service.UserService;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,8 @@ final class DescribeUserScramCredentialsHandler
     @Override
     public Future<DescribeUserScramCredentialsResponseData> handle(
             RequestContext context, DescribeUserScramCredentialsRequestData request) {
-        Optional<RequestDeniedException> missing = context.missing(DESCRIBE, CLUSTER, ResourcePattern.CLUSTER_NAME);
+        Optional<RequestDeniedException> missing =
+                context.authorizationError(DESCRIBE, CLUSTER, ResourcePattern.CLUSTER_NAME);
         if (missing
                 .isPresent()) { // Built here because Kafka's request class fails to build an error response if no user
             // is named.
@@ -74,7 +75,7 @@ final class DescribeUserScramCredentialsHandler
         return result.setCredentialInfos(credentials.stream()
                 .map(credential -> new CredentialInfo()
                         .setMechanism((byte) credential.mechanism().code())
-                        .setIterations(credential.rounds()))
+                        .setIterations(credential.iterations()))
                 .toList());
     }
 }

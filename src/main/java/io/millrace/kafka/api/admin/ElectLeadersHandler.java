@@ -1,12 +1,12 @@
 package io.millrace.kafka.api.admin;
 
+import io.millrace.common.Outcome;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.metadata.MetadataChange.PartitionChanged;
 import io.millrace.metadata.controller.ElectLeader;
 import io.millrace.metadata.controller.ElectLeader.Kind;
-import io.millrace.common.Outcome;
 import io.millrace.metadata.service.PartitionAdminService;
 import io.millrace.metadata.service.PartitionAdminService.Election;
 import io.vertx.core.Future;
@@ -43,13 +43,13 @@ final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequestData, E
         }
         Kind kind = request.electionType() == UNCLEAN ? Kind.UNCLEAN : Kind.PREFERRED;
         if (request.topicPartitions() == null) {
-            return partitions.electWhereNeeded(kind).map(ElectLeadersHandler::answer);
+            return partitions.electWhereNeeded(kind).map(ElectLeadersHandler::toResponse);
         }
         List<ElectLeader> commands = new ArrayList<>();
         for (TopicPartitions topic : request.topicPartitions()) {
             topic.partitions().forEach(partition -> commands.add(new ElectLeader(topic.topic(), partition, kind)));
         }
-        return partitions.elect(commands).map(ElectLeadersHandler::answer);
+        return partitions.elect(commands).map(ElectLeadersHandler::toResponse);
     }
 
     private static ElectLeadersResponseData unknownType(ElectLeadersRequestData request) {
@@ -72,15 +72,15 @@ final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequestData, E
         return response;
     }
 
-    private static ElectLeadersResponseData answer(Outcome<List<Election>> outcome) {
+    private static ElectLeadersResponseData toResponse(Outcome<List<Election>> outcome) {
         if (outcome instanceof Outcome.Refused<List<Election>> refused) {
             return new ElectLeadersResponseData()
-                    .setErrorCode(ErrorCodes.of(refused.refusal().reason()).code());
+                    .setErrorCode(ErrorCodes.of(refused.error().reason()).code());
         }
-        return answer(((Outcome.Done<List<Election>>) outcome).value());
+        return toResponse(((Outcome.Done<List<Election>>) outcome).value());
     }
 
-    private static ElectLeadersResponseData answer(List<Election> elections) {
+    private static ElectLeadersResponseData toResponse(List<Election> elections) {
         Map<String, ReplicaElectionResult> topics = new LinkedHashMap<>();
         for (Election election : elections) {
             topics.computeIfAbsent(election.command().topic(), topic -> new ReplicaElectionResult().setTopic(topic))
@@ -95,9 +95,9 @@ final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequestData, E
                 election.outcome() instanceof Outcome.Refused<PartitionChanged> no ? Optional.of(no) : Optional.empty();
         return new PartitionResult()
                 .setPartitionId(election.command().partition())
-                .setErrorCode(refused.map(no -> ErrorCodes.of(no.refusal().reason()))
+                .setErrorCode(refused.map(no -> ErrorCodes.of(no.error().reason()))
                         .orElse(Errors.NONE)
                         .code())
-                .setErrorMessage(refused.map(no -> no.refusal().message()).orElse(null));
+                .setErrorMessage(refused.map(no -> no.error().message()).orElse(null));
     }
 }

@@ -2,6 +2,7 @@ package io.millrace.kafka.api.admin;
 
 import static io.millrace.security.access.Operation.ALTER_CONFIGS;
 
+import io.millrace.common.OperationError;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
@@ -9,7 +10,6 @@ import io.millrace.kafka.api.RequestDeniedException;
 import io.millrace.kafka.api.admin.ConfigAlterations.Alteration;
 import io.millrace.metadata.controller.ConfigOperation;
 import io.millrace.metadata.controller.ConfigOperation.Kind;
-import io.millrace.common.OperationError;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +41,7 @@ final class IncrementalAlterConfigsHandler
         IncrementalAlterConfigsResponseData response = new IncrementalAlterConfigsResponseData();
         List<Alteration> accepted = new ArrayList<>();
         for (AlterConfigsResource resource : request.resources()) {
-            Optional<RequestDeniedException> missing = ConfigAuthorization.missing(
+            Optional<RequestDeniedException> missing = ConfigAuthorization.authorizationError(
                     context, ALTER_CONFIGS, resource.resourceType(), resource.resourceName());
             if (missing.isPresent()) {
                 response.responses()
@@ -68,7 +68,7 @@ final class IncrementalAlterConfigsHandler
         }
         return alterations.alter(accepted, request.validateOnly()).map(refusals -> {
             for (int index = 0; index < accepted.size(); index++) {
-                response.responses().add(answer(accepted.get(index), refusals.get(index)));
+                response.responses().add(toResponse(accepted.get(index), refusals.get(index)));
             }
             return response;
         });
@@ -96,7 +96,7 @@ final class IncrementalAlterConfigsHandler
         };
     }
 
-    private static AlterConfigsResourceResponse answer(Alteration alteration, Optional<OperationError> refusal) {
+    private static AlterConfigsResourceResponse toResponse(Alteration alteration, Optional<OperationError> refusal) {
         return new AlterConfigsResourceResponse()
                 .setResourceType(alteration.type())
                 .setResourceName(alteration.name())

@@ -21,7 +21,7 @@ import org.apache.kafka.common.protocol.Errors;
  */
 final class ListConfigResourcesHandler
         implements ApiHandler<ListConfigResourcesRequestData, ListConfigResourcesResponseData> {
-    private static final Set<Byte> KNOWN = Set.of(
+    private static final Set<Byte> SUPPORTED_TYPES = Set.of(
             ConfigResource.Type.TOPIC.id(),
             ConfigResource.Type.BROKER.id(),
             ConfigResource.Type.BROKER_LOGGER.id(),
@@ -38,10 +38,10 @@ final class ListConfigResourcesHandler
     public Future<ListConfigResourcesResponseData> handle(
             RequestContext context, ListConfigResourcesRequestData request) {
         ListConfigResourcesResponseData response = new ListConfigResourcesResponseData();
-        if (!KNOWN.containsAll(request.resourceTypes())) {
+        if (!SUPPORTED_TYPES.containsAll(request.resourceTypes())) {
             return Future.succeededFuture(response.setErrorCode(Errors.UNSUPPORTED_VERSION.code()));
         }
-        Set<Byte> all = context.apiVersion() == 0 ? Set.of(ConfigResource.Type.CLIENT_METRICS.id()) : KNOWN;
+        Set<Byte> all = context.apiVersion() == 0 ? Set.of(ConfigResource.Type.CLIENT_METRICS.id()) : SUPPORTED_TYPES;
         Set<Byte> wanted = request.resourceTypes().isEmpty() ? all : new HashSet<>(request.resourceTypes());
         ClusterImage image = cluster.image();
         List<ListConfigResourcesResponseData.ConfigResource> resources = Stream.of(

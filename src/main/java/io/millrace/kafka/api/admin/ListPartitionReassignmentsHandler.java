@@ -37,12 +37,12 @@ final class ListPartitionReassignmentsHandler
         }
         for (ListPartitionReassignmentsTopics wanted : request.topics()) {
             Set<Integer> indexes = new HashSet<>(wanted.partitionIndexes());
-            image.topic(wanted.name()).ifPresent(topic -> add(response, topic, some(topic, indexes)));
+            image.topic(wanted.name()).ifPresent(topic -> add(response, topic, selectPartitions(topic, indexes)));
         }
         return Future.succeededFuture(response);
     }
 
-    private static List<PartitionRegistration> some(TopicRegistration topic, Set<Integer> indexes) {
+    private static List<PartitionRegistration> selectPartitions(TopicRegistration topic, Set<Integer> indexes) {
         return topic.partitions().stream()
                 .filter(partition -> indexes.contains(partition.partition()))
                 .toList();

@@ -1,10 +1,10 @@
 package io.millrace.kafka.api.admin;
 
+import io.millrace.common.Outcome;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.metadata.BrokerRegistration;
-import io.millrace.common.Outcome;
 import io.millrace.metadata.service.PartitionAdminService;
 import io.vertx.core.Future;
 import org.apache.kafka.common.message.UnregisterBrokerRequestData;
@@ -23,15 +23,14 @@ final class UnregisterBrokerHandler implements ApiHandler<UnregisterBrokerReques
 
     @Override
     public Future<UnregisterBrokerResponseData> handle(RequestContext context, UnregisterBrokerRequestData request) {
-        return partitions.unregister(request.brokerId()).map(UnregisterBrokerHandler::answer);
+        return partitions.unregister(request.brokerId()).map(UnregisterBrokerHandler::toResponse);
     }
 
-    private static UnregisterBrokerResponseData answer(Outcome<BrokerRegistration> outcome) {
+    private static UnregisterBrokerResponseData toResponse(Outcome<BrokerRegistration> outcome) {
         UnregisterBrokerResponseData response = new UnregisterBrokerResponseData().setErrorMessage(null);
         return outcome instanceof Outcome.Refused<BrokerRegistration> refused
-                ? response.setErrorCode(
-                                ErrorCodes.of(refused.refusal().reason()).code())
-                        .setErrorMessage(refused.refusal().message())
+                ? response.setErrorCode(ErrorCodes.of(refused.error().reason()).code())
+                        .setErrorMessage(refused.error().message())
                 : response;
     }
 }

@@ -15,7 +15,7 @@ import org.apache.kafka.common.protocol.Errors;
  * has level 0. Any other update is rejected and changes nothing.
  */
 final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesRequestData, UpdateFeaturesResponseData> {
-    private static final short NO_ANSWER_FOR_EACH_SINCE = 2;
+    private static final short NO_FEATURE_RESULTS_SINCE = 2;
 
     @Override
     public Future<UpdateFeaturesResponseData> handle(RequestContext context, UpdateFeaturesRequestData request) {
@@ -24,8 +24,8 @@ final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesRequestDat
                 .filter(update -> update.maxVersionLevel() != Features.level(update.feature()))
                 .findFirst()
                 .ifPresent(update -> response.setErrorCode(Errors.INVALID_UPDATE_VERSION.code())
-                        .setErrorMessage(refusal(update.feature())));
-        if (response.errorCode() == Errors.NONE.code() && context.apiVersion() < NO_ANSWER_FOR_EACH_SINCE) {
+                        .setErrorMessage(errorMessage(update.feature())));
+        if (response.errorCode() == Errors.NONE.code() && context.apiVersion() < NO_FEATURE_RESULTS_SINCE) {
             request.featureUpdates()
                     .forEach(update -> response.results()
                             .add(new UpdatableFeatureResult()
@@ -35,7 +35,7 @@ final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesRequestDat
         return Future.succeededFuture(response);
     }
 
-    private static String refusal(String feature) {
+    private static String errorMessage(String feature) {
         short level = Features.level(feature);
         return "No features were updated: this broker "
                 + (level == 0

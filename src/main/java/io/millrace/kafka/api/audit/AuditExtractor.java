@@ -10,5 +10,5 @@ import org.apache.kafka.common.protocol.ApiMessage;
  */
 @FunctionalInterface
 interface AuditExtractor<Q extends ApiMessage, R extends ApiMessage> {
-    void read(Q request, R answer, RequestAuditRecorder requestAuditRecorder);
+    void extract(Q request, R answer, RequestAuditRecorder requestAuditRecorder);
 }

@@ -1,15 +1,15 @@
 package io.millrace.kafka.api.audit;
 
-import static io.millrace.security.audit.Activity.DELETED;
-import static io.millrace.security.audit.Activity.UPDATED;
-import static io.millrace.security.audit.AuditKind.ADMIN;
-import static io.millrace.security.audit.AuditKind.MANAGEMENT;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.ALTER_CONFIGS;
 import static io.millrace.security.access.Operation.CLUSTER_ACTION;
 import static io.millrace.security.access.ResourceKind.CLUSTER;
 import static io.millrace.security.access.ResourceKind.GROUP;
 import static io.millrace.security.access.ResourceKind.TOPIC;
+import static io.millrace.security.audit.Activity.DELETED;
+import static io.millrace.security.audit.Activity.UPDATED;
+import static io.millrace.security.audit.AuditKind.ADMIN;
+import static io.millrace.security.audit.AuditKind.MANAGEMENT;
 
 import io.millrace.security.audit.AuditedApi;
 import java.util.Locale;
@@ -58,11 +58,11 @@ final class ClusterAuditExtractors {
         return switch (type) {
             case TOPIC -> new AuditedApi(MANAGEMENT, UPDATED, key.name, ALTER_CONFIGS, TOPIC);
             case GROUP -> new AuditedApi(MANAGEMENT, UPDATED, key.name, ALTER_CONFIGS, GROUP);
-            default -> new AuditedApi(ADMIN, UPDATED, key.name, ALTER_CONFIGS, CLUSTER, word(type));
+            default -> new AuditedApi(ADMIN, UPDATED, key.name, ALTER_CONFIGS, CLUSTER, typeName(type));
         };
     }
 
-    private static String word(ConfigResource.Type type) {
+    private static String typeName(ConfigResource.Type type) {
         return type.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
@@ -164,9 +164,9 @@ final class ClusterAuditExtractors {
                 .forEach(marker -> requestAuditRecorder.add(
                         MARKERS,
                         Long.toString(marker.producerId()),
-                        TopicAuditExtractors.worst(
+                        TopicAuditExtractors.firstError(
                                 marker.topics(),
-                                topic -> TopicAuditExtractors.worst(
+                                topic -> TopicAuditExtractors.firstError(
                                         topic.partitions(), partition -> partition.errorCode()))));
     }
 }

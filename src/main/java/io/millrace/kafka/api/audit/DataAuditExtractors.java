@@ -1,18 +1,18 @@
 package io.millrace.kafka.api.audit;
 
-import static io.millrace.kafka.api.audit.TopicAuditExtractors.worst;
-import static io.millrace.security.audit.AuditKind.CONSUME;
-import static io.millrace.security.audit.AuditKind.PRODUCE;
+import static io.millrace.kafka.api.audit.TopicAuditExtractors.firstError;
 import static io.millrace.security.access.Operation.READ;
 import static io.millrace.security.access.Operation.WRITE;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 import static io.millrace.security.access.ResourceKind.TRANSACTIONAL_ID;
+import static io.millrace.security.audit.AuditKind.CONSUME;
+import static io.millrace.security.audit.AuditKind.PRODUCE;
 
 import io.millrace.kafka.api.TopicIds;
-import io.millrace.security.audit.Activity;
-import io.millrace.security.audit.AuditedApi;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.security.audit.Activity;
+import io.millrace.security.audit.AuditedApi;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.apache.kafka.common.Uuid;
@@ -67,15 +67,15 @@ record DataAuditExtractors(ClusterView cluster) {
             RequestAudit audit, ApiKeys key, Function<Q, @Nullable String> id, ToIntFunction<R> errorCode) {
         AuditedApi api = new AuditedApi(PRODUCE, Activity.UPDATED, key.name, WRITE, TRANSACTIONAL_ID);
         AuditExtractor<Q, R> auditExtractor = (request, answer, requestAuditRecorder) ->
-                requestAuditRecorder.addRefusal(api, id.apply(request), (short) errorCode.applyAsInt(answer));
+                requestAuditRecorder.addIfDenied(api, id.apply(request), (short) errorCode.applyAsInt(answer));
         audit.add(key, PRODUCE, auditExtractor);
     }
 
     private void produce(
             ProduceRequestData request, ProduceResponseData answer, RequestAuditRecorder requestAuditRecorder) {
         for (ProduceResponseData.TopicProduceResponse topic : answer.responses()) {
-            short errorCode = worst(topic.partitionResponses(), partition -> partition.errorCode());
-            if (requestAuditRecorder.keeps(WRITE_RECORDS, errorCode)) {
+            short errorCode = firstError(topic.partitionResponses(), partition -> partition.errorCode());
+            if (requestAuditRecorder.shouldRecord(WRITE_RECORDS, errorCode)) {
                 requestAuditRecorder.add(WRITE_RECORDS, name(topic.name(), topic.topicId()), errorCode);
             }
         }
@@ -83,8 +83,8 @@ record DataAuditExtractors(ClusterView cluster) {
 
     private void fetch(FetchRequestData request, FetchResponseData answer, RequestAuditRecorder requestAuditRecorder) {
         for (FetchResponseData.FetchableTopicResponse topic : answer.responses()) {
-            short errorCode = worst(topic.partitions(), partition -> partition.errorCode());
-            if (requestAuditRecorder.keeps(READ_RECORDS, errorCode)) {
+            short errorCode = firstError(topic.partitions(), partition -> partition.errorCode());
+            if (requestAuditRecorder.shouldRecord(READ_RECORDS, errorCode)) {
                 requestAuditRecorder.add(READ_RECORDS, name(topic.topic(), topic.topicId()), errorCode);
             }
         }

@@ -1,16 +1,16 @@
 package io.millrace.kafka.api.audit;
 
-import static io.millrace.kafka.api.audit.TopicAuditExtractors.worst;
-import static io.millrace.security.audit.AuditKind.DESCRIBE;
+import static io.millrace.kafka.api.audit.TopicAuditExtractors.firstError;
 import static io.millrace.security.access.ResourceKind.CLUSTER;
 import static io.millrace.security.access.ResourceKind.GROUP;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 import static io.millrace.security.access.ResourceKind.TRANSACTIONAL_ID;
+import static io.millrace.security.audit.AuditKind.DESCRIBE;
 
-import io.millrace.security.audit.Activity;
-import io.millrace.security.audit.AuditedApi;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
+import io.millrace.security.audit.Activity;
+import io.millrace.security.audit.AuditedApi;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
 /** Extracts audit events for requests that change nothing and read no records. Stateless. */
 final class DescribeAuditExtractors {
     private static final AuditedApi METADATA = api(ApiKeys.METADATA, Operation.DESCRIBE, TOPIC);
-    private static final AuditedApi POSITIONS = api(ApiKeys.OFFSET_FETCH, Operation.DESCRIBE, GROUP);
+    private static final AuditedApi OFFSET_FETCH = api(ApiKeys.OFFSET_FETCH, Operation.DESCRIBE, GROUP);
     private static final AuditedApi COORDINATOR = api(ApiKeys.FIND_COORDINATOR, Operation.DESCRIBE, GROUP);
 
     private DescribeAuditExtractors() {}
@@ -59,7 +59,7 @@ final class DescribeAuditExtractors {
 
     static void addTo(RequestAudit audit) {
         audit.add(ApiKeys.METADATA, DESCRIBE, DescribeAuditExtractors::metadata);
-        audit.add(ApiKeys.OFFSET_FETCH, DESCRIBE, DescribeAuditExtractors::positions);
+        audit.add(ApiKeys.OFFSET_FETCH, DESCRIBE, DescribeAuditExtractors::offsetFetch);
         audit.add(ApiKeys.FIND_COORDINATOR, DESCRIBE, DescribeAuditExtractors::coordinator);
         addTopics(audit);
         addGroups(audit);
@@ -67,73 +67,73 @@ final class DescribeAuditExtractors {
     }
 
     private static void addTopics(RequestAudit audit) {
-        addParts(
+        addPerResource(
                 audit,
                 ApiKeys.DESCRIBE_TOPIC_PARTITIONS,
                 TOPIC,
                 DescribeTopicPartitionsResponseData::topics,
                 topic -> topic.name(),
                 topic -> topic.errorCode());
-        addParts(
+        addPerResource(
                 audit,
                 ApiKeys.LIST_OFFSETS,
                 TOPIC,
                 ListOffsetsResponseData::topics,
                 topic -> topic.name(),
-                topic -> worst(topic.partitions(), partition -> partition.errorCode()));
-        addParts(
+                topic -> firstError(topic.partitions(), partition -> partition.errorCode()));
+        addPerResource(
                 audit,
                 ApiKeys.OFFSET_FOR_LEADER_EPOCH,
                 TOPIC,
                 OffsetForLeaderEpochResponseData::topics,
                 topic -> topic.topic(),
-                topic -> worst(topic.partitions(), partition -> partition.errorCode()));
-        addParts(
+                topic -> firstError(topic.partitions(), partition -> partition.errorCode()));
+        addPerResource(
                 audit,
                 ApiKeys.DESCRIBE_PRODUCERS,
                 TOPIC,
                 DescribeProducersResponseData::topics,
                 topic -> topic.name(),
-                topic -> worst(topic.partitions(), partition -> partition.errorCode()));
+                topic -> firstError(topic.partitions(), partition -> partition.errorCode()));
     }
 
     private static void addGroups(RequestAudit audit) {
-        addParts(
+        addPerResource(
                 audit,
                 ApiKeys.DESCRIBE_GROUPS,
                 GROUP,
                 DescribeGroupsResponseData::groups,
                 group -> group.groupId(),
                 group -> group.errorCode());
-        addParts(
+        addPerResource(
                 audit,
                 ApiKeys.CONSUMER_GROUP_DESCRIBE,
                 GROUP,
                 ConsumerGroupDescribeResponseData::groups,
                 group -> group.groupId(),
                 group -> group.errorCode());
-        addParts(
+        addPerResource(
                 audit,
                 ApiKeys.SHARE_GROUP_DESCRIBE,
                 GROUP,
                 ShareGroupDescribeResponseData::groups,
                 group -> group.groupId(),
                 group -> group.errorCode());
-        addParts(
+        addPerResource(
                 audit,
                 ApiKeys.STREAMS_GROUP_DESCRIBE,
                 GROUP,
                 StreamsGroupDescribeResponseData::groups,
                 group -> group.groupId(),
                 group -> group.errorCode());
-        addParts(
+        addPerResource(
                 audit,
                 ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS,
                 GROUP,
                 DescribeShareGroupOffsetsResponseData::groups,
                 group -> group.groupId(),
                 group -> group.errorCode());
-        addParts(
+        addPerResource(
                 audit,
                 ApiKeys.DESCRIBE_TRANSACTIONS,
                 TRANSACTIONAL_ID,
@@ -143,25 +143,26 @@ final class DescribeAuditExtractors {
     }
 
     private static void addCluster(RequestAudit audit) {
-        addWhole(audit, ApiKeys.DESCRIBE_CLUSTER, DescribeClusterResponseData::errorCode);
-        addWhole(audit, ApiKeys.LIST_GROUPS, ListGroupsResponseData::errorCode);
-        addWhole(audit, ApiKeys.LIST_TRANSACTIONS, ListTransactionsResponseData::errorCode);
-        addWhole(audit, ApiKeys.LIST_CONFIG_RESOURCES, ListConfigResourcesResponseData::errorCode);
-        addWhole(audit, ApiKeys.LIST_PARTITION_REASSIGNMENTS, ListPartitionReassignmentsResponseData::errorCode);
-        addWhole(audit, ApiKeys.DESCRIBE_ACLS, DescribeAclsResponseData::errorCode);
-        addWhole(audit, ApiKeys.DESCRIBE_CLIENT_QUOTAS, DescribeClientQuotasResponseData::errorCode);
-        addWhole(audit, ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS, DescribeUserScramCredentialsResponseData::errorCode);
-        addWhole(audit, ApiKeys.DESCRIBE_DELEGATION_TOKEN, DescribeDelegationTokenResponseData::errorCode);
-        addWhole(audit, ApiKeys.DESCRIBE_LOG_DIRS, DescribeLogDirsResponseData::errorCode);
-        addWhole(audit, ApiKeys.DESCRIBE_QUORUM, DescribeQuorumResponseData::errorCode);
-        addWhole(
+        addClusterLevel(audit, ApiKeys.DESCRIBE_CLUSTER, DescribeClusterResponseData::errorCode);
+        addClusterLevel(audit, ApiKeys.LIST_GROUPS, ListGroupsResponseData::errorCode);
+        addClusterLevel(audit, ApiKeys.LIST_TRANSACTIONS, ListTransactionsResponseData::errorCode);
+        addClusterLevel(audit, ApiKeys.LIST_CONFIG_RESOURCES, ListConfigResourcesResponseData::errorCode);
+        addClusterLevel(audit, ApiKeys.LIST_PARTITION_REASSIGNMENTS, ListPartitionReassignmentsResponseData::errorCode);
+        addClusterLevel(audit, ApiKeys.DESCRIBE_ACLS, DescribeAclsResponseData::errorCode);
+        addClusterLevel(audit, ApiKeys.DESCRIBE_CLIENT_QUOTAS, DescribeClientQuotasResponseData::errorCode);
+        addClusterLevel(
+                audit, ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS, DescribeUserScramCredentialsResponseData::errorCode);
+        addClusterLevel(audit, ApiKeys.DESCRIBE_DELEGATION_TOKEN, DescribeDelegationTokenResponseData::errorCode);
+        addClusterLevel(audit, ApiKeys.DESCRIBE_LOG_DIRS, DescribeLogDirsResponseData::errorCode);
+        addClusterLevel(audit, ApiKeys.DESCRIBE_QUORUM, DescribeQuorumResponseData::errorCode);
+        addClusterLevel(
                 audit,
                 ApiKeys.DESCRIBE_CONFIGS,
-                (DescribeConfigsResponseData answer) -> worst(answer.results(), resource -> resource.errorCode()));
+                (DescribeConfigsResponseData answer) -> firstError(answer.results(), resource -> resource.errorCode()));
     }
 
     /** Registers an API whose response has an entry for each requested resource. */
-    private static <Q extends ApiMessage, R extends ApiMessage, P> void addParts(
+    private static <Q extends ApiMessage, R extends ApiMessage, P> void addPerResource(
             RequestAudit audit,
             ApiKeys key,
             ResourceKind on,
@@ -175,7 +176,7 @@ final class DescribeAuditExtractors {
     }
 
     /** Registers a cluster-level API. */
-    private static <Q extends ApiMessage, R extends ApiMessage> void addWhole(
+    private static <Q extends ApiMessage, R extends ApiMessage> void addClusterLevel(
             RequestAudit audit, ApiKeys key, ToIntFunction<R> errorCode) {
         AuditedApi api = api(key, Operation.DESCRIBE, CLUSTER);
         AuditExtractor<Q, R> auditExtractor = (request, answer, requestAuditRecorder) ->
@@ -193,12 +194,13 @@ final class DescribeAuditExtractors {
         }
     }
 
-    private static void positions(
+    private static void offsetFetch(
             OffsetFetchRequestData request, OffsetFetchResponseData answer, RequestAuditRecorder requestAuditRecorder) {
         if (answer.groups().isEmpty()) {
-            requestAuditRecorder.add(POSITIONS, request.groupId(), answer.errorCode());
+            requestAuditRecorder.add(OFFSET_FETCH, request.groupId(), answer.errorCode());
         } else {
-            answer.groups().forEach(group -> requestAuditRecorder.add(POSITIONS, group.groupId(), group.errorCode()));
+            answer.groups()
+                    .forEach(group -> requestAuditRecorder.add(OFFSET_FETCH, group.groupId(), group.errorCode()));
         }
     }
 

@@ -1,15 +1,15 @@
 package io.millrace.kafka.api.audit;
 
-import static io.millrace.kafka.api.audit.TopicAuditExtractors.worst;
-import static io.millrace.security.audit.AuditKind.CONSUME;
-import static io.millrace.security.audit.AuditKind.MANAGEMENT;
+import static io.millrace.kafka.api.audit.TopicAuditExtractors.firstError;
 import static io.millrace.security.access.Operation.DELETE;
 import static io.millrace.security.access.Operation.READ;
 import static io.millrace.security.access.ResourceKind.GROUP;
+import static io.millrace.security.audit.AuditKind.CONSUME;
+import static io.millrace.security.audit.AuditKind.MANAGEMENT;
 
+import io.millrace.security.access.Operation;
 import io.millrace.security.audit.Activity;
 import io.millrace.security.audit.AuditedApi;
-import io.millrace.security.access.Operation;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
@@ -57,7 +57,7 @@ final class GroupAuditExtractors {
     private static final AuditedApi COMMIT =
             new AuditedApi(CONSUME, Activity.READ, ApiKeys.OFFSET_COMMIT.name, READ, GROUP);
     /** Offset commits from non-members: {@code kafka-consumer-groups.sh --reset-offsets} and standalone consumers. */
-    private static final AuditedApi SET_POSITIONS =
+    private static final AuditedApi RESET_OFFSETS =
             new AuditedApi(MANAGEMENT, Activity.UPDATED, ApiKeys.OFFSET_COMMIT.name, READ, GROUP);
 
     private GroupAuditExtractors() {}
@@ -116,8 +116,8 @@ final class GroupAuditExtractors {
                 audit,
                 ApiKeys.TXN_OFFSET_COMMIT,
                 TxnOffsetCommitRequestData::groupId,
-                (TxnOffsetCommitResponseData answer) ->
-                        worst(answer.topics(), topic -> worst(topic.partitions(), partition -> partition.errorCode())));
+                (TxnOffsetCommitResponseData answer) -> firstError(
+                        answer.topics(), topic -> firstError(topic.partitions(), partition -> partition.errorCode())));
     }
 
     private static <Q extends ApiMessage, R extends ApiMessage> void addChange(
@@ -133,7 +133,7 @@ final class GroupAuditExtractors {
             RequestAudit audit, ApiKeys key, Function<Q, String> group, ToIntFunction<R> errorCode) {
         AuditedApi api = new AuditedApi(CONSUME, Activity.READ, key.name, READ, GROUP);
         AuditExtractor<Q, R> auditExtractor = (request, answer, requestAuditRecorder) ->
-                requestAuditRecorder.addRefusal(api, group.apply(request), (short) errorCode.applyAsInt(answer));
+                requestAuditRecorder.addIfDenied(api, group.apply(request), (short) errorCode.applyAsInt(answer));
         audit.add(key, CONSUME, auditExtractor);
     }
 
@@ -149,15 +149,15 @@ final class GroupAuditExtractors {
             OffsetCommitResponseData answer,
             RequestAuditRecorder requestAuditRecorder) {
         boolean byMember = !request.memberId().isEmpty() || request.generationIdOrMemberEpoch() >= 0;
-        short errorCode =
-                worst(answer.topics(), topic -> worst(topic.partitions(), partition -> partition.errorCode()));
+        short errorCode = firstError(
+                answer.topics(), topic -> firstError(topic.partitions(), partition -> partition.errorCode()));
         if (byMember) {
             requestAuditRecorder.add(COMMIT, request.groupId(), errorCode);
         } else {
             String topics = request.topics().stream()
                     .map(OffsetCommitRequestData.OffsetCommitRequestTopic::name)
                     .collect(Collectors.joining(", "));
-            requestAuditRecorder.add(SET_POSITIONS, request.groupId(), errorCode, topics);
+            requestAuditRecorder.add(RESET_OFFSETS, request.groupId(), errorCode, topics);
         }
     }
 }

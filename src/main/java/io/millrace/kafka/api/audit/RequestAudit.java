@@ -3,10 +3,10 @@ package io.millrace.kafka.api.audit;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.kafka.api.RequestDeniedException;
 import io.millrace.kafka.api.RequestObserver;
+import io.millrace.metadata.ClusterView;
 import io.millrace.security.audit.AuditKind;
 import io.millrace.security.audit.AuditLog;
 import io.millrace.security.audit.AuditedCaller;
-import io.millrace.metadata.ClusterView;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
 public final class RequestAudit implements RequestObserver {
     private static final Logger log = LoggerFactory.getLogger(RequestAudit.class);
 
-    private final AuditLog trail;
-    private final boolean canRefuse;
+    private final AuditLog auditLog;
+    private final boolean canReject;
     private final Map<ApiKeys, Entry> entries = new EnumMap<>(ApiKeys.class);
 
     /**
@@ -31,16 +31,16 @@ public final class RequestAudit implements RequestObserver {
      * @param isChange whether every request changes more than records and members' committed offsets
      * @param isRead whether its requests must be inspected
      */
-    private record Entry(boolean isChange, boolean isRead, AuditExtractor<ApiMessage, ApiMessage> reading) {}
+    private record Entry(boolean isChange, boolean isRead, AuditExtractor<ApiMessage, ApiMessage> extractor) {}
 
     /**
      * Creates the auditor for one broker.
      *
-     * @param canRefuse whether authorization is enabled; if not, responses are not checked for denials
+     * @param canReject whether authorization is enabled; if not, responses are not checked for denials
      */
-    public RequestAudit(AuditLog trail, ClusterView cluster, boolean canRefuse) {
-        this.trail = trail;
-        this.canRefuse = canRefuse;
+    public RequestAudit(AuditLog auditLog, ClusterView cluster, boolean canReject) {
+        this.auditLog = auditLog;
+        this.canReject = canReject;
         TopicAuditExtractors.addTo(this);
         ClusterAuditExtractors.addTo(this);
         SecurityAuditExtractors.addTo(this);
@@ -57,7 +57,7 @@ public final class RequestAudit implements RequestObserver {
     /** Registers an API whose requests can fall into several categories. */
     <Q extends ApiMessage, R extends ApiMessage> void add(
             ApiKeys key, Set<AuditKind> kinds, AuditExtractor<Q, R> auditExtractor) {
-        boolean isRead = canRefuse || kinds.stream().anyMatch(trail::keeps);
+        boolean isRead = canReject || kinds.stream().anyMatch(auditLog::isAudited);
         entries.put(key, new Entry(kinds.stream().allMatch(AuditKind::isChange), isRead, erase(auditExtractor)));
     }
 
@@ -69,39 +69,39 @@ public final class RequestAudit implements RequestObserver {
     }
 
     /** Returns whether an extractor is registered for an API. */
-    public boolean knows(ApiKeys key) {
+    public boolean hasExtractor(ApiKeys key) {
         return entries.containsKey(key);
     }
 
     @Override
-    public Optional<RequestDeniedException> obstacle(ApiKeys key) {
+    public Optional<RequestDeniedException> rejection(ApiKeys key) {
         Entry entry = entries.get(key);
         return entry == null || !entry.isChange()
                 ? Optional.empty()
-                : trail.obstacle().map(reason -> new RequestDeniedException(Errors.POLICY_VIOLATION, reason));
+                : auditLog.blockingError().map(reason -> new RequestDeniedException(Errors.POLICY_VIOLATION, reason));
     }
 
     @Override
-    public void answered(RequestContext context, ApiKeys key, ApiMessage request, ApiMessage answer) {
+    public void onResponse(RequestContext context, ApiKeys key, ApiMessage request, ApiMessage answer) {
         Entry entry = entries.get(key);
         if (entry != null && entry.isRead()) {
             try {
-                read(context, key, request, answer);
+                extractEvents(context, key, request, answer);
             } catch (RuntimeException bug) { // The client still gets its response.
                 log.error("{}: failed to create the audit event for a {} request", context.clientAddress(), key, bug);
             }
         }
     }
 
-    void read(RequestContext context, ApiKeys key, ApiMessage request, ApiMessage answer) {
+    void extractEvents(RequestContext context, ApiKeys key, ApiMessage request, ApiMessage answer) {
         Entry entry = entries.get(key);
         if (entry != null) {
-            entry.reading().read(request, answer, new RequestAuditRecorder(trail, context));
+            entry.extractor().extract(request, answer, new RequestAuditRecorder(auditLog, context));
         }
     }
 
     @Override
-    public void login(AuditedCaller who, String mechanism, String complaint) {
-        trail.noteLogin(who, mechanism, complaint);
+    public void onAuthentication(AuditedCaller who, String mechanism, String complaint) {
+        auditLog.recordAuthentication(who, mechanism, complaint);
     }
 }

@@ -14,25 +14,25 @@ import org.jspecify.annotations.Nullable;
 /** Writes the events that a {@link AuditExtractor} finds in one request to the audit log. Confined to that request. */
 final class RequestAuditRecorder {
     /** The errors that indicate a denial. */
-    private static final Set<Errors> REFUSALS = EnumSet.of(
+    private static final Set<Errors> DENIAL_ERRORS = EnumSet.of(
             Errors.TOPIC_AUTHORIZATION_FAILED,
             Errors.GROUP_AUTHORIZATION_FAILED,
             Errors.CLUSTER_AUTHORIZATION_FAILED,
             Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED,
             Errors.DELEGATION_TOKEN_AUTHORIZATION_FAILED);
 
-    private final AuditLog trail;
+    private final AuditLog auditLog;
     private final RequestContext context;
-    private @Nullable AuditedCaller who;
+    private @Nullable AuditedCaller caller;
 
-    RequestAuditRecorder(AuditLog trail, RequestContext context) {
-        this.trail = trail;
+    RequestAuditRecorder(AuditLog auditLog, RequestContext context) {
+        this.auditLog = auditLog;
         this.context = context;
     }
 
     /** Returns whether an operation with this result may need an event. */
-    boolean keeps(AuditedApi api, short errorCode) {
-        return errorCode != 0 || trail.keeps(api.kind());
+    boolean shouldRecord(AuditedApi api, short errorCode) {
+        return errorCode != 0 || auditLog.isAudited(api.kind());
     }
 
     void add(AuditedApi api, @Nullable String name, short errorCode) {
@@ -42,31 +42,31 @@ final class RequestAuditRecorder {
     /** Records one resource of a request. {@code detail} must not contain secrets. */
     void add(AuditedApi api, @Nullable String name, short errorCode, String detail) {
         Errors error = errorCode == 0 ? Errors.NONE : Errors.forCode(errorCode);
-        boolean refused = REFUSALS.contains(error);
-        if (!refused && !trail.keeps(api.kind())) {
+        boolean refused = DENIAL_ERRORS.contains(error);
+        if (!refused && !auditLog.isAudited(api.kind())) {
             return;
         }
         AuditOutcome auditOutcome = error == Errors.NONE
-                ? AuditOutcome.DONE
-                : refused ? AuditOutcome.refused(error.name()) : AuditOutcome.failed(error.name());
-        trail.note(
-                who(),
+                ? AuditOutcome.SUCCESS
+                : refused ? AuditOutcome.denied(error.name()) : AuditOutcome.failed(error.name());
+        auditLog.record(
+                caller(),
                 new AuditAction(api, name == null ? "" : name, detail, auditOutcome),
                 Integer.toString(context.correlationId()));
     }
 
     /** Records a resource only if access was denied. */
-    void addRefusal(AuditedApi api, @Nullable String name, short errorCode) {
-        if (errorCode != 0 && REFUSALS.contains(Errors.forCode(errorCode))) {
+    void addIfDenied(AuditedApi api, @Nullable String name, short errorCode) {
+        if (errorCode != 0 && DENIAL_ERRORS.contains(Errors.forCode(errorCode))) {
             add(api, name, errorCode);
         }
     }
 
-    private AuditedCaller who() {
-        AuditedCaller known = who;
+    private AuditedCaller caller() {
+        AuditedCaller known = caller;
         if (known == null) {
             known = new AuditedCaller(context.caller(), context.listener(), context.isEncrypted(), context.clientId());
-            who = known;
+            caller = known;
         }
         return known;
     }

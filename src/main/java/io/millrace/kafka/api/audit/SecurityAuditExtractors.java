@@ -1,18 +1,18 @@
 package io.millrace.kafka.api.audit;
 
+import static io.millrace.security.access.Operation.ALTER;
+import static io.millrace.security.access.ResourceKind.CLUSTER;
 import static io.millrace.security.audit.Activity.PASSWORD_CHANGED;
 import static io.millrace.security.audit.Activity.RIGHT_GRANTED;
 import static io.millrace.security.audit.Activity.RIGHT_REVOKED;
 import static io.millrace.security.audit.Activity.USER_DELETED;
 import static io.millrace.security.audit.AuditKind.ADMIN;
-import static io.millrace.security.access.Operation.ALTER;
-import static io.millrace.security.access.ResourceKind.CLUSTER;
 
+import io.millrace.security.access.Operation;
+import io.millrace.security.access.ResourceKind;
 import io.millrace.security.audit.Activity;
 import io.millrace.security.audit.AuditedApi;
 import io.millrace.security.audit.Privilege;
-import io.millrace.security.access.Operation;
-import io.millrace.security.access.ResourceKind;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
@@ -55,8 +55,8 @@ final class SecurityAuditExtractors {
 
     static void addTo(RequestAudit audit) {
         audit.add(ApiKeys.ALTER_USER_SCRAM_CREDENTIALS, ADMIN, SecurityAuditExtractors::alterUsers);
-        audit.add(ApiKeys.CREATE_ACLS, ADMIN, SecurityAuditExtractors::createRules);
-        audit.add(ApiKeys.DELETE_ACLS, ADMIN, SecurityAuditExtractors::deleteRules);
+        audit.add(ApiKeys.CREATE_ACLS, ADMIN, SecurityAuditExtractors::createAcls);
+        audit.add(ApiKeys.DELETE_ACLS, ADMIN, SecurityAuditExtractors::deleteAcls);
         audit.add(ApiKeys.CREATE_DELEGATION_TOKEN, ADMIN, SecurityAuditExtractors::createToken);
         audit.add(ApiKeys.RENEW_DELEGATION_TOKEN, ADMIN, SecurityAuditExtractors::renewToken);
         audit.add(ApiKeys.EXPIRE_DELEGATION_TOKEN, ADMIN, SecurityAuditExtractors::expireToken);
@@ -101,7 +101,7 @@ final class SecurityAuditExtractors {
         });
     }
 
-    private static void createRules(
+    private static void createAcls(
             CreateAclsRequestData request, CreateAclsResponseData answer, RequestAuditRecorder requestAuditRecorder) {
         for (int index = 0;
                 index < request.creations().size() && index < answer.results().size();
@@ -111,7 +111,7 @@ final class SecurityAuditExtractors {
                     GRANT,
                     wanted.principal(),
                     answer.results().get(index).errorCode(),
-                    rule(
+                    formatAcl(
                             wanted.permissionType(),
                             wanted.operation(),
                             wanted.resourceType(),
@@ -121,20 +121,20 @@ final class SecurityAuditExtractors {
         }
     }
 
-    private static void deleteRules(
+    private static void deleteAcls(
             DeleteAclsRequestData request, DeleteAclsResponseData answer, RequestAuditRecorder requestAuditRecorder) {
         answer.filterResults().forEach(result -> {
             if (result.errorCode() != 0) {
                 requestAuditRecorder.add(REVOKE, "", result.errorCode());
             }
             result.matchingAcls()
-                    .forEach(deleted ->
-                            requestAuditRecorder.add(REVOKE, deleted.principal(), deleted.errorCode(), rule(deleted)));
+                    .forEach(deleted -> requestAuditRecorder.add(
+                            REVOKE, deleted.principal(), deleted.errorCode(), formatAcl(deleted)));
         });
     }
 
-    private static String rule(DeleteAclsMatchingAcl deleted) {
-        return rule(
+    private static String formatAcl(DeleteAclsMatchingAcl deleted) {
+        return formatAcl(
                 deleted.permissionType(),
                 deleted.operation(),
                 deleted.resourceType(),
@@ -143,7 +143,8 @@ final class SecurityAuditExtractors {
                 deleted.host());
     }
 
-    private static String rule(byte permission, byte operation, byte kind, byte pattern, String name, String host) {
+    private static String formatAcl(
+            byte permission, byte operation, byte kind, byte pattern, String name, String host) {
         return new Privilege(
                         AclPermissionType.fromCode(permission).name(),
                         AclOperation.fromCode(operation).name(),

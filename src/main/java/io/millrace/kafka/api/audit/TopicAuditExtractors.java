@@ -1,14 +1,14 @@
 package io.millrace.kafka.api.audit;
 
-import static io.millrace.security.audit.Activity.CREATED;
-import static io.millrace.security.audit.Activity.DELETED;
-import static io.millrace.security.audit.Activity.UPDATED;
-import static io.millrace.security.audit.AuditKind.MANAGEMENT;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.CREATE;
 import static io.millrace.security.access.Operation.DELETE;
 import static io.millrace.security.access.ResourceKind.CLUSTER;
 import static io.millrace.security.access.ResourceKind.TOPIC;
+import static io.millrace.security.audit.Activity.CREATED;
+import static io.millrace.security.audit.Activity.DELETED;
+import static io.millrace.security.audit.Activity.UPDATED;
+import static io.millrace.security.audit.AuditKind.MANAGEMENT;
 
 import io.millrace.security.audit.AuditedApi;
 import java.util.function.ToIntFunction;
@@ -105,7 +105,9 @@ final class TopicAuditExtractors {
             RequestAuditRecorder requestAuditRecorder) {
         answer.topics()
                 .forEach(topic -> requestAuditRecorder.add(
-                        DELETE_RECORDS, topic.name(), worst(topic.partitions(), partition -> partition.errorCode())));
+                        DELETE_RECORDS,
+                        topic.name(),
+                        firstError(topic.partitions(), partition -> partition.errorCode())));
     }
 
     private static void reassign(
@@ -118,7 +120,7 @@ final class TopicAuditExtractors {
         }
         answer.responses()
                 .forEach(topic -> requestAuditRecorder.add(
-                        REASSIGN, topic.name(), worst(topic.partitions(), partition -> partition.errorCode())));
+                        REASSIGN, topic.name(), firstError(topic.partitions(), partition -> partition.errorCode())));
     }
 
     private static void move(
@@ -127,7 +129,7 @@ final class TopicAuditExtractors {
             RequestAuditRecorder requestAuditRecorder) {
         answer.results()
                 .forEach(topic -> requestAuditRecorder.add(
-                        MOVE, topic.topicName(), worst(topic.partitions(), partition -> partition.errorCode())));
+                        MOVE, topic.topicName(), firstError(topic.partitions(), partition -> partition.errorCode())));
     }
 
     private static void elect(
@@ -140,11 +142,11 @@ final class TopicAuditExtractors {
         }
         answer.replicaElectionResults()
                 .forEach(topic -> requestAuditRecorder.add(
-                        ELECT, topic.topic(), worst(topic.partitionResult(), partition -> partition.errorCode())));
+                        ELECT, topic.topic(), firstError(topic.partitionResult(), partition -> partition.errorCode())));
     }
 
     /** Returns the first error among the entries of a response. */
-    static <T> short worst(Iterable<T> parts, ToIntFunction<T> errorCode) {
+    static <T> short firstError(Iterable<T> parts, ToIntFunction<T> errorCode) {
         for (T part : parts) {
             int code = errorCode.applyAsInt(part);
             if (code != 0) {

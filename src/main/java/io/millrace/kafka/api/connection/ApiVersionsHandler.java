@@ -32,7 +32,7 @@ import org.apache.kafka.common.protocol.Errors;
  */
 final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData, ApiVersionsResponseData> {
     private static final Pattern SOFTWARE = Pattern.compile("[a-zA-Z0-9](?:[a-zA-Z0-9\\-.]*[a-zA-Z0-9])?");
-    private static final short NAMES_SOFTWARE_SINCE = 3;
+    private static final short CLIENT_SOFTWARE_SINCE = 3;
     private static final int NO_NODE = -1;
 
     private final ApiTable apis;
@@ -47,13 +47,13 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData, Api
 
     @Override
     public Future<ApiVersionsResponseData> handle(RequestContext context, ApiVersionsRequestData request) {
-        if (context.sasl().isUnderWay()) {
+        if (context.sasl().isInProgress()) {
             context.closeConnection("unexpected ApiVersions request during SASL authentication");
             return Future.succeededFuture(new ApiVersionsResponseData().setErrorCode(Errors.ILLEGAL_SASL_STATE.code()));
         }
-        Errors refusal = refusal(context.apiVersion(), request);
+        Errors refusal = validate(context.apiVersion(), request);
         if (refusal == Errors.NONE) {
-            context.isRunning(new ClientSoftware(request.clientSoftwareName(), request.clientSoftwareVersion()));
+            context.setSoftware(new ClientSoftware(request.clientSoftwareName(), request.clientSoftwareVersion()));
         }
         return Future.succeededFuture(
                 refusal == Errors.NONE
@@ -61,9 +61,10 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData, Api
                         : new ApiVersionsResponseData().setErrorCode(refusal.code()));
     }
 
-    private Errors refusal(short version, ApiVersionsRequestData request) {
-        if (version >= NAMES_SOFTWARE_SINCE
-                && !(names(request.clientSoftwareName()) && names(request.clientSoftwareVersion()))) {
+    private Errors validate(short version, ApiVersionsRequestData request) {
+        if (version >= CLIENT_SOFTWARE_SINCE
+                && !(isValidSoftware(request.clientSoftwareName())
+                        && isValidSoftware(request.clientSoftwareVersion()))) {
             return Errors.INVALID_REQUEST;
         }
         String clusterId = request.clusterId();
@@ -75,7 +76,7 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData, Api
         return meansUs ? Errors.NONE : Errors.REBOOTSTRAP_REQUIRED;
     }
 
-    private static boolean names(String software) {
+    private static boolean isValidSoftware(String software) {
         return SOFTWARE.matcher(software).matches();
     }
 
@@ -83,7 +84,7 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData, Api
     private ApiVersionsResponseData features(ApiVersionsResponseData answer) {
         short transactions = Features.level(Features.TRANSACTION_VERSION);
         add(answer, Features.TRANSACTION_VERSION, transactions, transactions);
-        int level = cluster.level();
+        int level = cluster.featureLevel();
         if (level > 0) {
             add(answer, Features.METADATA_LEVEL, (short) ChangeKind.HIGHEST, (short) level);
         }

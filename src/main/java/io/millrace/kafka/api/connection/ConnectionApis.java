@@ -11,7 +11,7 @@ public final class ConnectionApis {
 
     public static void addTo(ApiTable.Builder apis, ClusterView cluster, int nodeId) {
         apis.addDescribing(ApiKeys.API_VERSIONS, 0, 5, table -> new ApiVersionsHandler(table, cluster, nodeId))
-                .add(ApiKeys.SASL_HANDSHAKE, 0, 1, RequiredPermission.nothing(), new SaslHandshakeHandler())
-                .add(ApiKeys.SASL_AUTHENTICATE, 0, 2, RequiredPermission.nothing(), new SaslAuthenticateHandler());
+                .add(ApiKeys.SASL_HANDSHAKE, 0, 1, RequiredPermission.none(), new SaslHandshakeHandler())
+                .add(ApiKeys.SASL_AUTHENTICATE, 0, 2, RequiredPermission.none(), new SaslAuthenticateHandler());
     }
 }

@@ -4,15 +4,15 @@ import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.Operation.READ;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.security.access.Access;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.FetchService;
 import io.millrace.partition.service.FetchedPartition;
+import io.millrace.security.access.Access;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -24,7 +24,7 @@ import java.util.Optional;
  * changes. Stateless and thread-safe.
  */
 record AuthorizedFetch(FetchService service, ClusterView cluster) {
-    private static final OperationError REFUSED = new OperationError(
+    private static final OperationError UNAUTHORIZED = new OperationError(
             OperationError.Reason.TOPIC_NOT_ALLOWED, "The client is not authorized to read this topic.");
 
     /**
@@ -37,14 +37,14 @@ record AuthorizedFetch(FetchService service, ClusterView cluster) {
 
     Future<List<Outcome<FetchedPartition>>> fetch(
             Access access, boolean byId, List<FetchTarget> targets, FetchCommand command) {
-        if (access == Access.EVERYTHING) {
+        if (access == Access.ALLOW_ALL) {
             return service.fetch(command);
         }
         List<PartitionRead> reads = command.reads();
         List<Optional<OperationError>> refusals = new ArrayList<>(reads.size());
         List<PartitionRead> rest = new ArrayList<>(reads.size());
         for (FetchTarget target : targets) {
-            Optional<OperationError> refusal = refusal(access, byId, target);
+            Optional<OperationError> refusal = authorizationError(access, byId, target);
             refusals.add(refusal);
             if (refusal.isEmpty()) {
                 rest.add(target.read());
@@ -55,7 +55,7 @@ record AuthorizedFetch(FetchService service, ClusterView cluster) {
         }
         Future<List<Outcome<FetchedPartition>>> fetched = rest.isEmpty()
                 ? Future.succeededFuture(List.of())
-                : service.fetch(command.of(rest).atOnce());
+                : service.fetch(command.withReads(rest).withoutWait());
         return fetched.map(outcomes -> {
             Iterator<Outcome<FetchedPartition>> next = outcomes.iterator();
             List<Outcome<FetchedPartition>> all = new ArrayList<>(refusals.size());
@@ -68,17 +68,17 @@ record AuthorizedFetch(FetchService service, ClusterView cluster) {
     /**
      * Returns the error for a partition; empty if it may be read, or if the service does not know its topic ID either.
      */
-    private Optional<OperationError> refusal(Access access, boolean byId, FetchTarget target) {
+    private Optional<OperationError> authorizationError(Access access, boolean byId, FetchTarget target) {
         PartitionRead read = target.read();
         if (!byId) {
-            return access.allows(READ, TOPIC, read.topic()) ? Optional.empty() : Optional.of(REFUSED);
+            return access.allows(READ, TOPIC, read.topic()) ? Optional.empty() : Optional.of(UNAUTHORIZED);
         }
         Optional<TopicRegistration> topic = cluster.image().topic(read.topicId());
         if (topic.isEmpty() || access.allows(READ, TOPIC, topic.get().name())) {
             return Optional.empty();
         }
-        boolean known =
-                target.served() || access.allows(DESCRIBE, TOPIC, topic.get().name());
-        return Optional.of(known ? REFUSED : UNKNOWN);
+        boolean known = target.wasAuthorized()
+                || access.allows(DESCRIBE, TOPIC, topic.get().name());
+        return Optional.of(known ? UNAUTHORIZED : UNKNOWN);
     }
 }

@@ -3,18 +3,18 @@ package io.millrace.kafka.api.data;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.CLUSTER_ACTION;
 
+import io.millrace.common.Clock;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.memory.HeapBudget;
+import io.millrace.common.memory.HeapUse;
+import io.millrace.coordinator.transaction.service.TransactionMarkers;
 import io.millrace.kafka.api.ApiTable;
 import io.millrace.kafka.api.RequiredPermission;
 import io.millrace.metadata.ClusterView;
-import io.millrace.common.Clock;
-import io.millrace.common.memory.HeapBudget;
-import io.millrace.common.memory.HeapUse;
-import io.millrace.common.config.BrokerConfig;
 import io.millrace.partition.service.FetchService;
 import io.millrace.partition.service.OffsetService;
 import io.millrace.partition.service.ProduceService;
 import io.millrace.partition.service.ProducerStateService;
-import io.millrace.coordinator.transaction.service.TransactionMarkers;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.common.protocol.ApiKeys;
 
@@ -46,26 +46,21 @@ public final class DataApis {
                         ApiKeys.PRODUCE,
                         3,
                         13,
-                        RequiredPermission.nothing(),
+                        RequiredPermission.none(),
                         new HintedProduceHandler(new ProduceHandler(services.produce(), cluster), cluster))
-                .add(ApiKeys.FETCH, 4, 18, RequiredPermission.nothing(), new HintedFetchHandler(fetch, cluster))
-                .add(
-                        ApiKeys.LIST_OFFSETS,
-                        1,
-                        11,
-                        RequiredPermission.nothing(),
-                        new ListOffsetsHandler(services.offsets()))
+                .add(ApiKeys.FETCH, 4, 18, RequiredPermission.none(), new HintedFetchHandler(fetch, cluster))
+                .add(ApiKeys.LIST_OFFSETS, 1, 11, RequiredPermission.none(), new ListOffsetsHandler(services.offsets()))
                 .add(
                         ApiKeys.DELETE_RECORDS,
                         0,
                         2,
-                        RequiredPermission.nothing(),
+                        RequiredPermission.none(),
                         new DeleteRecordsHandler(services.offsets()))
                 .add(
                         ApiKeys.OFFSET_FOR_LEADER_EPOCH,
                         2,
                         4,
-                        RequiredPermission.nothing(),
+                        RequiredPermission.none(),
                         new OffsetForLeaderEpochHandler(services.offsets()))
                 .add(
                         ApiKeys.WRITE_TXN_MARKERS,
@@ -77,7 +72,7 @@ public final class DataApis {
                         ApiKeys.DESCRIBE_PRODUCERS,
                         0,
                         0,
-                        RequiredPermission.nothing(),
+                        RequiredPermission.none(),
                         new DescribeProducersHandler(services.producers()));
     }
 }

@@ -3,12 +3,12 @@ package io.millrace.kafka.api.data;
 import static io.millrace.security.access.Operation.DELETE;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.metadata.InternalTopics;
-import io.millrace.common.Outcome;
-import io.millrace.common.TopicId;
 import io.millrace.partition.service.OffsetService;
 import io.millrace.partition.service.PartitionRef;
 import io.vertx.core.Future;
@@ -46,7 +46,7 @@ final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequestData,
         for (DeleteRecordsTopic topic : request.topics()) {
             DeleteRecordsTopicResult answer = new DeleteRecordsTopicResult().setName(topic.name());
             response.topics().add(answer);
-            boolean allowed = context.may(DELETE, TOPIC, topic.name());
+            boolean allowed = context.isAuthorized(DELETE, TOPIC, topic.name());
             for (DeleteRecordsPartition partition : topic.partitions()) {
                 DeleteRecordsPartitionResult slot = new DeleteRecordsPartitionResult()
                         .setPartitionIndex(partition.partitionIndex())
@@ -70,7 +70,7 @@ final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequestData,
 
     private static void fill(DeleteRecordsPartitionResult slot, Outcome<Long> outcome) {
         if (outcome instanceof Outcome.Refused<Long> refused) {
-            Errors error = ErrorCodes.of(refused.refusal().reason());
+            Errors error = ErrorCodes.of(refused.error().reason());
             slot.setErrorCode(error.code());
             return;
         }

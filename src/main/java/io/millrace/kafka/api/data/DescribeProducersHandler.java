@@ -3,13 +3,13 @@ package io.millrace.kafka.api.data;
 import static io.millrace.security.access.Operation.READ;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
+import io.millrace.common.ActiveProducer;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.metadata.TopicNames;
-import io.millrace.common.ActiveProducer;
-import io.millrace.common.Outcome;
-import io.millrace.common.TopicId;
 import io.millrace.partition.service.PartitionRef;
 import io.millrace.partition.service.ProducerStateService;
 import io.vertx.core.Future;
@@ -39,7 +39,7 @@ final class DescribeProducersHandler
     public Future<DescribeProducersResponseData> handle(RequestContext context, DescribeProducersRequestData request) {
         List<Future<TopicResponse>> topics = new ArrayList<>();
         for (TopicRequest topic : request.topics()) {
-            boolean allowed = context.may(READ, TOPIC, topic.name());
+            boolean allowed = context.isAuthorized(READ, TOPIC, topic.name());
             List<Future<PartitionResponse>> partitions = topic.partitionIndexes().stream()
                     .map(partition -> allowed
                             ? describe(topic.name(), partition)
@@ -54,7 +54,7 @@ final class DescribeProducersHandler
     }
 
     private Future<PartitionResponse> describe(String topic, int partition) {
-        Optional<String> complaint = TopicNames.complaint(topic);
+        Optional<String> complaint = TopicNames.validationError(topic);
         if (complaint.isPresent()) {
             return Future.succeededFuture(new PartitionResponse()
                     .setPartitionIndex(partition)
@@ -63,14 +63,14 @@ final class DescribeProducersHandler
         }
         return producers
                 .activeProducers(new PartitionRef(TopicId.ZERO, topic, partition, ANY_EPOCH))
-                .map(outcome -> answer(partition, outcome));
+                .map(outcome -> toResponse(partition, outcome));
     }
 
-    private static PartitionResponse answer(int partition, Outcome<List<ActiveProducer>> outcome) {
+    private static PartitionResponse toResponse(int partition, Outcome<List<ActiveProducer>> outcome) {
         PartitionResponse answer = new PartitionResponse().setPartitionIndex(partition);
         if (outcome instanceof Outcome.Refused<List<ActiveProducer>> refused) {
             return answer.setErrorCode(ErrorCodes.of(outcome).code())
-                    .setErrorMessage(refused.refusal().message());
+                    .setErrorMessage(refused.error().message());
         }
         return answer.setActiveProducers(((Outcome.Done<List<ActiveProducer>>) outcome)
                 .value().stream().map(DescribeProducersHandler::state).toList());

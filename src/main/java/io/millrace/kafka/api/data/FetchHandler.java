@@ -1,13 +1,13 @@
 package io.millrace.kafka.api.data;
 
+import io.millrace.common.Outcome;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.RequestContext;
-import io.millrace.common.Outcome;
-import io.millrace.security.access.Operation;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.FetchIsolation;
 import io.millrace.partition.service.FetchedPartition;
+import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,11 +58,11 @@ final class FetchHandler implements ApiHandler<FetchRequestData, FetchResponseDa
         session.update(request);
         boolean keep = metadata.epoch() == FetchMetadata.INITIAL_EPOCH;
         return fetch(context, request, session)
-                .map(answer -> answer.complete(session).setSessionId(keep ? keep(session) : 0));
+                .map(answer -> answer.buildFull(session).setSessionId(keep ? cacheSession(session) : 0));
     }
 
     /** Releases the new session first, because the client may use the ID as soon as it has it. */
-    private int keep(FetchSession session) {
+    private int cacheSession(FetchSession session) {
         session.release(FetchMetadata.INITIAL_EPOCH);
         return sessions.add(session);
     }
@@ -71,34 +71,34 @@ final class FetchHandler implements ApiHandler<FetchRequestData, FetchResponseDa
             RequestContext context, FetchRequestData request, FetchMetadata metadata) {
         Optional<FetchSession> found = sessions.find(metadata.sessionId());
         if (found.isEmpty()) {
-            return refuse(Errors.FETCH_SESSION_ID_NOT_FOUND);
+            return reject(Errors.FETCH_SESSION_ID_NOT_FOUND);
         }
         FetchSession session = found.get();
-        if (session.waitsForOther(metadata.epoch())) {
-            return refuse(Errors.INVALID_FETCH_SESSION_EPOCH);
+        if (session.isEpochMismatch(metadata.epoch())) {
+            return reject(Errors.INVALID_FETCH_SESSION_EPOCH);
         }
         if (session.usesTopicIds() != (context.apiVersion() >= TOPIC_IDS_SINCE)) {
-            return refuse(Errors.FETCH_SESSION_TOPIC_ID_ERROR);
+            return reject(Errors.FETCH_SESSION_TOPIC_ID_ERROR);
         }
         if (!session.claim(metadata.epoch())) {
-            return refuse(Errors.INVALID_FETCH_SESSION_EPOCH);
+            return reject(Errors.INVALID_FETCH_SESSION_EPOCH);
         }
         session.update(request);
         sessions.touch(metadata.sessionId());
         return fetch(context, request, session)
-                .map(answer -> answer.news(session).setSessionId(metadata.sessionId()))
+                .map(answer -> answer.buildIncremental(session).setSessionId(metadata.sessionId()))
                 .onComplete(ended -> session.release(metadata.epoch()));
     }
 
-    private static Future<FetchResponseData> refuse(Errors error) {
+    private static Future<FetchResponseData> reject(Errors error) {
         return Future.succeededFuture(new FetchResponseData().setErrorCode(error.code()));
     }
 
     private Future<FetchResponseBuilder> fetch(RequestContext context, FetchRequestData request, FetchSession session) {
         List<FetchTarget> targets = session.targets();
-        Optional<Errors> refusal = refusal(context, request);
+        Optional<Errors> refusal = rejection(context, request);
         if (refusal.isPresent()) {
-            return Future.succeededFuture(FetchResponseBuilder.refused(targets, refusal.get()));
+            return Future.succeededFuture(FetchResponseBuilder.rejected(targets, refusal.get()));
         }
         FetchIsolation isolation = request.isolationLevel() == IsolationLevel.READ_COMMITTED.id()
                 ? FetchIsolation.LAST_STABLE_OFFSET
@@ -121,7 +121,7 @@ final class FetchHandler implements ApiHandler<FetchRequestData, FetchResponseDa
         return outcomes.map(found -> FetchResponseBuilder.of(targets, found, isolation, session.usesTopicIds()));
     }
 
-    private static Optional<Errors> refusal(RequestContext context, FetchRequestData request) {
+    private static Optional<Errors> rejection(RequestContext context, FetchRequestData request) {
         if (FetchRequest.isValidBrokerId(FetchRequest.replicaId(request))) {
             return Optional.of(
                     context.access().allowsOnCluster(Operation.CLUSTER_ACTION)

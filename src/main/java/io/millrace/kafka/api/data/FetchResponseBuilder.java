@@ -1,9 +1,9 @@
 package io.millrace.kafka.api.data;
 
-import io.millrace.kafka.api.ErrorCodes;
-import io.millrace.kafka.api.TopicIds;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
+import io.millrace.kafka.api.ErrorCodes;
+import io.millrace.kafka.api.TopicIds;
 import io.millrace.kafka.protocol.SliceRecords;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.FetchIsolation;
@@ -51,7 +51,7 @@ final class FetchResponseBuilder {
         return new FetchResponseBuilder(targets, partitions);
     }
 
-    static FetchResponseBuilder refused(List<FetchTarget> targets, Errors error) {
+    static FetchResponseBuilder rejected(List<FetchTarget> targets, Errors error) {
         return new FetchResponseBuilder(
                 targets,
                 targets.stream()
@@ -60,12 +60,12 @@ final class FetchResponseBuilder {
     }
 
     /** Builds a full response. */
-    FetchResponseData complete(FetchSession session) {
+    FetchResponseData buildFull(FetchSession session) {
         return respond(session, true);
     }
 
     /** Builds an incremental response, with only what has changed. */
-    FetchResponseData news(FetchSession session) {
+    FetchResponseData buildIncremental(FetchSession session) {
         return respond(session, false);
     }
 
@@ -74,14 +74,14 @@ final class FetchResponseBuilder {
         for (int i = 0; i < partitions.size(); i++) {
             FetchTarget target = targets.get(i);
             PartitionData partition = partitions.get(i);
-            boolean news = target.tell(partition);
+            boolean news = target.updateSentState(partition);
             if (news || all) {
                 topicFor(target.read(), topics).partitions().add(partition);
             } else {
                 discard(partition);
             }
             if (!all && FetchTarget.sizeBytes(partition.records()) > 0) {
-                session.served(target);
+                session.moveToEnd(target);
             }
         }
         return new FetchResponseData().setResponses(topics);
@@ -102,14 +102,14 @@ final class FetchResponseBuilder {
             }
         }
         FetchableTopicResponse topic =
-                new FetchableTopicResponse().setTopic(read.topic()).setTopicId(TopicIds.wire(read.topicId()));
+                new FetchableTopicResponse().setTopic(read.topic()).setTopicId(TopicIds.toUuid(read.topicId()));
         topics.add(topic);
         return topic;
     }
 
     private static PartitionData partition(int index, Outcome<FetchedPartition> outcome, FetchIsolation isolation) {
         if (outcome instanceof Outcome.Refused<FetchedPartition> refused) {
-            return error(index, ErrorCodes.of(refused.refusal().reason()));
+            return error(index, ErrorCodes.of(refused.error().reason()));
         }
         FetchedPartition fetched = ((Outcome.Done<FetchedPartition>) outcome).value();
         PartitionData partition = new PartitionData()
@@ -119,15 +119,15 @@ final class FetchResponseBuilder {
                 .setLogStartOffset(fetched.logStartOffset())
                 .setAbortedTransactions(isolation == FetchIsolation.LAST_STABLE_OFFSET ? aborted(fetched) : null)
                 .setRecords(new SliceRecords(fetched.records()));
-        fetched.diverging()
+        fetched.divergingEpoch()
                 .ifPresent(end -> partition.setDivergingEpoch(
                         new EpochEndOffset().setEpoch(end.leaderEpoch()).setEndOffset(end.endOffsetExclusive())));
-        fetched.nearerReplica().ifPresent(partition::setPreferredReadReplica);
+        fetched.preferredReadReplica().ifPresent(partition::setPreferredReadReplica);
         return partition;
     }
 
     private static List<AbortedTransaction> aborted(FetchedPartition fetched) {
-        return fetched.aborted().stream()
+        return fetched.abortedTransactions().stream()
                 .map(transaction -> new AbortedTransaction()
                         .setProducerId(transaction.producerId())
                         .setFirstOffset(transaction.firstOffset()))

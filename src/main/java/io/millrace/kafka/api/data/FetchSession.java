@@ -58,7 +58,7 @@ final class FetchSession {
     }
 
     /** Whether {@link #claim} would fail. */
-    boolean waitsForOther(int epoch) {
+    boolean isEpochMismatch(int epoch) {
         return nextEpoch.get() != epoch;
     }
 
@@ -100,7 +100,7 @@ final class FetchSession {
     }
 
     /** Moves a partition that returned data to the end, so that the others are served first next time. */
-    void served(FetchTarget target) {
+    void moveToEnd(FetchTarget target) {
         PartitionRead read = target.read();
         FetchTarget.Key key = new FetchTarget.Key(read.topicId(), read.topic(), read.partition());
         if (targets.remove(key, target)) {

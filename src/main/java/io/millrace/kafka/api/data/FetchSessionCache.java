@@ -23,19 +23,19 @@ final class FetchSessionCache {
     private final int maxSessions;
     private final Clock clock;
     private final RandomGenerator random;
-    private final Map<Integer, Cached> sessions = new ConcurrentHashMap<>();
+    private final Map<Integer, CacheEntry> sessions = new ConcurrentHashMap<>();
     private final HeapAccount heap;
-    private final ReentrantLock making = new ReentrantLock();
+    private final ReentrantLock creationLock = new ReentrantLock();
 
     /** A cache entry. Thread-safe: the times and the size are only hints for eviction. */
-    private static final class Cached {
+    private static final class CacheEntry {
         private final int id;
         private final FetchSession session;
         private final long createdMs;
         private volatile long lastUsedMs;
         private volatile long countedBytes;
 
-        Cached(int id, FetchSession session, long nowMs) {
+        CacheEntry(int id, FetchSession session, long nowMs) {
             this.id = id;
             this.session = session;
             this.createdMs = nowMs;
@@ -60,20 +60,20 @@ final class FetchSessionCache {
     }
 
     void remove(int id) {
-        making.lock();
+        creationLock.lock();
         try {
-            Cached removed = sessions.remove(id);
+            CacheEntry removed = sessions.remove(id);
             if (removed != null) {
                 heap.add(-removed.countedBytes);
             }
         } finally {
-            making.unlock();
+            creationLock.unlock();
         }
     }
 
     /** Updates a session's last use and size, and drops it if the total size exceeds the limit. */
     void touch(int id) {
-        Cached cached = sessions.get(id);
+        CacheEntry cached = sessions.get(id);
         if (cached == null) {
             return;
         }
@@ -83,8 +83,8 @@ final class FetchSessionCache {
         }
     }
 
-    private void resize(Cached cached) {
-        making.lock();
+    private void resize(CacheEntry cached) {
+        creationLock.lock();
         try {
             long changeBytes = cached.session.heapBytes() - cached.countedBytes;
             if (!heap.admits(changeBytes)) {
@@ -94,24 +94,24 @@ final class FetchSessionCache {
                 heap.add(changeBytes);
             }
         } finally {
-            making.unlock();
+            creationLock.unlock();
         }
     }
 
     /** Caches a session if there is space. Returns its ID, or {@link FetchMetadata#INVALID_SESSION_ID}. */
     int add(FetchSession session) {
-        making.lock();
+        creationLock.lock();
         try {
             long nowMs = clock.monotonicMs();
-            if (!makeRoom(session.heapBytes(), nowMs)) {
+            if (!tryEvict(session.heapBytes(), nowMs)) {
                 return FetchMetadata.INVALID_SESSION_ID;
             }
             int id = newId();
-            sessions.put(id, new Cached(id, session, nowMs));
+            sessions.put(id, new CacheEntry(id, session, nowMs));
             heap.add(session.heapBytes());
             return id;
         } finally {
-            making.unlock();
+            creationLock.unlock();
         }
     }
 
@@ -123,15 +123,15 @@ final class FetchSessionCache {
         return id;
     }
 
-    private boolean makeRoom(long bytes, long nowMs) {
+    private boolean tryEvict(long bytes, long nowMs) {
         if (bytes > heap.limitBytes()) {
             return false;
         }
         while (sessions.size() >= maxSessions || !heap.admits(bytes)) {
             // An active session is evicted only for its slot, not for heap; otherwise one large session could evict
             // hundreds.
-            Optional<Cached> victim =
-                    stale(nowMs).or(() -> heap.admits(bytes) ? smaller(bytes, nowMs) : Optional.empty());
+            Optional<CacheEntry> victim =
+                    findStale(nowMs).or(() -> heap.admits(bytes) ? findSmaller(bytes, nowMs) : Optional.empty());
             if (victim.isEmpty()) {
                 return false;
             }
@@ -140,13 +140,13 @@ final class FetchSessionCache {
         return true;
     }
 
-    private Optional<Cached> stale(long nowMs) {
+    private Optional<CacheEntry> findStale(long nowMs) {
         return sessions.values().stream()
                 .filter(cached -> nowMs - cached.lastUsedMs > EVICTION_MS)
                 .min((a, b) -> Long.compare(a.lastUsedMs, b.lastUsedMs));
     }
 
-    private Optional<Cached> smaller(long bytes, long nowMs) {
+    private Optional<CacheEntry> findSmaller(long bytes, long nowMs) {
         return sessions.values().stream()
                 .filter(cached -> nowMs - cached.createdMs > EVICTION_MS && cached.countedBytes < bytes)
                 .min((a, b) -> Long.compare(a.countedBytes, b.countedBytes));

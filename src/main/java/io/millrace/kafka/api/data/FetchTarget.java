@@ -17,12 +17,12 @@ final class FetchTarget {
     /** Identifies a partition within a session: by topic ID if the request version has one, otherwise by name. */
     record Key(TopicId topicId, String topic, int partition) {}
 
-    private static final long NEVER_TOLD = -1;
+    private static final long NEVER_SENT = -1;
 
     private PartitionRead read;
-    private long toldHighWatermark = NEVER_TOLD;
-    private long toldLogStartOffset = NEVER_TOLD;
-    private boolean served;
+    private long sentHighWatermark = NEVER_SENT;
+    private long sentLogStartOffset = NEVER_SENT;
+    private boolean wasAuthorized;
 
     FetchTarget(Key key, FetchPartition wanted) {
         this.read = read(key, wanted);
@@ -33,8 +33,8 @@ final class FetchTarget {
     }
 
     /** Returns whether the client was ever authorized for this partition, and so knows the topic. */
-    boolean served() {
-        return served;
+    boolean wasAuthorized() {
+        return wasAuthorized;
     }
 
     /** Applies the client's new fetch parameters. */
@@ -58,18 +58,18 @@ final class FetchTarget {
      *
      * @return whether there is anything new for the client
      */
-    boolean tell(PartitionData answer) {
+    boolean updateSentState(PartitionData answer) {
         boolean failed = answer.errorCode() != Errors.NONE.code();
-        served |= !failed;
+        wasAuthorized |= !failed;
         boolean news = failed
                 || sizeBytes(answer.records()) > 0
-                || answer.highWatermark() != toldHighWatermark
-                || answer.logStartOffset() != toldLogStartOffset
+                || answer.highWatermark() != sentHighWatermark
+                || answer.logStartOffset() != sentLogStartOffset
                 || answer.divergingEpoch().epoch() >= 0
                 || answer.preferredReadReplica() >= 0;
         // After an error, the full state is sent again.
-        toldHighWatermark = failed ? NEVER_TOLD : answer.highWatermark();
-        toldLogStartOffset = answer.logStartOffset();
+        sentHighWatermark = failed ? NEVER_SENT : answer.highWatermark();
+        sentLogStartOffset = answer.logStartOffset();
         return news;
     }
 

@@ -29,14 +29,16 @@ final class HintedFetchHandler implements ApiHandler<FetchRequestData, FetchResp
     @Override
     public Future<FetchResponseData> handle(RequestContext context, FetchRequestData request) {
         Future<FetchResponseData> answer = fetch.handle(context, request);
-        return context.apiVersion() < LEADERS_SINCE ? answer : answer.map(response -> hint(context, response));
+        return context.apiVersion() < LEADERS_SINCE
+                ? answer
+                : answer.map(response -> addLeaderHints(context, response));
     }
 
-    private FetchResponseData hint(RequestContext context, FetchResponseData response) {
+    private FetchResponseData addLeaderHints(RequestContext context, FetchResponseData response) {
         CurrentLeaders leaders = new CurrentLeaders(cluster.newestImage(), context);
         for (FetchableTopicResponse topic : response.responses()) {
             for (PartitionData partition : topic.partitions()) {
-                if (isAboutLeaders(partition.errorCode())) {
+                if (isLeadershipError(partition.errorCode())) {
                     leaders.of(topic.topicId(), topic.topic(), partition.partitionIndex())
                             .ifPresent(known -> partition
                                     .currentLeader()
@@ -55,7 +57,7 @@ final class HintedFetchHandler implements ApiHandler<FetchRequestData, FetchResp
         return response;
     }
 
-    private static boolean isAboutLeaders(short errorCode) {
+    private static boolean isLeadershipError(short errorCode) {
         return errorCode == Errors.NOT_LEADER_OR_FOLLOWER.code() || errorCode == Errors.FENCED_LEADER_EPOCH.code();
     }
 }

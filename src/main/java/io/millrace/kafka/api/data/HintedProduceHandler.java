@@ -28,10 +28,12 @@ final class HintedProduceHandler implements ApiHandler<ProduceRequestData, Produ
     @Override
     public Future<ProduceResponseData> handle(RequestContext context, ProduceRequestData request) {
         Future<ProduceResponseData> answer = produce.handle(context, request);
-        return context.apiVersion() < LEADERS_SINCE ? answer : answer.map(response -> hint(context, response));
+        return context.apiVersion() < LEADERS_SINCE
+                ? answer
+                : answer.map(response -> addLeaderHints(context, response));
     }
 
-    private ProduceResponseData hint(RequestContext context, ProduceResponseData response) {
+    private ProduceResponseData addLeaderHints(RequestContext context, ProduceResponseData response) {
         CurrentLeaders leaders = new CurrentLeaders(cluster.newestImage(), context);
         for (TopicProduceResponse topic : response.responses()) {
             for (PartitionProduceResponse partition : topic.partitionResponses()) {

@@ -9,12 +9,12 @@ import static org.apache.kafka.common.requests.ListOffsetsRequest.LATEST_TIERED_
 import static org.apache.kafka.common.requests.ListOffsetsRequest.LATEST_TIMESTAMP;
 import static org.apache.kafka.common.requests.ListOffsetsRequest.MAX_TIMESTAMP;
 
-import io.millrace.kafka.api.ApiHandler;
-import io.millrace.kafka.api.ErrorCodes;
-import io.millrace.kafka.api.RequestContext;
 import io.millrace.common.Outcome;
 import io.millrace.common.TimestampOffset;
 import io.millrace.common.TopicId;
+import io.millrace.kafka.api.ApiHandler;
+import io.millrace.kafka.api.ErrorCodes;
+import io.millrace.kafka.api.RequestContext;
 import io.millrace.partition.service.FetchIsolation;
 import io.millrace.partition.service.OffsetService;
 import io.millrace.partition.service.OffsetService.OffsetQuery;
@@ -65,8 +65,8 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
         asked.forEach((topic, partitions) -> {
             ListOffsetsTopicResponse answer = new ListOffsetsTopicResponse().setName(topic);
             topics.add(answer);
-            boolean allowed = context.may(DESCRIBE, TOPIC, topic);
-            Set<Integer> twice = namedTwice(partitions);
+            boolean allowed = context.isAuthorized(DESCRIBE, TOPIC, topic);
+            Set<Integer> twice = duplicates(partitions);
             Set<Integer> answered = new HashSet<>();
             for (ListOffsetsPartition partition : partitions) {
                 if (answered.add(partition.partitionIndex())) {
@@ -74,9 +74,9 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
                             new ListOffsetsPartitionResponse().setPartitionIndex(partition.partitionIndex());
                     answer.partitions().add(slot);
                     if (!allowed) {
-                        pending.add(refuse(slot, Errors.TOPIC_AUTHORIZATION_FAILED));
+                        pending.add(reject(slot, Errors.TOPIC_AUTHORIZATION_FAILED));
                     } else if (twice.contains(partition.partitionIndex())) {
-                        pending.add(refuse(slot, Errors.INVALID_REQUEST));
+                        pending.add(reject(slot, Errors.INVALID_REQUEST));
                     } else {
                         pending.add(find(context.apiVersion(), topic, partition, isolation, slot));
                     }
@@ -95,7 +95,7 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
                 : FetchIsolation.HIGH_WATERMARK;
     }
 
-    private static Set<Integer> namedTwice(List<ListOffsetsPartition> partitions) {
+    private static Set<Integer> duplicates(List<ListOffsetsPartition> partitions) {
         Set<Integer> seen = new HashSet<>();
         Set<Integer> twice = new HashSet<>();
         for (ListOffsetsPartition partition : partitions) {
@@ -114,7 +114,7 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
             ListOffsetsPartitionResponse slot) {
         long timestamp = partition.timestamp();
         if (version < firstVersionOf(timestamp)) {
-            return refuse(slot, Errors.UNSUPPORTED_VERSION);
+            return reject(slot, Errors.UNSUPPORTED_VERSION);
         }
         PartitionRef ref =
                 new PartitionRef(TopicId.ZERO, topic, partition.partitionIndex(), partition.currentLeaderEpoch());
@@ -160,7 +160,7 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
 
     private static void fill(short version, ListOffsetsPartitionResponse slot, Outcome<TimestampOffset> outcome) {
         if (outcome instanceof Outcome.Refused<TimestampOffset> refused) {
-            slot.setErrorCode(ErrorCodes.of(refused.refusal().reason()).code());
+            slot.setErrorCode(ErrorCodes.of(refused.error().reason()).code());
             return;
         }
         TimestampOffset found = ((Outcome.Done<TimestampOffset>) outcome).value();
@@ -170,7 +170,7 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
         }
     }
 
-    private static Future<?> refuse(ListOffsetsPartitionResponse slot, Errors error) {
+    private static Future<?> reject(ListOffsetsPartitionResponse slot, Errors error) {
         slot.setErrorCode(error.code());
         return Future.succeededFuture();
     }

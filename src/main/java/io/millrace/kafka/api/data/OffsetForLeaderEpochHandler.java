@@ -4,12 +4,12 @@ import static io.millrace.security.access.Operation.CLUSTER_ACTION;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
-import io.millrace.kafka.api.ApiHandler;
-import io.millrace.kafka.api.ErrorCodes;
-import io.millrace.kafka.api.RequestContext;
 import io.millrace.common.EpochEnd;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
+import io.millrace.kafka.api.ApiHandler;
+import io.millrace.kafka.api.ErrorCodes;
+import io.millrace.kafka.api.RequestContext;
 import io.millrace.partition.service.OffsetService;
 import io.millrace.partition.service.PartitionRef;
 import io.vertx.core.Future;
@@ -45,7 +45,7 @@ final class OffsetForLeaderEpochHandler
         for (OffsetForLeaderTopic topic : request.topics()) {
             OffsetForLeaderTopicResult answer = new OffsetForLeaderTopicResult().setTopic(topic.topic());
             response.topics().add(answer);
-            boolean allowed = broker || context.may(DESCRIBE, TOPIC, topic.topic());
+            boolean allowed = broker || context.isAuthorized(DESCRIBE, TOPIC, topic.topic());
             for (OffsetForLeaderPartition partition : topic.partitions()) {
                 EpochEndOffset slot = new EpochEndOffset().setPartition(partition.partition());
                 answer.partitions().add(slot);
@@ -55,7 +55,8 @@ final class OffsetForLeaderEpochHandler
                 }
                 PartitionRef ref = new PartitionRef(
                         TopicId.ZERO, topic.topic(), partition.partition(), partition.currentLeaderEpoch());
-                pending.add(offsets.endOfEpoch(ref, partition.leaderEpoch()).onSuccess(outcome -> fill(slot, outcome)));
+                pending.add(offsets.endOffsetForEpoch(ref, partition.leaderEpoch())
+                        .onSuccess(outcome -> fill(slot, outcome)));
             }
         }
         return Future.all(pending).map(ignored -> response);
@@ -63,7 +64,7 @@ final class OffsetForLeaderEpochHandler
 
     private static void fill(EpochEndOffset slot, Outcome<EpochEnd> outcome) {
         if (outcome instanceof Outcome.Refused<EpochEnd> refused) {
-            slot.setErrorCode(ErrorCodes.of(refused.refusal().reason()).code());
+            slot.setErrorCode(ErrorCodes.of(refused.error().reason()).code());
             return;
         }
         EpochEnd end = ((Outcome.Done<EpochEnd>) outcome).value();

@@ -4,18 +4,18 @@ import static io.millrace.security.access.Operation.WRITE;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 import static io.millrace.security.access.ResourceKind.TRANSACTIONAL_ID;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.kafka.api.TopicIds;
 import io.millrace.metadata.ClusterView;
-import io.millrace.common.OperationError;
-import io.millrace.common.Outcome;
-import io.millrace.security.access.Access;
 import io.millrace.partition.service.AppendCommand;
 import io.millrace.partition.service.AppendReply;
 import io.millrace.partition.service.ProduceService;
 import io.millrace.partition.service.TransactionScope;
+import io.millrace.security.access.Access;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
     private static final short TOPIC_IDS_SINCE = 13;
     private static final ByteBuffer NO_RECORDS = ByteBuffer.allocate(0);
 
-    private static final OperationError NOT_ALLOWED = new OperationError(
+    private static final OperationError UNAUTHORIZED = new OperationError(
             OperationError.Reason.TOPIC_NOT_ALLOWED, "The client is not authorized to write to this topic.");
 
     private final ProduceService service;
@@ -69,8 +69,8 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
             context.suppressResponse();
         }
         boolean transactional = request.transactionalId() != null;
-        if (transactional && !context.may(WRITE, TRANSACTIONAL_ID, request.transactionalId())) {
-            return answer(context, request, refuseAll(request));
+        if (transactional && !context.isAuthorized(WRITE, TRANSACTIONAL_ID, request.transactionalId())) {
+            return respond(context, request, rejectAll(request));
         }
         List<AppendCommand> commands = new ArrayList<>();
         List<Optional<OperationError>> refusals = new ArrayList<>();
@@ -79,10 +79,10 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
             for (PartitionProduceData partition : topic.partitionData()) {
                 ByteBuffer records = recordsOf(partition);
                 if (!transactional && ProducedRecords.isTransactional(records)) {
-                    return answer(context, request, refuseAll(request));
+                    return respond(context, request, rejectAll(request));
                 }
                 Optional<OperationError> refusal =
-                        allowed ? refusal(context.apiVersion(), topic, records) : Optional.of(NOT_ALLOWED);
+                        allowed ? rejection(context.apiVersion(), topic, records) : Optional.of(UNAUTHORIZED);
                 refusals.add(refusal);
                 if (refusal.isEmpty()) {
                     commands.add(
@@ -92,9 +92,9 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
         }
         return service.append(commands, scope(context, request), request.acks(), request.timeoutMs())
                 .compose(outcomes -> {
-                    sendToOthers(context, outcomes);
-                    context.slowDown(service.pauseMs(commands));
-                    return answer(context, request, response(context.apiVersion(), request, refusals, outcomes));
+                    redirectIfNoMetadata(context, outcomes);
+                    context.throttle(service.throttleTimeMs(commands));
+                    return respond(context, request, response(context.apiVersion(), request, refusals, outcomes));
                 });
     }
 
@@ -104,24 +104,24 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
      * and retry for minutes.
      */
     private boolean mayWrite(RequestContext context, TopicProduceData topic) {
-        if (context.access() == Access.EVERYTHING) {
+        if (context.access() == Access.ALLOW_ALL) {
             return true;
         }
         if (context.apiVersion() < TOPIC_IDS_SINCE) {
-            return context.may(WRITE, TOPIC, topic.name());
+            return context.isAuthorized(WRITE, TOPIC, topic.name());
         }
         return cluster.image()
                 .topic(TopicIds.of(topic.topicId()))
-                .map(known -> context.may(WRITE, TOPIC, known.name()))
+                .map(known -> context.isAuthorized(WRITE, TOPIC, known.name()))
                 .orElse(true);
     }
 
     /** Makes the producer look for the leader elsewhere if this broker has no usable metadata. */
-    private static void sendToOthers(RequestContext context, List<Outcome<AppendReply>> outcomes) {
+    private static void redirectIfNoMetadata(RequestContext context, List<Outcome<AppendReply>> outcomes) {
         for (Outcome<AppendReply> outcome : outcomes) {
             if (outcome instanceof Outcome.Refused<AppendReply> refused
-                    && refused.refusal().reason() == OperationError.Reason.SEPARATED) {
-                context.closeConnection(refused.refusal().message());
+                    && refused.error().reason() == OperationError.Reason.SEPARATED) {
+                context.closeConnection(refused.error().message());
                 return;
             }
         }
@@ -136,11 +136,11 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
         return partition.records() instanceof MemoryRecords records ? records.buffer() : NO_RECORDS;
     }
 
-    private static Optional<OperationError> refusal(short version, TopicProduceData topic, ByteBuffer records) {
+    private static Optional<OperationError> rejection(short version, TopicProduceData topic, ByteBuffer records) {
         if (version >= TOPIC_IDS_SINCE && topic.topicId().equals(Uuid.ZERO_UUID)) {
             return Optional.of(new OperationError(OperationError.Reason.UNKNOWN_TOPIC_ID, "the topic ID is zero"));
         }
-        return ProducedRecords.refusal(records, version);
+        return ProducedRecords.validationError(records, version);
     }
 
     private static ProduceResponseData response(
@@ -158,8 +158,8 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
                 Optional<OperationError> refused = refusal.next();
                 partitions.add(
                         refused.isPresent()
-                                ? refused(partition.index(), refused.get())
-                                : answered(version, partition.index(), outcome.next()));
+                                ? rejected(partition.index(), refused.get())
+                                : partitionResponse(version, partition.index(), outcome.next()));
             }
             response.responses()
                     .add(new TopicProduceResponse()
@@ -170,15 +170,16 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
         return response;
     }
 
-    private static PartitionProduceResponse answered(short version, int partition, Outcome<AppendReply> outcome) {
+    private static PartitionProduceResponse partitionResponse(
+            short version, int partition, Outcome<AppendReply> outcome) {
         if (outcome instanceof Outcome.Refused<AppendReply> refused) {
-            OperationError operationError = refused.refusal();
+            OperationError operationError = refused.error();
             // Without a log start offset, the Java client retries UNKNOWN_PRODUCER_ID with the same epoch until it
             // times out.
-            return error(partition, errorIn(version, operationError))
+            return error(partition, errorForVersion(version, operationError))
                     .setLogStartOffset(operationError.reason() == OperationError.Reason.UNKNOWN_PRODUCER_ID ? 0 : -1)
                     .setErrorMessage(operationError.message())
-                    .setRecordErrors(operationError.faults().stream()
+                    .setRecordErrors(operationError.recordErrors().stream()
                             .map(fault -> new BatchIndexAndErrorMessage()
                                     .setBatchIndex(fault.index())
                                     .setBatchIndexErrorMessage(fault.message()))
@@ -193,7 +194,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
     }
 
     /** Maps transaction errors that older clients would treat as fatal. */
-    private static Errors errorIn(short version, OperationError operationError) {
+    private static Errors errorForVersion(short version, OperationError operationError) {
         boolean known = switch (operationError.reason()) {
             case TRANSACTION_ABORTABLE -> version >= ABORTABLE_SINCE;
             case CONCURRENT_TRANSACTIONS -> version >= ADDS_PARTITIONS_SINCE;
@@ -207,7 +208,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
                 : Errors.NOT_ENOUGH_REPLICAS;
     }
 
-    private static PartitionProduceResponse refused(int partition, OperationError operationError) {
+    private static PartitionProduceResponse rejected(int partition, OperationError operationError) {
         return error(partition, ErrorCodes.of(operationError.reason())).setErrorMessage(operationError.message());
     }
 
@@ -223,7 +224,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
      * Rejects all partitions, because the caller is not authorized for the transaction or sent transactional records
      * without a transactional ID.
      */
-    private static ProduceResponseData refuseAll(ProduceRequestData request) {
+    private static ProduceResponseData rejectAll(ProduceRequestData request) {
         ProduceResponseData response = new ProduceResponseData();
         for (TopicProduceData topic : request.topicData()) {
             response.responses()
@@ -238,7 +239,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
         return response;
     }
 
-    private static Future<ProduceResponseData> answer(
+    private static Future<ProduceResponseData> respond(
             RequestContext context, ProduceRequestData request, ProduceResponseData response) {
         if (request.acks() == 0) {
             firstError(response).ifPresent(context::closeConnection);

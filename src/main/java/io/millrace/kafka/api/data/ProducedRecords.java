@@ -28,10 +28,10 @@ final class ProducedRecords {
     private ProducedRecords() {}
 
     /** Returns the reason for rejecting the records; empty if they may be appended. */
-    static Optional<OperationError> refusal(ByteBuffer records, short version) {
+    static Optional<OperationError> validationError(ByteBuffer records, short version) {
         int start = records.position();
         if (records.remaining() < HEADER_BYTES) {
-            return refuse(
+            return reject(
                     Reason.INVALID_RECORD,
                     "a produce request must contain one record batch per partition, but this partition has only "
                             + records.remaining() + " bytes");
@@ -39,19 +39,19 @@ final class ProducedRecords {
         byte magic = records.get(start + MAGIC_POSITION);
         long batchBytes = (long) records.getInt(start + LENGTH_POSITION) + LOG_OVERHEAD_BYTES;
         if (magic < 0 || magic > MAGIC || batchBytes < HEADER_BYTES) {
-            return refuse(
+            return reject(
                     Reason.CORRUPT_MESSAGE,
                     "the record batch is corrupt: its header has magic " + magic + " and a size of " + batchBytes
                             + " bytes");
         }
         if (magic != MAGIC) {
-            return refuse(
+            return reject(
                     Reason.INVALID_RECORD,
                     "record batches must have magic 2, but this batch has magic " + magic
                             + "; use a client of version 0.11 or later");
         }
         if (batchBytes != records.remaining()) {
-            return refuse(
+            return reject(
                     // A retry helps if the length was corrupted, but not if the client sent several batches.
                     batchBytes < records.remaining() && !crcIsValid(records, (int) batchBytes)
                             ? Reason.CORRUPT_MESSAGE
@@ -60,7 +60,7 @@ final class ProducedRecords {
                             + " first batch has " + batchBytes + " bytes and the partition data has "
                             + records.remaining());
         }
-        return attributesRefusal(records.getShort(start + ATTRIBUTES_POSITION), version);
+        return attributesError(records.getShort(start + ATTRIBUTES_POSITION), version);
     }
 
     private static boolean crcIsValid(ByteBuffer records, int batchBytes) {
@@ -69,9 +69,9 @@ final class ProducedRecords {
         return (int) crc.getValue() == records.getInt(records.position() + CRC_POSITION);
     }
 
-    private static Optional<OperationError> attributesRefusal(short attributes, short version) {
+    private static Optional<OperationError> attributesError(short attributes, short version) {
         if ((attributes & COMPRESSION_MASK) == ZSTD && version < ZSTD_SINCE_VERSION) {
-            return refuse(
+            return reject(
                     Reason.UNSUPPORTED_COMPRESSION_TYPE,
                     "zstd compression requires produce request version " + ZSTD_SINCE_VERSION
                             + " or later, but the request has version " + version);
@@ -84,7 +84,7 @@ final class ProducedRecords {
                 && (records.getShort(records.position() + ATTRIBUTES_POSITION) & TRANSACTIONAL_FLAG) != 0;
     }
 
-    private static Optional<OperationError> refuse(Reason reason, String message) {
+    private static Optional<OperationError> reject(Reason reason, String message) {
         return Optional.of(new OperationError(reason, message));
     }
 }

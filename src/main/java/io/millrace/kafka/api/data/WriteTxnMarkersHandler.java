@@ -1,12 +1,12 @@
 package io.millrace.kafka.api.data;
 
-import io.millrace.kafka.api.ApiHandler;
-import io.millrace.kafka.api.ErrorCodes;
-import io.millrace.kafka.api.RequestContext;
 import io.millrace.common.OperationError;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.transaction.service.TransactionMarker;
 import io.millrace.coordinator.transaction.service.TransactionMarkers;
+import io.millrace.kafka.api.ApiHandler;
+import io.millrace.kafka.api.ErrorCodes;
+import io.millrace.kafka.api.RequestContext;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -50,10 +50,10 @@ final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersRequestD
                 marker.transactionResult(),
                 marker.transactionVersion(),
                 partitions);
-        return markers.write(outcome).map(refusals -> answer(marker, refusals));
+        return markers.write(outcome).map(refusals -> toResult(marker, refusals));
     }
 
-    private static WritableTxnMarkerResult answer(WritableTxnMarker marker, List<Optional<OperationError>> refusals) {
+    private static WritableTxnMarkerResult toResult(WritableTxnMarker marker, List<Optional<OperationError>> refusals) {
         Iterator<Optional<OperationError>> next = refusals.iterator();
         WritableTxnMarkerResult result = new WritableTxnMarkerResult().setProducerId(marker.producerId());
         for (WritableTxnMarkerTopic topic : marker.topics()) {

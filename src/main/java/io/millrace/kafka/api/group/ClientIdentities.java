@@ -1,7 +1,7 @@
 package io.millrace.kafka.api.group;
 
-import io.millrace.kafka.api.RequestContext;
 import io.millrace.coordinator.group.event.ClientIdentity;
+import io.millrace.kafka.api.RequestContext;
 
 /** Derives the client identity that groups store for their members. */
 public final class ClientIdentities {

@@ -4,6 +4,11 @@ import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.ResourceKind.GROUP;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.coordinator.group.command.ConsumerGroupDescribe;
+import io.millrace.coordinator.group.event.TopicPartitions;
+import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.AuthorizedOperations;
 import io.millrace.kafka.api.ErrorCodes;
@@ -13,11 +18,6 @@ import io.millrace.kafka.api.TopicIds;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.OperationError;
-import io.millrace.common.Outcome;
-import io.millrace.coordinator.group.command.ConsumerGroupDescribe;
-import io.millrace.coordinator.group.event.TopicPartitions;
-import io.millrace.coordinator.group.service.GroupService;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -61,22 +61,22 @@ final class ConsumerGroupDescribeHandler
 
     private Future<DescribedGroup> describe(
             RequestContext context, ClusterImage image, String groupId, boolean withOperations) {
-        if (!context.may(DESCRIBE, GROUP, groupId)) {
+        if (!context.isAuthorized(DESCRIBE, GROUP, groupId)) {
             return Future.succeededFuture(new DescribedGroup()
                     .setGroupId(groupId)
                     .setErrorCode(Errors.GROUP_AUTHORIZATION_FAILED.code())
-                    .setErrorMessage(RequestDeniedException.complaint(context, DESCRIBE, GROUP, groupId)));
+                    .setErrorMessage(RequestDeniedException.denialMessage(context, DESCRIBE, GROUP, groupId)));
         }
         if (groupId.isEmpty()) {
             return Future.succeededFuture(failed(groupId, NO_GROUP_ID));
         }
         int operations = withOperations
                 ? AuthorizedOperations.of(context.access(), GROUP, groupId)
-                : AuthorizedOperations.NOT_ASKED;
+                : AuthorizedOperations.OMITTED;
         return groups.submit(groupId, new ConsumerGroupDescribe(groupId))
                 .map(outcome -> outcome instanceof Outcome.Done<ConsumerGroupDescribe.Reply> done
                         ? visible(context, found(done.value(), image, operations))
-                        : failed(groupId, ((Outcome.Refused<ConsumerGroupDescribe.Reply>) outcome).refusal()));
+                        : failed(groupId, ((Outcome.Refused<ConsumerGroupDescribe.Reply>) outcome).error()));
     }
 
     /** Hides the whole group if its members have topics that the caller may not describe. */
@@ -84,7 +84,7 @@ final class ConsumerGroupDescribeHandler
         boolean seen = group.members().stream()
                 .flatMap(member -> Stream.of(member.assignment(), member.targetAssignment()))
                 .flatMap(assignment -> assignment.topicPartitions().stream())
-                .allMatch(topic -> context.may(DESCRIBE, TOPIC, topic.topicName()));
+                .allMatch(topic -> context.isAuthorized(DESCRIBE, TOPIC, topic.topicName()));
         return seen
                 ? group
                 : group.setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code())
@@ -131,7 +131,7 @@ final class ConsumerGroupDescribeHandler
     private static Optional<ConsumerGroupDescribeResponseData.TopicPartitions> named(
             TopicPartitions topic, Optional<TopicRegistration> registration) {
         return registration.map(known -> new ConsumerGroupDescribeResponseData.TopicPartitions()
-                .setTopicId(TopicIds.wire(topic.topicId()))
+                .setTopicId(TopicIds.toUuid(topic.topicId()))
                 .setTopicName(known.name())
                 .setPartitions(topic.partitions()));
     }

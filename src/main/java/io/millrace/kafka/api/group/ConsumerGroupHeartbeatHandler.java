@@ -1,17 +1,17 @@
 package io.millrace.kafka.api.group;
 
-import io.millrace.kafka.api.ApiHandler;
-import io.millrace.kafka.api.ErrorCodes;
-import io.millrace.kafka.api.RequestContext;
-import io.millrace.kafka.api.TopicIds;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.ConsumerGroupHeartbeat;
 import io.millrace.coordinator.group.event.TopicPartitions;
+import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.kafka.api.ApiHandler;
+import io.millrace.kafka.api.ErrorCodes;
+import io.millrace.kafka.api.RequestContext;
+import io.millrace.kafka.api.TopicIds;
 import io.millrace.security.access.Access;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
-import io.millrace.coordinator.group.service.GroupService;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -40,8 +40,8 @@ final class ConsumerGroupHeartbeatHandler
             RequestContext context, ConsumerGroupHeartbeatRequestData request) {
         return groups.submit(request.groupId(), command(context, request))
                 .map(outcome -> outcome instanceof Outcome.Done<ConsumerGroupHeartbeat.Reply> done
-                        ? granted(done.value())
-                        : refused(((Outcome.Refused<ConsumerGroupHeartbeat.Reply>) outcome).refusal()));
+                        ? toResponse(done.value())
+                        : errorResponse(((Outcome.Refused<ConsumerGroupHeartbeat.Reply>) outcome).error()));
     }
 
     private static ConsumerGroupHeartbeat command(RequestContext context, ConsumerGroupHeartbeatRequestData request) {
@@ -72,7 +72,7 @@ final class ConsumerGroupHeartbeatHandler
                 .toList();
     }
 
-    private static ConsumerGroupHeartbeatResponseData granted(ConsumerGroupHeartbeat.Reply reply) {
+    private static ConsumerGroupHeartbeatResponseData toResponse(ConsumerGroupHeartbeat.Reply reply) {
         ConsumerGroupHeartbeatResponseData response = new ConsumerGroupHeartbeatResponseData()
                 .setMemberId(reply.memberId())
                 .setMemberEpoch(reply.memberEpoch())
@@ -80,18 +80,18 @@ final class ConsumerGroupHeartbeatHandler
         reply.assignment()
                 .ifPresent(topics -> response.setAssignment(new Assignment()
                         .setTopicPartitions(topics.stream()
-                                .map(ConsumerGroupHeartbeatHandler::wire)
+                                .map(ConsumerGroupHeartbeatHandler::toWire)
                                 .toList())));
         return response;
     }
 
-    private static ConsumerGroupHeartbeatResponseData.TopicPartitions wire(TopicPartitions topic) {
+    private static ConsumerGroupHeartbeatResponseData.TopicPartitions toWire(TopicPartitions topic) {
         return new ConsumerGroupHeartbeatResponseData.TopicPartitions()
-                .setTopicId(TopicIds.wire(topic.topicId()))
+                .setTopicId(TopicIds.toUuid(topic.topicId()))
                 .setPartitions(topic.partitions());
     }
 
-    private static ConsumerGroupHeartbeatResponseData refused(OperationError operationError) {
+    private static ConsumerGroupHeartbeatResponseData errorResponse(OperationError operationError) {
         return new ConsumerGroupHeartbeatResponseData()
                 .setErrorCode(ErrorCodes.of(operationError.reason()).code())
                 .setErrorMessage(operationError.message());

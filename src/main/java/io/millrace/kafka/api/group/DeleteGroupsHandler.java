@@ -3,12 +3,12 @@ package io.millrace.kafka.api.group;
 import static io.millrace.security.access.Operation.DELETE;
 import static io.millrace.security.access.ResourceKind.GROUP;
 
-import io.millrace.kafka.api.ApiHandler;
-import io.millrace.kafka.api.ErrorCodes;
-import io.millrace.kafka.api.RequestContext;
 import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.DeleteGroup;
 import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.kafka.api.ApiHandler;
+import io.millrace.kafka.api.ErrorCodes;
+import io.millrace.kafka.api.RequestContext;
 import io.vertx.core.Future;
 import java.util.List;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
@@ -32,7 +32,7 @@ final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequestData, D
     public Future<DeleteGroupsResponseData> handle(RequestContext context, DeleteGroupsRequestData request) {
         List<Future<DeletableGroupResult>> deleted = request.groupsNames().stream()
                 .distinct()
-                .map(groupId -> context.may(DELETE, GROUP, groupId)
+                .map(groupId -> context.isAuthorized(DELETE, GROUP, groupId)
                         ? groups.submit(groupId, new DeleteGroup(groupId)).map(outcome -> result(groupId, outcome))
                         : Future.succeededFuture(new DeletableGroupResult()
                                 .setGroupId(groupId)
@@ -50,7 +50,7 @@ final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequestData, D
                 .setGroupId(groupId)
                 .setErrorCode(ErrorCodes.of(outcome).code());
         return outcome instanceof Outcome.Refused<DeleteGroup.Reply> refused
-                ? result.setErrorMessage(refused.refusal().message())
+                ? result.setErrorMessage(refused.error().message())
                 : result;
     }
 }

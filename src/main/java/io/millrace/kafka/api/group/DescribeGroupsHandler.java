@@ -3,16 +3,16 @@ package io.millrace.kafka.api.group;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.ResourceKind.GROUP;
 
-import io.millrace.kafka.api.ApiHandler;
-import io.millrace.kafka.api.AuthorizedOperations;
-import io.millrace.kafka.api.ErrorCodes;
-import io.millrace.kafka.api.RequestContext;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.DescribeGroup;
 import io.millrace.coordinator.group.command.DescribeGroup.DescribedMember;
 import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.kafka.api.ApiHandler;
+import io.millrace.kafka.api.AuthorizedOperations;
+import io.millrace.kafka.api.ErrorCodes;
+import io.millrace.kafka.api.RequestContext;
 import io.vertx.core.Future;
 import java.util.List;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
@@ -45,7 +45,7 @@ final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequestDat
     }
 
     private Future<DescribedGroup> describe(RequestContext context, String groupId, boolean withOperations) {
-        if (!context.may(DESCRIBE, GROUP, groupId)) {
+        if (!context.isAuthorized(DESCRIBE, GROUP, groupId)) {
             return Future.succeededFuture(new DescribedGroup()
                     .setGroupId(groupId)
                     .setErrorCode(Errors.GROUP_AUTHORIZATION_FAILED.code())
@@ -53,7 +53,7 @@ final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequestDat
         }
         int operations = withOperations
                 ? AuthorizedOperations.of(context.access(), GROUP, groupId)
-                : AuthorizedOperations.NOT_ASKED;
+                : AuthorizedOperations.OMITTED;
         return groups.submit(groupId, new DescribeGroup(groupId))
                 .map(outcome -> outcome instanceof Outcome.Done<DescribeGroup.Reply> done
                         ? found(done.value(), operations)
@@ -61,7 +61,7 @@ final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequestDat
                                 context.apiVersion(),
                                 groupId,
                                 operations,
-                                ((Outcome.Refused<DescribeGroup.Reply>) outcome).refusal()));
+                                ((Outcome.Refused<DescribeGroup.Reply>) outcome).error()));
     }
 
     private static DescribedGroup found(DescribeGroup.Reply group, int operations) {

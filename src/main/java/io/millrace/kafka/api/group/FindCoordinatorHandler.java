@@ -3,16 +3,16 @@ package io.millrace.kafka.api.group;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.ResourceKind.TRANSACTIONAL_ID;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
 import io.millrace.kafka.api.AdvertisedAddress;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.kafka.api.RequestDeniedException;
 import io.millrace.metadata.BrokerRegistration;
-import io.millrace.common.OperationError;
-import io.millrace.common.Outcome;
-import io.millrace.security.access.ResourceKind;
 import io.millrace.metadata.service.CoordinatorLookup;
+import io.millrace.security.access.ResourceKind;
 import io.vertx.core.Future;
 import java.util.List;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
@@ -28,7 +28,7 @@ import org.apache.kafka.common.protocol.Errors;
  * coordinator keys are rejected with INVALID_REQUEST, like unknown key types.
  */
 final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestData, FindCoordinatorResponseData> {
-    private static final int MANY_KEYS_SINCE = 4;
+    private static final int BATCHED_SINCE = 4;
     private static final int NO_NODE = -1;
     private static final byte GROUP = 0;
     private static final byte TRANSACTION = 1;
@@ -42,7 +42,7 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
 
     @Override
     public Future<FindCoordinatorResponseData> handle(RequestContext context, FindCoordinatorRequestData request) {
-        if (context.apiVersion() >= MANY_KEYS_SINCE) {
+        if (context.apiVersion() >= BATCHED_SINCE) {
             List<Future<Coordinator>> found = request.coordinatorKeys().stream()
                     .map(key -> find(context, request.keyType(), key))
                     .toList();
@@ -59,17 +59,17 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
 
     private Future<Coordinator> find(RequestContext context, byte keyType, String key) {
         ResourceKind kind = keyType == TRANSACTION ? TRANSACTIONAL_ID : ResourceKind.GROUP;
-        if (!context.may(DESCRIBE, kind, key)) {
+        if (!context.isAuthorized(DESCRIBE, kind, key)) {
             return Future.succeededFuture(failed(
                     key,
                     RequestDeniedException.error(kind),
-                    RequestDeniedException.complaint(context, DESCRIBE, kind, key)));
+                    RequestDeniedException.denialMessage(context, DESCRIBE, kind, key)));
         }
         if (keyType == GROUP || keyType == TRANSACTION) {
             return (keyType == GROUP ? lookup.ofGroup(key) : lookup.ofTransaction(key))
                     .map(outcome -> outcome instanceof Outcome.Done<BrokerRegistration> done
                             ? found(context, key, done.value())
-                            : failed(context, key, ((Outcome.Refused<BrokerRegistration>) outcome).refusal()));
+                            : failed(context, key, ((Outcome.Refused<BrokerRegistration>) outcome).error()));
         }
         return Future.succeededFuture(failed(key, Errors.INVALID_REQUEST, message(keyType)));
     }

@@ -8,10 +8,10 @@ import static io.millrace.security.access.ResourceKind.GROUP;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 import static io.millrace.security.access.ResourceKind.TRANSACTIONAL_ID;
 
+import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.kafka.api.ApiTable;
 import io.millrace.kafka.api.RequiredPermission;
 import io.millrace.metadata.ClusterView;
-import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.metadata.service.CoordinatorLookup;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
@@ -29,7 +29,7 @@ public final class GroupApis {
 
     public static void addTo(
             ApiTable.Builder apis, CoordinatorLookup coordinators, GroupService groups, ClusterView cluster) {
-        apis.add(ApiKeys.FIND_COORDINATOR, 0, 6, RequiredPermission.nothing(), new FindCoordinatorHandler(coordinators))
+        apis.add(ApiKeys.FIND_COORDINATOR, 0, 6, RequiredPermission.none(), new FindCoordinatorHandler(coordinators))
                 .add(
                         ApiKeys.JOIN_GROUP,
                         0,
@@ -67,16 +67,16 @@ public final class GroupApis {
                         RequiredPermission.on(WRITE, TRANSACTIONAL_ID, TxnOffsetCommitRequestData::transactionalId)
                                 .and(RequiredPermission.on(READ, GROUP, TxnOffsetCommitRequestData::groupId)),
                         new TxnOffsetCommitHandler(groups, cluster))
-                .add(ApiKeys.OFFSET_FETCH, 1, 10, RequiredPermission.nothing(), new OffsetFetchHandler(groups, cluster))
+                .add(ApiKeys.OFFSET_FETCH, 1, 10, RequiredPermission.none(), new OffsetFetchHandler(groups, cluster))
                 .add(
                         ApiKeys.OFFSET_DELETE,
                         0,
                         0,
                         RequiredPermission.on(DELETE, GROUP, OffsetDeleteRequestData::groupId),
                         new OffsetDeleteHandler(groups, cluster))
-                .add(ApiKeys.DESCRIBE_GROUPS, 0, 6, RequiredPermission.nothing(), new DescribeGroupsHandler(groups))
-                .add(ApiKeys.LIST_GROUPS, 0, 5, RequiredPermission.nothing(), new ListGroupsHandler(groups))
-                .add(ApiKeys.DELETE_GROUPS, 0, 3, RequiredPermission.nothing(), new DeleteGroupsHandler(groups))
+                .add(ApiKeys.DESCRIBE_GROUPS, 0, 6, RequiredPermission.none(), new DescribeGroupsHandler(groups))
+                .add(ApiKeys.LIST_GROUPS, 0, 5, RequiredPermission.none(), new ListGroupsHandler(groups))
+                .add(ApiKeys.DELETE_GROUPS, 0, 3, RequiredPermission.none(), new DeleteGroupsHandler(groups))
                 .add(
                         ApiKeys.CONSUMER_GROUP_HEARTBEAT,
                         0,
@@ -89,7 +89,7 @@ public final class GroupApis {
                         ApiKeys.CONSUMER_GROUP_DESCRIBE,
                         0,
                         1,
-                        RequiredPermission.nothing(),
+                        RequiredPermission.none(),
                         new ConsumerGroupDescribeHandler(groups, cluster));
     }
 }

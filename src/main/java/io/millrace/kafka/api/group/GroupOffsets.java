@@ -4,16 +4,16 @@ import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.ResourceKind.GROUP;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.group.command.OffsetFetch;
+import io.millrace.coordinator.group.command.OffsetFetch.FetchedOffset;
+import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestTopicResolver;
 import io.millrace.kafka.api.TopicIds;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.Outcome;
-import io.millrace.common.TopicPartition;
-import io.millrace.coordinator.group.command.OffsetFetch;
-import io.millrace.coordinator.group.command.OffsetFetch.FetchedPosition;
-import io.millrace.coordinator.group.service.GroupService;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,19 +36,19 @@ import org.apache.kafka.common.protocol.Errors;
  */
 final class GroupOffsets {
     private final GroupService groups;
-    private final RequestTopicResolver asked;
+    private final RequestTopicResolver resolver;
     private final boolean requireStable;
     private final boolean topicsById;
 
-    GroupOffsets(GroupService groups, RequestTopicResolver asked, boolean requireStable, boolean topicsById) {
+    GroupOffsets(GroupService groups, RequestTopicResolver resolver, boolean requireStable, boolean topicsById) {
         this.groups = groups;
-        this.asked = asked;
+        this.resolver = resolver;
         this.requireStable = requireStable;
         this.topicsById = topicsById;
     }
 
     Future<OffsetFetchResponseGroup> fetch(OffsetFetchRequestGroup request) {
-        if (!asked.context().may(DESCRIBE, GROUP, request.groupId())) {
+        if (!resolver.context().isAuthorized(DESCRIBE, GROUP, request.groupId())) {
             return Future.succeededFuture(new OffsetFetchResponseGroup()
                     .setGroupId(request.groupId())
                     .setErrorCode(Errors.GROUP_AUTHORIZATION_FAILED.code()));
@@ -65,7 +65,7 @@ final class GroupOffsets {
         return groups.submit(request.groupId(), command).map(outcome -> {
             OffsetFetchResponseGroup response = new OffsetFetchResponseGroup().setGroupId(request.groupId());
             if (outcome instanceof Outcome.Done<OffsetFetch.Reply> done) {
-                add(response, done.value().positions());
+                add(response, done.value().offsets());
                 response.topics().addAll(unknown);
             } else {
                 response.setErrorCode(ErrorCodes.of(outcome).code());
@@ -80,19 +80,19 @@ final class GroupOffsets {
         for (OffsetFetchRequestTopics topic : topics) {
             // A group may have committed offsets for a deleted topic.
             Outcome<String> name = topicsById
-                    ? asked.of(DESCRIBE, topic.topicId()).map(TopicRegistration::name)
-                    : asked.name(DESCRIBE, topic.name());
+                    ? resolver.resolveById(DESCRIBE, topic.topicId()).map(TopicRegistration::name)
+                    : resolver.authorizeName(DESCRIBE, topic.name());
             if (name instanceof Outcome.Done<String> known) {
                 topic.partitionIndexes().forEach(partition -> wanted.add(new TopicPartition(known.value(), partition)));
             } else {
-                unknown.add(nothing(topic, ErrorCodes.of(name).code()));
+                unknown.add(topicWithError(topic, ErrorCodes.of(name).code()));
             }
         }
         return wanted;
     }
 
     /** A topic without offsets, with the same error at each of its partitions. */
-    static OffsetFetchResponseTopics nothing(OffsetFetchRequestTopics topic, short error) {
+    static OffsetFetchResponseTopics topicWithError(OffsetFetchRequestTopics topic, short error) {
         return new OffsetFetchResponseTopics()
                 .setName(topic.name())
                 .setTopicId(topic.topicId())
@@ -107,16 +107,16 @@ final class GroupOffsets {
     }
 
     /** Adds only what the caller may describe, because a request without topics returns all of the group's offsets. */
-    private void add(OffsetFetchResponseGroup response, List<FetchedPosition> positions) {
-        ClusterImage image = asked.image();
+    private void add(OffsetFetchResponseGroup response, List<FetchedOffset> positions) {
+        ClusterImage image = resolver.image();
         Map<String, OffsetFetchResponseTopics> byName = new LinkedHashMap<>();
-        for (FetchedPosition position : positions) {
+        for (FetchedOffset position : positions) {
             byName.computeIfAbsent(position.partition().topic(), name -> topic(image, name))
                     .partitions()
                     .add(partition(position));
         }
         byName.values().stream()
-                .filter(topic -> asked.context().may(DESCRIBE, TOPIC, topic.name()))
+                .filter(topic -> resolver.context().isAuthorized(DESCRIBE, TOPIC, topic.name()))
                 .filter(topic -> !topicsById || !topic.topicId().equals(Uuid.ZERO_UUID))
                 .forEach(response.topics()::add);
     }
@@ -125,16 +125,16 @@ final class GroupOffsets {
         return new OffsetFetchResponseTopics()
                 .setName(name)
                 .setTopicId(image.topic(name)
-                        .map(topic -> TopicIds.wire(topic.id()))
+                        .map(topic -> TopicIds.toUuid(topic.id()))
                         .orElse(Uuid.ZERO_UUID));
     }
 
-    private static OffsetFetchResponsePartitions partition(FetchedPosition position) {
+    private static OffsetFetchResponsePartitions partition(FetchedOffset position) {
         return new OffsetFetchResponsePartitions()
                 .setPartitionIndex(position.partition().partition())
                 .setCommittedOffset(position.offset())
                 .setCommittedLeaderEpoch(position.leaderEpoch())
                 .setMetadata(position.metadata())
-                .setErrorCode(ErrorCodes.of(position.refusal()).code());
+                .setErrorCode(ErrorCodes.of(position.error()).code());
     }
 }

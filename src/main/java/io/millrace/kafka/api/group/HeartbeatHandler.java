@@ -1,10 +1,10 @@
 package io.millrace.kafka.api.group;
 
+import io.millrace.coordinator.group.command.Heartbeat;
+import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
-import io.millrace.coordinator.group.command.Heartbeat;
-import io.millrace.coordinator.group.service.GroupService;
 import io.vertx.core.Future;
 import java.util.Optional;
 import org.apache.kafka.common.message.HeartbeatRequestData;

@@ -1,8 +1,5 @@
 package io.millrace.kafka.api.group;
 
-import io.millrace.kafka.api.ApiHandler;
-import io.millrace.kafka.api.ErrorCodes;
-import io.millrace.kafka.api.RequestContext;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.JoinGroup;
@@ -10,6 +7,9 @@ import io.millrace.coordinator.group.command.JoinGroup.JoinedMember;
 import io.millrace.coordinator.group.event.MemberProtocol;
 import io.millrace.coordinator.group.event.OpaqueBytes;
 import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.kafka.api.ApiHandler;
+import io.millrace.kafka.api.ErrorCodes;
+import io.millrace.kafka.api.RequestContext;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Objects;
@@ -44,7 +44,7 @@ final class JoinGroupHandler implements ApiHandler<JoinGroupRequestData, JoinGro
         int version = context.apiVersion();
         return groups.submit(request.groupId(), command(context, request)).map(outcome -> {
             if (outcome instanceof Outcome.Refused<JoinGroup.Reply> refused) {
-                return failed(version, ErrorCodes.of(refused.refusal().reason()), memberId(request, refused.refusal()));
+                return failed(version, ErrorCodes.of(refused.error().reason()), memberId(request, refused.error()));
             }
             JoinGroup.Reply reply = ((Outcome.Done<JoinGroup.Reply>) outcome).value();
             return reply instanceof JoinGroup.Joined joined

@@ -1,13 +1,13 @@
 package io.millrace.kafka.api.group;
 
-import io.millrace.kafka.api.ApiHandler;
-import io.millrace.kafka.api.ErrorCodes;
-import io.millrace.kafka.api.RequestContext;
 import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.LeaveGroup;
 import io.millrace.coordinator.group.command.LeaveGroup.LeavingMember;
-import io.millrace.coordinator.group.command.LeaveGroup.LeftMember;
+import io.millrace.coordinator.group.command.LeaveGroup.MemberResult;
 import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.kafka.api.ApiHandler;
+import io.millrace.kafka.api.ErrorCodes;
+import io.millrace.kafka.api.RequestContext;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Objects;
@@ -22,7 +22,7 @@ import org.apache.kafka.common.message.LeaveGroupResponseData.MemberResponse;
  * Kafka.
  */
 final class LeaveGroupHandler implements ApiHandler<LeaveGroupRequestData, LeaveGroupResponseData> {
-    private static final int MANY_MEMBERS_SINCE = 3;
+    private static final int BATCHED_SINCE = 3;
 
     private final GroupService groups;
 
@@ -32,17 +32,17 @@ final class LeaveGroupHandler implements ApiHandler<LeaveGroupRequestData, Leave
 
     @Override
     public Future<LeaveGroupResponseData> handle(RequestContext context, LeaveGroupRequestData request) {
-        boolean many = context.apiVersion() >= MANY_MEMBERS_SINCE;
+        boolean many = context.apiVersion() >= BATCHED_SINCE;
         LeaveGroup leave = new LeaveGroup(request.groupId(), many ? members(request) : member(request));
         return groups.submit(request.groupId(), leave).map(outcome -> {
             LeaveGroupResponseData response = new LeaveGroupResponseData();
             if (outcome instanceof Outcome.Done<LeaveGroup.Reply> done) {
-                List<LeftMember> left = done.value().members();
+                List<MemberResult> left = done.value().members();
                 return many
                         ? response.setMembers(
                                 left.stream().map(LeaveGroupHandler::member).toList())
                         : response.setErrorCode(
-                                ErrorCodes.of(left.get(0).refusal()).code());
+                                ErrorCodes.of(left.get(0).error()).code());
             }
             return response.setErrorCode(ErrorCodes.of(outcome).code());
         });
@@ -61,10 +61,10 @@ final class LeaveGroupHandler implements ApiHandler<LeaveGroupRequestData, Leave
         return List.of(new LeavingMember(request.memberId(), Optional.empty(), ""));
     }
 
-    private static MemberResponse member(LeftMember left) {
+    private static MemberResponse member(MemberResult left) {
         return new MemberResponse()
                 .setMemberId(left.memberId())
                 .setGroupInstanceId(left.groupInstanceId().orElse(null))
-                .setErrorCode(ErrorCodes.of(left.refusal()).code());
+                .setErrorCode(ErrorCodes.of(left.error()).code());
     }
 }

@@ -3,12 +3,12 @@ package io.millrace.kafka.api.group;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.ResourceKind.GROUP;
 
-import io.millrace.kafka.api.ApiHandler;
-import io.millrace.kafka.api.ErrorCodes;
-import io.millrace.kafka.api.RequestContext;
 import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.ListGroups;
 import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.kafka.api.ApiHandler;
+import io.millrace.kafka.api.ErrorCodes;
+import io.millrace.kafka.api.RequestContext;
 import io.vertx.core.Future;
 import java.util.Locale;
 import java.util.Set;
@@ -35,7 +35,7 @@ final class ListGroupsHandler implements ApiHandler<ListGroupsRequestData, ListG
             ListGroupsResponseData response = new ListGroupsResponseData();
             if (outcome instanceof Outcome.Done<ListGroups.Reply> done) {
                 return response.setGroups(done.value().groups().stream()
-                        .filter(group -> all || context.may(DESCRIBE, GROUP, group.groupId()))
+                        .filter(group -> all || context.isAuthorized(DESCRIBE, GROUP, group.groupId()))
                         .map(ListGroupsHandler::listed)
                         .toList());
             }

@@ -2,6 +2,14 @@ package io.millrace.kafka.api.group;
 
 import static io.millrace.security.access.Operation.READ;
 
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
+import io.millrace.coordinator.group.command.ConsumerGroupDescribe;
+import io.millrace.coordinator.group.command.ConsumerGroupDescribe.DescribedMember;
+import io.millrace.coordinator.group.command.OffsetCommit;
+import io.millrace.coordinator.group.command.OffsetCommit.PartitionOffset;
+import io.millrace.coordinator.group.event.TopicPartitions;
+import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
@@ -9,14 +17,6 @@ import io.millrace.kafka.api.RequestTopicResolver;
 import io.millrace.kafka.api.TopicIds;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.Outcome;
-import io.millrace.common.TopicId;
-import io.millrace.coordinator.group.command.ConsumerGroupDescribe;
-import io.millrace.coordinator.group.command.ConsumerGroupDescribe.DescribedMember;
-import io.millrace.coordinator.group.command.OffsetCommit;
-import io.millrace.coordinator.group.command.OffsetCommit.Position;
-import io.millrace.coordinator.group.event.TopicPartitions;
-import io.millrace.coordinator.group.service.GroupService;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +56,7 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequestData, O
     public Future<OffsetCommitResponseData> handle(RequestContext context, OffsetCommitRequestData request) {
         RequestTopicResolver asked = new RequestTopicResolver(cluster.image(), context);
         boolean hidden = context.apiVersion() >= TOPIC_IDS_SINCE
-                && request.topics().stream().anyMatch(topic -> asked.hides(topic.topicId()));
+                && request.topics().stream().anyMatch(topic -> asked.isHidden(topic.topicId()));
         return hidden
                 ? ownedBy(request.groupId(), request.memberId())
                         .compose(owned -> commit(context, request, asked, owned))
@@ -84,38 +84,38 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequestData, O
         boolean byId = context.apiVersion() >= TOPIC_IDS_SINCE;
         PendingOffsetCommit draft = new PendingOffsetCommit(byId);
         for (OffsetCommitRequestTopic topic : request.topics()) {
-            boolean lost = owned.contains(TopicIds.of(topic.topicId())) && asked.hides(topic.topicId());
+            boolean lost = owned.contains(TopicIds.of(topic.topicId())) && asked.isHidden(topic.topicId());
             response.topics()
-                    .add(answer(
+                    .add(topicResponse(
                             draft,
                             topic,
                             lost
-                                    ? RequestTopicResolver.refused()
+                                    ? RequestTopicResolver.unauthorized()
                                     : asked.find(READ, byId, topic.name(), topic.topicId())));
         }
-        if (draft.positions().isEmpty()) {
+        if (draft.offsets().isEmpty()) {
             return Future.succeededFuture(response);
         }
-        return groups.submit(request.groupId(), command(context.apiVersion(), request, draft.positions()))
+        return groups.submit(request.groupId(), command(context.apiVersion(), request, draft.offsets()))
                 .map(outcome -> {
                     if (outcome instanceof Outcome.Done<OffsetCommit.Reply> done) {
-                        draft.fill(done.value().positions(), UnaryOperator.identity());
+                        draft.fill(done.value().partitions(), UnaryOperator.identity());
                     } else {
-                        refuseAll(response, ErrorCodes.of(outcome));
+                        rejectAll(response, ErrorCodes.of(outcome));
                     }
                     return response;
                 });
     }
 
     /** Includes unknown partitions, but not those that the caller may not read. */
-    private static void refuseAll(OffsetCommitResponseData response, Errors error) {
+    private static void rejectAll(OffsetCommitResponseData response, Errors error) {
         response.topics().stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .filter(partition -> partition.errorCode() != Errors.TOPIC_AUTHORIZATION_FAILED.code())
                 .forEach(partition -> partition.setErrorCode(error.code()));
     }
 
-    private static OffsetCommitResponseTopic answer(
+    private static OffsetCommitResponseTopic topicResponse(
             PendingOffsetCommit draft, OffsetCommitRequestTopic topic, Outcome<TopicRegistration> registration) {
         OffsetCommitResponseTopic answer =
                 new OffsetCommitResponseTopic().setName(topic.name()).setTopicId(topic.topicId());
@@ -134,7 +134,7 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequestData, O
         return answer;
     }
 
-    private static OffsetCommit command(int version, OffsetCommitRequestData request, List<Position> positions) {
+    private static OffsetCommit command(int version, OffsetCommitRequestData request, List<PartitionOffset> positions) {
         boolean hasRetention = version <= RETENTION_UNTIL && request.retentionTimeMs() >= 0;
         return new OffsetCommit(
                 request.groupId(),

@@ -3,16 +3,16 @@ package io.millrace.kafka.api.group;
 import static io.millrace.security.access.Operation.READ;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
-import io.millrace.kafka.api.ApiHandler;
-import io.millrace.kafka.api.ErrorCodes;
-import io.millrace.kafka.api.RequestContext;
-import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.ClusterView;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.command.OffsetDelete;
 import io.millrace.coordinator.group.command.OffsetDelete.DeletedOffset;
 import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.kafka.api.ApiHandler;
+import io.millrace.kafka.api.ErrorCodes;
+import io.millrace.kafka.api.RequestContext;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterView;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +43,7 @@ final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequestData, O
         List<TopicPartition> known = new ArrayList<>();
         OffsetDeleteResponseData response = new OffsetDeleteResponseData();
         for (OffsetDeleteRequestTopic topic : request.topics()) {
-            boolean allowed = context.may(READ, TOPIC, topic.name());
+            boolean allowed = context.isAuthorized(READ, TOPIC, topic.name());
             topic.partitions().forEach(wanted -> {
                 TopicPartition partition = new TopicPartition(topic.name(), wanted.partitionIndex());
                 if (!allowed) {
@@ -61,7 +61,7 @@ final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequestData, O
                 .map(outcome -> {
                     if (outcome instanceof Outcome.Done<OffsetDelete.Reply> done) {
                         for (DeletedOffset deleted : done.value().partitions()) {
-                            add(response, deleted.partition(), ErrorCodes.of(deleted.refusal()));
+                            add(response, deleted.partition(), ErrorCodes.of(deleted.error()));
                         }
                         return response;
                     }

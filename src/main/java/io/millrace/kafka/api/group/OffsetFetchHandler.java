@@ -1,10 +1,10 @@
 package io.millrace.kafka.api.group;
 
+import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.kafka.api.RequestTopicResolver;
 import io.millrace.metadata.ClusterView;
-import io.millrace.coordinator.group.service.GroupService;
 import io.vertx.core.Future;
 import java.util.List;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequestData, OffsetFetchResponseData> {
     private static final int TOP_LEVEL_ERROR_SINCE = 2;
     private static final int REQUIRE_STABLE_SINCE = 7;
-    private static final int MANY_GROUPS_SINCE = 8;
+    private static final int BATCHED_SINCE = 8;
     private static final int TOPIC_IDS_SINCE = 10;
 
     private final GroupService groups;
@@ -44,7 +44,7 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequestData, Off
         boolean requireStable = version >= REQUIRE_STABLE_SINCE && request.requireStable();
         GroupOffsets offsets = new GroupOffsets(
                 groups, new RequestTopicResolver(cluster.image(), context), requireStable, version >= TOPIC_IDS_SINCE);
-        if (version < MANY_GROUPS_SINCE) {
+        if (version < BATCHED_SINCE) {
             OffsetFetchRequestGroup asked = asGroup(request);
             return offsets.fetch(asked).map(group -> single(version, asked, group));
         }
@@ -70,7 +70,7 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequestData, Off
         short error = group.errorCode();
         List<OffsetFetchResponseTopics> topics = error != 0 && version < TOP_LEVEL_ERROR_SINCE
                 ? asked.topics().stream()
-                        .map(topic -> GroupOffsets.nothing(topic, error))
+                        .map(topic -> GroupOffsets.topicWithError(topic, error))
                         .toList()
                 : group.topics();
         return new OffsetFetchResponseData()

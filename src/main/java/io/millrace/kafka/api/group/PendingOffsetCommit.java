@@ -1,11 +1,11 @@
 package io.millrace.kafka.api.group;
 
-import io.millrace.kafka.api.ErrorCodes;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
-import io.millrace.coordinator.group.command.OffsetCommit.Position;
-import io.millrace.coordinator.group.command.OffsetCommit.StoredPosition;
+import io.millrace.coordinator.group.command.OffsetCommit.PartitionOffset;
+import io.millrace.coordinator.group.command.OffsetCommit.PartitionResult;
+import io.millrace.kafka.api.ErrorCodes;
+import io.millrace.metadata.TopicRegistration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,12 +18,12 @@ import org.apache.kafka.common.protocol.Errors;
  */
 final class PendingOffsetCommit {
     private final boolean byId;
-    private final List<Position> positions = new ArrayList<>();
-    private final List<Slot> slots = new ArrayList<>();
+    private final List<PartitionOffset> offsets = new ArrayList<>();
+    private final List<ErrorSlot> slots = new ArrayList<>();
 
     /** Receives a partition's error code. */
     @FunctionalInterface
-    interface Slot {
+    interface ErrorSlot {
         void errorCode(short code);
     }
 
@@ -39,7 +39,7 @@ final class PendingOffsetCommit {
             long offset,
             int leaderEpoch,
             Optional<String> metadata,
-            Slot slot) {
+            ErrorSlot slot) {
         if (!(asked instanceof Outcome.Done<TopicRegistration> known)) {
             slot.errorCode(ErrorCodes.of(asked).code());
             return;
@@ -49,23 +49,23 @@ final class PendingOffsetCommit {
             slot.errorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
             return;
         }
-        positions.add(new Position(
+        offsets.add(new PartitionOffset(
                 topic.id(), new TopicPartition(topic.name(), partition), offset, leaderEpoch, metadata.orElse("")));
         slots.add(slot);
     }
 
     /** Returns the offsets to submit to the group coordinator. */
-    List<Position> positions() {
-        return positions;
+    List<PartitionOffset> offsets() {
+        return offsets;
     }
 
     /**
-     * Fills in the coordinator's results, in the order of {@link #positions}, mapped to errors that the request version
+     * Fills in the coordinator's results, in the order of {@link #offsets}, mapped to errors that the request version
      * supports.
      */
-    void fill(List<StoredPosition> stored, UnaryOperator<Errors> inVersion) {
+    void fill(List<PartitionResult> stored, UnaryOperator<Errors> inVersion) {
         for (int index = 0; index < slots.size(); index++) {
-            Errors error = ErrorCodes.of(stored.get(index).refusal());
+            Errors error = ErrorCodes.of(stored.get(index).error());
             if (byId && error == Errors.UNKNOWN_TOPIC_OR_PARTITION) {
                 error = Errors.UNKNOWN_TOPIC_ID;
             }
@@ -74,7 +74,7 @@ final class PendingOffsetCommit {
     }
 
     /** Sets the same error on all submitted partitions. */
-    void refuse(Errors error) {
+    void rejectAll(Errors error) {
         slots.forEach(slot -> slot.errorCode(error.code()));
     }
 }

@@ -1,12 +1,12 @@
 package io.millrace.kafka.api.group;
 
-import io.millrace.kafka.api.ApiHandler;
-import io.millrace.kafka.api.ErrorCodes;
-import io.millrace.kafka.api.RequestContext;
 import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.SyncGroup;
 import io.millrace.coordinator.group.event.OpaqueBytes;
 import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.kafka.api.ApiHandler;
+import io.millrace.kafka.api.ErrorCodes;
+import io.millrace.kafka.api.RequestContext;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,7 +22,7 @@ import org.apache.kafka.common.protocol.Errors;
  */
 final class SyncGroupHandler implements ApiHandler<SyncGroupRequestData, SyncGroupResponseData> {
     private static final int PROTOCOL_SINCE = 5;
-    private static final byte[] NOTHING = new byte[0];
+    private static final byte[] EMPTY_ASSIGNMENT = new byte[0];
 
     private final GroupService groups;
 
@@ -61,6 +61,6 @@ final class SyncGroupHandler implements ApiHandler<SyncGroupRequestData, SyncGro
     }
 
     private static SyncGroupResponseData failed(Errors error) {
-        return new SyncGroupResponseData().setErrorCode(error.code()).setAssignment(NOTHING);
+        return new SyncGroupResponseData().setErrorCode(error.code()).setAssignment(EMPTY_ASSIGNMENT);
     }
 }

@@ -2,17 +2,17 @@ package io.millrace.kafka.api.group;
 
 import static io.millrace.security.access.Operation.READ;
 
+import io.millrace.common.Outcome;
+import io.millrace.coordinator.group.command.OffsetCommit;
+import io.millrace.coordinator.group.command.OffsetCommit.PartitionOffset;
+import io.millrace.coordinator.group.command.OffsetTransaction;
+import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.kafka.api.RequestTopicResolver;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.Outcome;
-import io.millrace.coordinator.group.command.OffsetCommit;
-import io.millrace.coordinator.group.command.OffsetCommit.Position;
-import io.millrace.coordinator.group.command.OffsetTransaction;
-import io.millrace.coordinator.group.service.GroupService;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -50,27 +50,27 @@ final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequestD
         boolean byId = version >= TOPIC_IDS_SINCE;
         PendingOffsetCommit draft = new PendingOffsetCommit(byId);
         for (TxnOffsetCommitRequestTopic topic : request.topics()) {
-            response.topics().add(answer(draft, topic, asked.find(READ, byId, topic.name(), topic.topicId())));
+            response.topics().add(topicResponse(draft, topic, asked.find(READ, byId, topic.name(), topic.topicId())));
         }
-        if (draft.positions().isEmpty()) {
+        if (draft.offsets().isEmpty()) {
             return Future.succeededFuture(response);
         }
         if (request.groupId().isEmpty()) {
-            draft.refuse(Errors.INVALID_GROUP_ID);
+            draft.rejectAll(Errors.INVALID_GROUP_ID);
             return Future.succeededFuture(response);
         }
-        return groups.submit(request.groupId(), command(version, request, draft.positions()))
+        return groups.submit(request.groupId(), command(version, request, draft.offsets()))
                 .map(outcome -> {
                     if (outcome instanceof Outcome.Done<OffsetCommit.Reply> done) {
-                        draft.fill(done.value().positions(), error -> errorIn(version, error));
+                        draft.fill(done.value().partitions(), error -> errorForVersion(version, error));
                     } else {
-                        draft.refuse(errorIn(version, ErrorCodes.of(outcome)));
+                        draft.rejectAll(errorForVersion(version, ErrorCodes.of(outcome)));
                     }
                     return response;
                 });
     }
 
-    private static TxnOffsetCommitResponseTopic answer(
+    private static TxnOffsetCommitResponseTopic topicResponse(
             PendingOffsetCommit draft, TxnOffsetCommitRequestTopic topic, Outcome<TopicRegistration> registration) {
         TxnOffsetCommitResponseTopic answer =
                 new TxnOffsetCommitResponseTopic().setName(topic.name()).setTopicId(topic.topicId());
@@ -89,7 +89,8 @@ final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequestD
         return answer;
     }
 
-    private static OffsetCommit command(int version, TxnOffsetCommitRequestData request, List<Position> positions) {
+    private static OffsetCommit command(
+            int version, TxnOffsetCommitRequestData request, List<PartitionOffset> positions) {
         OffsetTransaction transaction = new OffsetTransaction(
                 request.transactionalId(), request.producerId(), request.producerEpoch(), version >= ADDS_GROUP_SINCE);
         return new OffsetCommit(
@@ -104,7 +105,7 @@ final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequestD
     }
 
     /** Maps an error to one that the request version supports. */
-    private static Errors errorIn(int version, Errors error) {
+    private static Errors errorForVersion(int version, Errors error) {
         return switch (error) {
             case TRANSACTION_ABORTABLE -> version >= ABORTABLE_SINCE ? error : Errors.INVALID_TXN_STATE;
             case CONCURRENT_TRANSACTIONS -> version >= ADDS_GROUP_SINCE ? error : Errors.COORDINATOR_NOT_AVAILABLE;

@@ -3,13 +3,13 @@ package io.millrace.kafka.api.streams;
 import static io.millrace.security.access.Operation.CREATE;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.coordinator.group.event.StreamsTopology.InternalTopic;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.ConfigOperation;
 import io.millrace.metadata.controller.CreateTopic;
-import io.millrace.common.OperationError.Reason;
-import io.millrace.common.Outcome;
-import io.millrace.coordinator.group.event.StreamsTopology.InternalTopic;
 import io.millrace.metadata.service.TopicService;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 
 /** Creates a Streams application's internal topics with the caller's permissions. Stateless and thread-safe. */
 final class ApplicationTopics {
-    private static final int MOST_NAMED = 3;
+    private static final int MAX_LISTED_TOPICS = 3;
 
     private final TopicService topics;
 
@@ -34,7 +34,7 @@ final class ApplicationTopics {
                 ? List.of()
                 : missing.stream()
                         .map(InternalTopic::name)
-                        .filter(name -> !context.may(CREATE, TOPIC, name))
+                        .filter(name -> !context.isAuthorized(CREATE, TOPIC, name))
                         .toList();
         if (!forbidden.isEmpty()) {
             return Future.succeededFuture(Optional.of("Unauthorized to CREATE on topics " + String.join(", ", forbidden)
@@ -42,12 +42,12 @@ final class ApplicationTopics {
                     + " CREATE on topics prefixed with the application.id, or create the topics manually."));
         }
         int partitions = missing.stream().mapToInt(InternalTopic::partitions).sum();
-        if (!context.mayChange(partitions, true)) {
+        if (!context.tryRecordMutations(partitions, true)) {
             return Future.succeededFuture(Optional.of("Creation failed: " + context.principal()
                     + " has exceeded its partition creation quota. The topics will be created later."));
         }
         return topics.create(missing.stream().map(ApplicationTopics::command).toList(), false)
-                .map(outcomes -> complaint(missing, outcomes));
+                .map(outcomes -> creationError(missing, outcomes));
     }
 
     private static CreateTopic command(InternalTopic topic) {
@@ -62,18 +62,22 @@ final class ApplicationTopics {
     }
 
     /** Another member may have created them first. */
-    private static Optional<String> complaint(List<InternalTopic> missing, List<Outcome<TopicRegistration>> outcomes) {
+    private static Optional<String> creationError(
+            List<InternalTopic> missing, List<Outcome<TopicRegistration>> outcomes) {
         List<String> failed = new ArrayList<>();
         for (int index = 0; index < missing.size(); index++) {
             if (outcomes.get(index) instanceof Outcome.Refused<TopicRegistration> refused
-                    && refused.refusal().reason() != Reason.TOPIC_ALREADY_EXISTS) {
-                failed.add(missing.get(index).name() + " (" + refused.refusal().message() + ")");
+                    && refused.error().reason() != Reason.TOPIC_ALREADY_EXISTS) {
+                failed.add(missing.get(index).name() + " (" + refused.error().message() + ")");
             }
         }
         return failed.isEmpty()
                 ? Optional.empty()
                 : Optional.of("Creation failed: "
-                        + failed.stream().limit(MOST_NAMED).collect(Collectors.joining(", "))
-                        + (failed.size() > MOST_NAMED ? " and " + (failed.size() - MOST_NAMED) + " more" : "") + ".");
+                        + failed.stream().limit(MAX_LISTED_TOPICS).collect(Collectors.joining(", "))
+                        + (failed.size() > MAX_LISTED_TOPICS
+                                ? " and " + (failed.size() - MAX_LISTED_TOPICS) + " more"
+                                : "")
+                        + ".");
     }
 }

@@ -3,9 +3,9 @@ package io.millrace.kafka.api.streams;
 import static io.millrace.security.access.Operation.READ;
 import static io.millrace.security.access.ResourceKind.GROUP;
 
+import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.kafka.api.ApiTable;
 import io.millrace.kafka.api.RequiredPermission;
-import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.metadata.service.TopicService;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
@@ -24,19 +24,19 @@ public final class StreamsApis {
      * @param known whether every broker that may coordinate a group supports streams groups
      */
     public static void addTo(ApiTable.Builder apis, GroupService groups, TopicService topics, BooleanSupplier known) {
-        apis.addWhile(
+        apis.addConditional(
                         known,
                         ApiKeys.STREAMS_GROUP_HEARTBEAT,
                         0,
                         1,
                         RequiredPermission.on(READ, GROUP, StreamsGroupHeartbeatRequestData::groupId),
                         new StreamsGroupHeartbeatHandler(groups, new ApplicationTopics(topics)))
-                .addWhile(
+                .addConditional(
                         known,
                         ApiKeys.STREAMS_GROUP_DESCRIBE,
                         0,
                         1,
-                        RequiredPermission.nothing(),
+                        RequiredPermission.none(),
                         new StreamsGroupDescribeHandler(groups));
     }
 }

@@ -4,20 +4,20 @@ import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.ResourceKind.GROUP;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
-import io.millrace.kafka.api.ApiHandler;
-import io.millrace.kafka.api.AuthorizedOperations;
-import io.millrace.kafka.api.ErrorCodes;
-import io.millrace.kafka.api.RequestContext;
-import io.millrace.kafka.api.RequestDeniedException;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.StreamsGroupDescribe;
 import io.millrace.coordinator.group.event.StreamsMemberSpec;
 import io.millrace.coordinator.group.event.StreamsTopology;
 import io.millrace.coordinator.group.event.StreamsTopology.InternalTopic;
+import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.coordinator.group.streams.task.TaskId;
 import io.millrace.coordinator.group.streams.task.Tasks;
-import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.kafka.api.ApiHandler;
+import io.millrace.kafka.api.AuthorizedOperations;
+import io.millrace.kafka.api.ErrorCodes;
+import io.millrace.kafka.api.RequestContext;
+import io.millrace.kafka.api.RequestDeniedException;
 import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.List;
@@ -65,31 +65,31 @@ final class StreamsGroupDescribeHandler
 
     private Future<DescribedGroup> describe(
             RequestContext context, StreamsGroupDescribeRequestData request, String groupId) {
-        if (!context.may(DESCRIBE, GROUP, groupId)) {
+        if (!context.isAuthorized(DESCRIBE, GROUP, groupId)) {
             return Future.succeededFuture(new DescribedGroup()
                     .setGroupId(groupId)
                     .setErrorCode(Errors.GROUP_AUTHORIZATION_FAILED.code())
-                    .setErrorMessage(RequestDeniedException.complaint(context, DESCRIBE, GROUP, groupId)));
+                    .setErrorMessage(RequestDeniedException.denialMessage(context, DESCRIBE, GROUP, groupId)));
         }
         if (groupId.isEmpty()) {
             return Future.succeededFuture(failed(groupId, NO_GROUP_ID));
         }
         int operations = request.includeAuthorizedOperations()
                 ? AuthorizedOperations.of(context.access(), GROUP, groupId)
-                : AuthorizedOperations.NOT_ASKED;
+                : AuthorizedOperations.OMITTED;
         return groups.submit(groupId, new StreamsGroupDescribe(groupId))
                 .map(outcome -> outcome instanceof Outcome.Done<StreamsGroupDescribe.Reply> done
                         ? visible(context, done.value())
                                 .setAuthorizedOperations(operations)
                                 .setTopologyDescriptionStatus(request.includeTopologyDescription() ? NOT_STORED : 0)
-                        : failed(groupId, ((Outcome.Refused<StreamsGroupDescribe.Reply>) outcome).refusal()));
+                        : failed(groupId, ((Outcome.Refused<StreamsGroupDescribe.Reply>) outcome).error()));
     }
 
     /** Hides the whole group if it has topics that the caller may not describe. */
     private static DescribedGroup visible(RequestContext context, StreamsGroupDescribe.Reply group) {
         boolean seen = group.topology().stream()
                 .flatMap(topology -> topics(topology))
-                .allMatch(topic -> context.may(DESCRIBE, TOPIC, topic));
+                .allMatch(topic -> context.isAuthorized(DESCRIBE, TOPIC, topic));
         return seen
                 ? found(group)
                 : new DescribedGroup()
@@ -165,7 +165,7 @@ final class StreamsGroupDescribeHandler
                         .orElse(null))
                 .setClientTags(pairs(spec.tags()))
                 .setTaskOffsets(offsets(member.offsets()))
-                .setTaskEndOffsets(offsets(member.ends()))
+                .setTaskEndOffsets(offsets(member.endOffsets()))
                 .setAssignment(assignment(member.running()))
                 .setTargetAssignment(assignment(member.target()));
     }
@@ -188,7 +188,7 @@ final class StreamsGroupDescribeHandler
     }
 
     private static List<TaskIds> ids(Collection<TaskId> tasks) {
-        return StreamsHeartbeatFields.byPart(tasks).entrySet().stream()
+        return StreamsHeartbeatFields.bySubtopology(tasks).entrySet().stream()
                 .map(part -> new TaskIds().setSubtopologyId(part.getKey()).setPartitions(part.getValue()))
                 .toList();
     }

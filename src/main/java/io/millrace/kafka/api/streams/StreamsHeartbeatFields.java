@@ -1,11 +1,9 @@
 package io.millrace.kafka.api.streams;
 
-import io.millrace.kafka.api.RequestContext;
-import io.millrace.kafka.api.group.ClientIdentities;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.EndpointPartitions;
-import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.Hindrance;
-import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.StateProgress;
+import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.StatusCode;
+import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.TaskOffsets;
 import io.millrace.coordinator.group.event.StreamsMemberSpec;
 import io.millrace.coordinator.group.event.StreamsTopology;
 import io.millrace.coordinator.group.event.StreamsTopology.Copartitioned;
@@ -13,6 +11,8 @@ import io.millrace.coordinator.group.event.StreamsTopology.InternalTopic;
 import io.millrace.coordinator.group.event.StreamsTopology.Subtopology;
 import io.millrace.coordinator.group.streams.task.TaskId;
 import io.millrace.coordinator.group.streams.task.Tasks;
+import io.millrace.kafka.api.RequestContext;
+import io.millrace.kafka.api.group.ClientIdentities;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts StreamsGroupHeartbeat fields between Kafka's messages and the internal types. Stateless. */
 final class StreamsHeartbeatFields {
-    private static final int KNOWS_OF_TAGS_SINCE = 1;
+    private static final int MISSING_TAGS_SINCE = 1;
 
     private StreamsHeartbeatFields() {}
 
@@ -56,7 +56,7 @@ final class StreamsHeartbeatFields {
                         .map(endpoint -> new StreamsMemberSpec.Endpoint(endpoint.host(), endpoint.port())),
                 Optional.ofNullable(request.clientTags()).map(StreamsHeartbeatFields::pairs),
                 request.endpointInformationEpoch(),
-                new StateProgress(offsets(request.taskOffsets()), offsets(request.taskEndOffsets())),
+                new TaskOffsets(offsets(request.taskOffsets()), offsets(request.taskEndOffsets())),
                 request.shutdownApplication(),
                 true);
     }
@@ -139,7 +139,7 @@ final class StreamsHeartbeatFields {
                 .setEndpointInformationEpoch(reply.endpointEpoch())
                 .setStatus(reply.statuses().stream()
                         .filter(status ->
-                                version >= KNOWS_OF_TAGS_SINCE || status.hindrance() != Hindrance.MISSING_CLIENT_TAGS)
+                                version >= MISSING_TAGS_SINCE || status.code() != StatusCode.MISSING_CLIENT_TAGS)
                         .map(status -> status(status, aboutTopics))
                         .toList());
         reply.tasks()
@@ -154,14 +154,14 @@ final class StreamsHeartbeatFields {
 
     private static Status status(StreamsGroupHeartbeat.Status status, String aboutTopics) {
         return new Status()
-                .setStatusCode(code(status.hindrance()))
+                .setStatusCode(code(status.code()))
                 .setStatusDetail(
-                        status.hindrance() == Hindrance.MISSING_INTERNAL_TOPICS
+                        status.code() == StatusCode.MISSING_INTERNAL_TOPICS
                                 ? status.detail() + aboutTopics
                                 : status.detail());
     }
 
-    private static byte code(Hindrance hindrance) {
+    private static byte code(StatusCode hindrance) {
         return switch (hindrance) {
             case STALE_TOPOLOGY -> 0;
             case MISSING_SOURCE_TOPICS -> 1;
@@ -174,13 +174,13 @@ final class StreamsHeartbeatFields {
     }
 
     private static List<TaskIds> ids(Collection<TaskId> tasks) {
-        return byPart(tasks).entrySet().stream()
+        return bySubtopology(tasks).entrySet().stream()
                 .map(part -> new TaskIds().setSubtopologyId(part.getKey()).setPartitions(part.getValue()))
                 .toList();
     }
 
     /** Groups the partitions of tasks by subtopology. */
-    static SortedMap<String, List<Integer>> byPart(Collection<TaskId> tasks) {
+    static SortedMap<String, List<Integer>> bySubtopology(Collection<TaskId> tasks) {
         SortedMap<String, List<Integer>> parts = new TreeMap<>();
         tasks.forEach(task -> parts.computeIfAbsent(task.subtopology(), unused -> new ArrayList<>())
                 .add(task.partition()));

@@ -35,7 +35,7 @@ final class GetTelemetrySubscriptionsHandler
             RequestContext context, GetTelemetrySubscriptionsRequestData request) {
         boolean isNew = request.clientInstanceId().equals(Uuid.ZERO_UUID);
         Uuid instance = isNew ? new Uuid(random.nextLong(), random.nextLong()) : request.clientInstanceId();
-        MergedMetricsSubscription wanted = TelemetryApis.wanted(cluster, context, instance);
+        MergedMetricsSubscription wanted = TelemetryApis.subscription(cluster, context, instance);
         return Future.succeededFuture(new GetTelemetrySubscriptionsResponseData()
                 .setClientInstanceId(instance)
                 .setSubscriptionId(wanted.id())

@@ -19,7 +19,7 @@ import org.apache.kafka.shaded.io.opentelemetry.proto.metrics.v1.NumberDataPoint
 /** Decodes a client's OpenTelemetry metrics, compressed or not. Stateless. */
 final class OtlpMetricsDecoder {
     /** The maximum decompressed size of a message. */
-    private static final int MOST_BYTES = 2 << 20;
+    private static final int MAX_DECOMPRESSED_BYTES = 2 << 20;
 
     private OtlpMetricsDecoder() {}
 
@@ -29,10 +29,10 @@ final class OtlpMetricsDecoder {
         try (InputStream unpacked = Compression.of(CompressionType.forId(compression))
                 .build()
                 .wrapForInput(sent.duplicate(), RecordBatch.MAGIC_VALUE_V2, BufferSupplier.NO_CACHING)) {
-            bytes = unpacked.readNBytes(MOST_BYTES + 1);
+            bytes = unpacked.readNBytes(MAX_DECOMPRESSED_BYTES + 1);
         }
-        if (bytes.length > MOST_BYTES) {
-            throw new IOException("the decompressed payload exceeds " + MOST_BYTES + " bytes");
+        if (bytes.length > MAX_DECOMPRESSED_BYTES) {
+            throw new IOException("the decompressed payload exceeds " + MAX_DECOMPRESSED_BYTES + " bytes");
         }
         Map<String, Figure> figures = new LinkedHashMap<>();
         MetricsData.parseFrom(bytes)

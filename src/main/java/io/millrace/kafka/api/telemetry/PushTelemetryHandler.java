@@ -26,38 +26,38 @@ final class PushTelemetryHandler implements ApiHandler<PushTelemetryRequestData,
     private static final Logger log = LoggerFactory.getLogger(PushTelemetryHandler.class);
 
     private final ClusterView cluster;
-    private final ClientMetricsStore figures;
+    private final ClientMetricsStore metrics;
     private final AtomicBoolean warned = new AtomicBoolean();
 
-    PushTelemetryHandler(ClusterView cluster, ClientMetricsStore figures) {
+    PushTelemetryHandler(ClusterView cluster, ClientMetricsStore metrics) {
         this.cluster = cluster;
-        this.figures = figures;
+        this.metrics = metrics;
     }
 
     @Override
     public Future<PushTelemetryResponseData> handle(RequestContext context, PushTelemetryRequestData request) {
         Uuid id = request.clientInstanceId();
         if (id.equals(Uuid.ZERO_UUID)) {
-            return answer(Errors.INVALID_REQUEST);
+            return respond(Errors.INVALID_REQUEST);
         }
-        MergedMetricsSubscription wanted = TelemetryApis.wanted(cluster, context, id);
+        MergedMetricsSubscription wanted = TelemetryApis.subscription(cluster, context, id);
         if (request.subscriptionId() != wanted.id()) {
-            return answer(Errors.UNKNOWN_SUBSCRIPTION_ID);
+            return respond(Errors.UNKNOWN_SUBSCRIPTION_ID);
         }
         if (request.metrics().remaining() > GetTelemetrySubscriptionsHandler.MAX_BYTES) {
-            return answer(Errors.TELEMETRY_TOO_LARGE);
+            return respond(Errors.TELEMETRY_TOO_LARGE);
         }
         UUID instance = new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits());
         if (request.terminating() || wanted.names().isEmpty()) {
-            figures.forget(instance);
-            return answer(Errors.NONE);
+            metrics.remove(instance);
+            return respond(Errors.NONE);
         }
         ByteBuffer sent = copy(request.metrics()); // The request's buffer is released when the response is sent.
         String clientId = context.clientId();
         String host = context.clientHost();
         return Vertx.currentContext()
                 .executeBlocking(
-                        () -> figures.take(
+                        () -> metrics.put(
                                 instance,
                                 clientId,
                                 host,
@@ -66,7 +66,7 @@ final class PushTelemetryHandler implements ApiHandler<PushTelemetryRequestData,
                         true) // One at a time per event loop, because decoding takes many times the request's size in
                 // memory.
                 .map(taken -> taken ? new PushTelemetryResponseData() : dropped(context))
-                .recover(failure -> refuse(context, failure));
+                .recover(failure -> reject(context, failure));
     }
 
     /** No error is returned, because clients permanently stop sending metrics after one. */
@@ -85,15 +85,15 @@ final class PushTelemetryHandler implements ApiHandler<PushTelemetryRequestData,
         return ByteBuffer.allocate(sent.remaining()).put(sent.duplicate()).flip();
     }
 
-    private static Future<PushTelemetryResponseData> refuse(RequestContext context, Throwable failure) {
+    private static Future<PushTelemetryResponseData> reject(RequestContext context, Throwable failure) {
         if (failure instanceof IOException || failure instanceof RuntimeException) {
             log.info("{}: failed to decode client metrics: {}", context.clientAddress(), failure.getMessage());
-            return answer(Errors.INVALID_RECORD);
+            return respond(Errors.INVALID_RECORD);
         }
         return Future.failedFuture(failure);
     }
 
-    private static Future<PushTelemetryResponseData> answer(Errors error) {
+    private static Future<PushTelemetryResponseData> respond(Errors error) {
         return Future.succeededFuture(new PushTelemetryResponseData().setErrorCode(error.code()));
     }
 }

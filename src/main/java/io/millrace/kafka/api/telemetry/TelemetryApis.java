@@ -22,18 +22,18 @@ public final class TelemetryApis {
                         ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS,
                         0,
                         0,
-                        RequiredPermission.nothing(),
+                        RequiredPermission.none(),
                         new GetTelemetrySubscriptionsHandler(cluster, random))
                 .add(
                         ApiKeys.PUSH_TELEMETRY,
                         0,
                         0,
-                        RequiredPermission.nothing(),
+                        RequiredPermission.none(),
                         new PushTelemetryHandler(cluster, figures));
     }
 
     /** Returns the current subscription of the client that sent a request. */
-    static MergedMetricsSubscription wanted(ClusterView cluster, RequestContext context, Uuid instance) {
+    static MergedMetricsSubscription subscription(ClusterView cluster, RequestContext context, Uuid instance) {
         Map<String, Map<String, String>> subscriptions =
                 cluster.image().dynamicConfigs().clientMetrics();
         String address = context.clientAddress();

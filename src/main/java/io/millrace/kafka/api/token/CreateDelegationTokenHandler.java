@@ -1,11 +1,11 @@
 package io.millrace.kafka.api.token;
 
+import io.millrace.common.Outcome;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
-import io.millrace.common.Outcome;
-import io.millrace.security.delegation.DelegationToken;
 import io.millrace.metadata.service.TokenService;
+import io.millrace.security.delegation.DelegationToken;
 import io.vertx.core.Future;
 import java.util.List;
 import org.apache.kafka.common.message.CreateDelegationTokenRequestData;
@@ -47,24 +47,24 @@ final class CreateDelegationTokenHandler
         String requester = context.principal();
         String name = request.ownerPrincipalName();
         String owner = name == null || name.isEmpty() ? requester : Principals.join(request.ownerPrincipalType(), name);
-        if (!context.provedItself()) {
-            return Future.succeededFuture(refused(Errors.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED, owner, requester));
+        if (!context.isNonTokenAuthenticated()) {
+            return Future.succeededFuture(errorResponse(Errors.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED, owner, requester));
         }
         List<String> renewers = request.renewers().stream()
                 .map(renewer -> Principals.join(renewer.principalType(), renewer.principalName()))
                 .toList();
         boolean onlyUsers = renewers.stream().allMatch(Principals::isUser);
-        if (!onlyUsers || (tokens.isOn() && !Principals.isUser(owner))) {
-            return Future.succeededFuture(refused(Errors.INVALID_PRINCIPAL_TYPE, owner, requester));
+        if (!onlyUsers || (tokens.isEnabled() && !Principals.isUser(owner))) {
+            return Future.succeededFuture(errorResponse(Errors.INVALID_PRINCIPAL_TYPE, owner, requester));
         }
         return tokens.create(owner, requester, renewers, request.maxLifetimeMs())
                 .map(outcome -> outcome instanceof Outcome.Done<DelegationToken> done
                         ? created(done.value())
-                        : refused(ErrorCodes.of(outcome), owner, requester));
+                        : errorResponse(ErrorCodes.of(outcome), owner, requester));
     }
 
     private CreateDelegationTokenResponseData created(DelegationToken token) {
-        return answer(Errors.NONE, token.owner(), token.requester())
+        return response(Errors.NONE, token.owner(), token.requester())
                 .setIssueTimestampMs(token.issuedMs())
                 .setExpiryTimestampMs(token.expiryMs())
                 .setMaxTimestampMs(token.maxMs())
@@ -72,14 +72,14 @@ final class CreateDelegationTokenHandler
                 .setHmac(tokens.secretOf(token));
     }
 
-    private static CreateDelegationTokenResponseData refused(Errors error, String owner, String requester) {
-        return answer(error, owner, requester)
+    private static CreateDelegationTokenResponseData errorResponse(Errors error, String owner, String requester) {
+        return response(error, owner, requester)
                 .setIssueTimestampMs(NO_TIME)
                 .setExpiryTimestampMs(NO_TIME)
                 .setMaxTimestampMs(NO_TIME);
     }
 
-    private static CreateDelegationTokenResponseData answer(Errors error, String owner, String requester) {
+    private static CreateDelegationTokenResponseData response(Errors error, String owner, String requester) {
         KafkaPrincipal of = Principals.split(owner);
         KafkaPrincipal by = Principals.split(requester);
         return new CreateDelegationTokenResponseData()

@@ -7,8 +7,8 @@ import static io.millrace.security.access.ResourceKind.USER;
 
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.RequestContext;
-import io.millrace.security.delegation.DelegationToken;
 import io.millrace.metadata.service.TokenService;
+import io.millrace.security.delegation.DelegationToken;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -36,27 +36,27 @@ final class DescribeDelegationTokenHandler
     public Future<DescribeDelegationTokenResponseData> handle(
             RequestContext context, DescribeDelegationTokenRequestData request) {
         DescribeDelegationTokenResponseData answer = new DescribeDelegationTokenResponseData();
-        if (!context.provedItself()) {
+        if (!context.isNonTokenAuthenticated()) {
             return Future.succeededFuture(answer.setErrorCode(Errors.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED.code()));
         }
-        if (!tokens.isOn()) {
+        if (!tokens.isEnabled()) {
             return Future.succeededFuture(answer.setErrorCode(Errors.DELEGATION_TOKEN_AUTH_DISABLED.code()));
         }
         Optional<List<String>> owners = Optional.ofNullable(request.owners())
                 .map(wanted -> wanted.stream()
                         .map(owner -> Principals.join(owner.principalType(), owner.principalName()))
                         .toList());
-        return Future.succeededFuture(answer.setTokens(tokens.valid().stream()
-                .filter(token -> maySee(context, token))
-                .filter(token -> owners.isEmpty() || owners.get().stream().anyMatch(token::belongsTo))
+        return Future.succeededFuture(answer.setTokens(tokens.validTokens().stream()
+                .filter(token -> mayDescribe(context, token))
+                .filter(token -> owners.isEmpty() || owners.get().stream().anyMatch(token::isOwnerOrRenewer))
                 .map(token -> described(token, context.apiVersion()))
                 .toList()));
     }
 
-    private static boolean maySee(RequestContext context, DelegationToken token) {
-        return token.belongsTo(context.principal())
-                || context.may(DESCRIBE, DELEGATION_TOKEN, token.id())
-                || context.may(DESCRIBE_TOKENS, USER, token.owner());
+    private static boolean mayDescribe(RequestContext context, DelegationToken token) {
+        return token.isOwnerOrRenewer(context.principal())
+                || context.isAuthorized(DESCRIBE, DELEGATION_TOKEN, token.id())
+                || context.isAuthorized(DESCRIBE_TOKENS, USER, token.owner());
     }
 
     private DescribedDelegationToken described(DelegationToken token, short version) {

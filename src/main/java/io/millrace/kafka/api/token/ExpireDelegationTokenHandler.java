@@ -1,9 +1,9 @@
 package io.millrace.kafka.api.token;
 
+import io.millrace.common.Outcome;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
-import io.millrace.common.Outcome;
 import io.millrace.metadata.service.TokenService;
 import io.vertx.core.Future;
 import org.apache.kafka.common.message.ExpireDelegationTokenRequestData;
@@ -27,7 +27,7 @@ final class ExpireDelegationTokenHandler
     @Override
     public Future<ExpireDelegationTokenResponseData> handle(
             RequestContext context, ExpireDelegationTokenRequestData request) {
-        if (!context.provedItself()) {
+        if (!context.isNonTokenAuthenticated()) {
             return Future.succeededFuture(new ExpireDelegationTokenResponseData()
                     .setErrorCode(Errors.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED.code())
                     .setExpiryTimestampMs(NO_TIME));

@@ -1,9 +1,9 @@
 package io.millrace.kafka.api.token;
 
+import io.millrace.common.Outcome;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
-import io.millrace.common.Outcome;
 import io.millrace.metadata.service.TokenService;
 import io.vertx.core.Future;
 import org.apache.kafka.common.message.RenewDelegationTokenRequestData;
@@ -24,7 +24,7 @@ final class RenewDelegationTokenHandler
     @Override
     public Future<RenewDelegationTokenResponseData> handle(
             RequestContext context, RenewDelegationTokenRequestData request) {
-        if (!context.provedItself()) {
+        if (!context.isNonTokenAuthenticated()) {
             return Future.succeededFuture(new RenewDelegationTokenResponseData()
                     .setErrorCode(Errors.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED.code())
                     .setExpiryTimestampMs(NO_TIME));

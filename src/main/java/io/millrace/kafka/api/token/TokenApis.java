@@ -17,35 +17,41 @@ public final class TokenApis {
     private TokenApis() {}
 
     public static void addTo(ApiTable.Builder apis, TokenService tokens) {
-        apis.add(ApiKeys.CREATE_DELEGATION_TOKEN, 1, 3, TokenApis::mayCreate, new CreateDelegationTokenHandler(tokens))
+        apis.add(
+                        ApiKeys.CREATE_DELEGATION_TOKEN,
+                        1,
+                        3,
+                        TokenApis::authorizeCreate,
+                        new CreateDelegationTokenHandler(tokens))
                 .add(
                         ApiKeys.RENEW_DELEGATION_TOKEN,
                         1,
                         2,
-                        RequiredPermission.nothing(),
+                        RequiredPermission.none(),
                         new RenewDelegationTokenHandler(tokens))
                 .add(
                         ApiKeys.EXPIRE_DELEGATION_TOKEN,
                         1,
                         2,
-                        RequiredPermission.nothing(),
+                        RequiredPermission.none(),
                         new ExpireDelegationTokenHandler(tokens))
                 .add(
                         ApiKeys.DESCRIBE_DELEGATION_TOKEN,
                         1,
                         3,
-                        RequiredPermission.nothing(),
+                        RequiredPermission.none(),
                         new DescribeDelegationTokenHandler(tokens));
     }
 
     /** Any user may create its own tokens; tokens for other users require a permission. */
-    private static Optional<RequestDeniedException> mayCreate(
+    private static Optional<RequestDeniedException> authorizeCreate(
             RequestContext context, CreateDelegationTokenRequestData request) {
         String name = request.ownerPrincipalName();
         String owner = Principals.join(request.ownerPrincipalType(), name);
         boolean own = name == null || name.isEmpty() || owner.equals(context.principal());
-        return own || !context.provedItself() // The handler tells such a caller that authentication is required.
+        return own || !context.isNonTokenAuthenticated() // The handler tells such a caller that authentication is
+                // required.
                 ? Optional.empty()
-                : context.missing(CREATE_TOKENS, USER, owner);
+                : context.authorizationError(CREATE_TOKENS, USER, owner);
     }
 }

@@ -3,14 +3,14 @@ package io.millrace.kafka.api.topic;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.kafka.api.RequestDeniedException;
 import io.millrace.metadata.MetadataChange.PartitionsAdded;
 import io.millrace.metadata.controller.AddPartitions;
-import io.millrace.common.OperationError;
-import io.millrace.common.Outcome;
 import io.millrace.metadata.service.TopicService;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -56,14 +56,14 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
             if (twice.contains(name)) {
                 continue;
             }
-            if (!context.may(ALTER, TOPIC, name)) {
+            if (!context.isAuthorized(ALTER, TOPIC, name)) {
                 response.results()
                         .add(result(name, Errors.TOPIC_AUTHORIZATION_FAILED)
-                                .setErrorMessage(RequestDeniedException.complaint(context, ALTER, TOPIC, name)));
-            } else if (request.validateOnly() || quota.allowsToGrow(context, name, topic.count())) {
+                                .setErrorMessage(RequestDeniedException.denialMessage(context, ALTER, TOPIC, name)));
+            } else if (request.validateOnly() || quota.allowsAddPartitions(context, name, topic.count())) {
                 commands.add(command(topic));
             } else {
-                response.results().add(result(name, new Outcome.Refused<>(MutationQuota.USED_UP)));
+                response.results().add(result(name, new Outcome.Refused<>(MutationQuota.QUOTA_EXCEEDED)));
             }
         }
         return topics.addPartitions(commands, request.validateOnly()).map(outcomes -> {
@@ -84,7 +84,7 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
 
     private static CreatePartitionsTopicResult result(String name, Outcome<PartitionsAdded> outcome) {
         if (outcome instanceof Outcome.Refused<PartitionsAdded> refused) {
-            OperationError operationError = refused.refusal();
+            OperationError operationError = refused.error();
             return result(name, ErrorCodes.of(operationError.reason())).setErrorMessage(operationError.message());
         }
         return result(name, Errors.NONE);

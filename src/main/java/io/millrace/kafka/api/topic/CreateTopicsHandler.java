@@ -4,6 +4,9 @@ import static io.millrace.security.access.Operation.CREATE;
 import static io.millrace.security.access.Operation.DESCRIBE_CONFIGS;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.common.config.ConfigValue;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ConfigCodes;
 import io.millrace.kafka.api.ErrorCodes;
@@ -13,9 +16,6 @@ import io.millrace.kafka.api.TopicIds;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.ConfigOperation;
 import io.millrace.metadata.controller.CreateTopic;
-import io.millrace.common.OperationError;
-import io.millrace.common.Outcome;
-import io.millrace.common.config.ConfigValue;
 import io.millrace.metadata.service.ConfigService;
 import io.millrace.metadata.service.TopicService;
 import io.vertx.core.Future;
@@ -67,8 +67,8 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
         List<CreateTopic> commands = new ArrayList<>();
         for (CreatableTopic topic : request.topics()) {
             if (!twice.contains(topic.name())) {
-                refusal(context, topic, everywhere)
-                        .or(() -> complaint(topic))
+                rejection(context, topic, everywhere)
+                        .or(() -> validationError(topic))
                         .or(() -> overQuota(context, topic, request.validateOnly()))
                         .ifPresentOrElse(failed -> response.topics().add(failed), () -> commands.add(command(topic)));
             }
@@ -81,26 +81,28 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
         });
     }
 
-    private static Optional<CreatableTopicResult> refusal(
+    private static Optional<CreatableTopicResult> rejection(
             RequestContext context, CreatableTopic topic, boolean everywhere) {
-        return everywhere || context.may(CREATE, TOPIC, topic.name())
+        return everywhere || context.isAuthorized(CREATE, TOPIC, topic.name())
                 ? Optional.empty()
                 : Optional.of(failed(
                         topic.name(),
                         Errors.TOPIC_AUTHORIZATION_FAILED,
-                        RequestDeniedException.complaint(context, CREATE, TOPIC, topic.name())));
+                        RequestDeniedException.denialMessage(context, CREATE, TOPIC, topic.name())));
     }
 
     private Optional<CreatableTopicResult> overQuota(
             RequestContext context, CreatableTopic topic, boolean validateOnly) {
-        return validateOnly || quota.allowsToCreate(context, topic)
+        return validateOnly || quota.allowsCreate(context, topic)
                 ? Optional.empty()
                 : Optional.of(failed(
-                        topic.name(), ErrorCodes.of(MutationQuota.USED_UP.reason()), MutationQuota.USED_UP.message()));
+                        topic.name(),
+                        ErrorCodes.of(MutationQuota.QUOTA_EXCEEDED.reason()),
+                        MutationQuota.QUOTA_EXCEEDED.message()));
     }
 
     /** Returns the error that is evident from the request alone, if any. */
-    private static Optional<CreatableTopicResult> complaint(CreatableTopic topic) {
+    private static Optional<CreatableTopicResult> validationError(CreatableTopic topic) {
         if (topic.name().equals(Topic.CLUSTER_METADATA_TOPIC_NAME)) {
             return Optional.of(failed(
                     topic.name(),
@@ -129,15 +131,15 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
     /** Omits the new topic's configs if the caller may not describe them. */
     private CreatableTopicResult result(RequestContext context, String name, Outcome<TopicRegistration> outcome) {
         if (outcome instanceof Outcome.Refused<TopicRegistration> refused) {
-            OperationError operationError = refused.refusal();
+            OperationError operationError = refused.error();
             return failed(name, ErrorCodes.of(operationError.reason()), operationError.message());
         }
         TopicRegistration topic = ((Outcome.Done<TopicRegistration>) outcome).value();
         CreatableTopicResult result = new CreatableTopicResult()
                 .setName(name)
-                .setTopicId(TopicIds.wire(topic.id()))
+                .setTopicId(TopicIds.toUuid(topic.id()))
                 .setErrorMessage(null);
-        if (!context.may(DESCRIBE_CONFIGS, TOPIC, name)) {
+        if (!context.isAuthorized(DESCRIBE_CONFIGS, TOPIC, name)) {
             return result.setConfigs(List.of()).setTopicConfigErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code());
         }
         return result.setNumPartitions(topic.partitions().size())

@@ -3,6 +3,10 @@ package io.millrace.kafka.api.topic;
 import static io.millrace.security.access.Operation.DELETE;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
@@ -12,10 +16,6 @@ import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.TopicSelector;
-import io.millrace.common.OperationError;
-import io.millrace.common.OperationError.Reason;
-import io.millrace.common.Outcome;
-import io.millrace.common.TopicId;
 import io.millrace.metadata.service.TopicService;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -55,12 +55,13 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
     public Future<DeleteTopicsResponseData> handle(RequestContext context, DeleteTopicsRequestData request) {
         DeleteTopicsResponseData response = new DeleteTopicsResponseData();
         List<DeleteTopicState> accepted = new ArrayList<>();
-        Map<DeleteTopicState, Long> mentions = wanted(context, request).stream()
+        Map<DeleteTopicState, Long> mentions = requestedTopics(context, request).stream()
                 .collect(Collectors.groupingBy(Function.identity(), LinkedHashMap::new, Collectors.counting()));
         RequestTopicResolver asked = new RequestTopicResolver(cluster.image(), context);
         mentions.forEach((wanted, count) -> {
-            Optional<OperationError> refusal =
-                    complaint(wanted, count).or(() -> refusal(asked, wanted)).or(() -> overQuota(context, wanted));
+            Optional<OperationError> refusal = validationError(wanted, count)
+                    .or(() -> rejection(asked, wanted))
+                    .or(() -> overQuota(context, wanted));
             if (refusal.isEmpty()) {
                 accepted.add(wanted);
             } else {
@@ -81,7 +82,7 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
         });
     }
 
-    private static List<DeleteTopicState> wanted(RequestContext context, DeleteTopicsRequestData request) {
+    private static List<DeleteTopicState> requestedTopics(RequestContext context, DeleteTopicsRequestData request) {
         return context.apiVersion() >= TOPIC_STATES_SINCE
                 ? request.topics()
                 : request.topicNames().stream()
@@ -89,12 +90,12 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
                         .toList();
     }
 
-    private static Optional<OperationError> complaint(DeleteTopicState wanted, long mentions) {
-        boolean hasId = !wanted.topicId().equals(Uuid.ZERO_UUID);
-        if (wanted.name() == null && !hasId) {
+    private static Optional<OperationError> validationError(DeleteTopicState requestedTopics, long mentions) {
+        boolean hasId = !requestedTopics.topicId().equals(Uuid.ZERO_UUID);
+        if (requestedTopics.name() == null && !hasId) {
             return invalid("Neither a topic name nor a topic ID was specified.");
         }
-        if (wanted.name() != null && hasId) {
+        if (requestedTopics.name() != null && hasId) {
             return invalid("Specify either a topic name or a topic ID, not both.");
         }
         return mentions == 1
@@ -110,56 +111,56 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
      * Returns the reason why the topic cannot be deleted, if any. Its existence is revealed only to a caller that may
      * describe it.
      */
-    private static Optional<OperationError> refusal(RequestTopicResolver asked, DeleteTopicState wanted) {
+    private static Optional<OperationError> rejection(RequestTopicResolver asked, DeleteTopicState requestedTopics) {
         if (asked.context().access().allowsOnCluster(DELETE)) {
             return Optional.empty();
         }
-        boolean byId = wanted.name() == null;
-        Outcome<TopicRegistration> seen = asked.find(DESCRIBE, byId, wanted.name(), wanted.topicId());
+        boolean byId = requestedTopics.name() == null;
+        Outcome<TopicRegistration> seen = asked.find(DESCRIBE, byId, requestedTopics.name(), requestedTopics.topicId());
         Outcome<TopicRegistration> topic = seen instanceof Outcome.Refused<TopicRegistration>
                 ? seen
-                : asked.find(DELETE, byId, wanted.name(), wanted.topicId());
+                : asked.find(DELETE, byId, requestedTopics.name(), requestedTopics.topicId());
         return topic instanceof Outcome.Refused<TopicRegistration> refused
-                ? Optional.of(refused.refusal())
+                ? Optional.of(refused.error())
                 : Optional.empty();
     }
 
-    private Optional<OperationError> overQuota(RequestContext context, DeleteTopicState wanted) {
+    private Optional<OperationError> overQuota(RequestContext context, DeleteTopicState requestedTopics) {
         ClusterImage image = cluster.image();
-        int partitions = (wanted.name() == null
-                        ? image.topic(TopicIds.of(wanted.topicId()))
-                        : image.topic(wanted.name()))
+        int partitions = (requestedTopics.name() == null
+                        ? image.topic(TopicIds.of(requestedTopics.topicId()))
+                        : image.topic(requestedTopics.name()))
                 .map(topic -> topic.partitions().size())
                 .orElse(0);
-        return quota.allowsToDelete(context, partitions) ? Optional.empty() : Optional.of(MutationQuota.USED_UP);
+        return quota.allowsDelete(context, partitions) ? Optional.empty() : Optional.of(MutationQuota.QUOTA_EXCEEDED);
     }
 
-    private static TopicSelector selector(DeleteTopicState wanted) {
-        Uuid id = wanted.topicId();
-        return wanted.name() != null
-                ? new TopicSelector.ByName(wanted.name())
+    private static TopicSelector selector(DeleteTopicState requestedTopics) {
+        Uuid id = requestedTopics.topicId();
+        return requestedTopics.name() != null
+                ? new TopicSelector.ByName(requestedTopics.name())
                 : new TopicSelector.ById(new TopicId(id.getMostSignificantBits(), id.getLeastSignificantBits()));
     }
 
     private static DeletableTopicResult result(
-            RequestContext context, DeleteTopicState wanted, Outcome<TopicRegistration> outcome) {
+            RequestContext context, DeleteTopicState requestedTopics, Outcome<TopicRegistration> outcome) {
         if (outcome instanceof Outcome.Done<TopicRegistration> done) {
             TopicId id = done.value().id();
             return new DeletableTopicResult()
                     .setName(done.value().name())
                     .setTopicId(new Uuid(id.mostSignificantBits(), id.leastSignificantBits()));
         }
-        OperationError operationError = ((Outcome.Refused<TopicRegistration>) outcome).refusal();
+        OperationError operationError = ((Outcome.Refused<TopicRegistration>) outcome).error();
         boolean tooOldToKnow = operationError.reason() == Reason.TOPIC_DELETION_DISABLED
                 && context.apiVersion() < DELETION_DISABLED_SINCE;
         return failed(
-                wanted,
+                requestedTopics,
                 tooOldToKnow ? Errors.INVALID_REQUEST : ErrorCodes.of(operationError.reason()),
                 operationError.message());
     }
 
-    private static DeletableTopicResult failed(DeleteTopicState wanted, Errors error, String message) {
-        return UnknownTopicResponses.deleted(wanted.name(), wanted.topicId())
+    private static DeletableTopicResult failed(DeleteTopicState requestedTopics, Errors error, String message) {
+        return UnknownTopicResponses.forDeleteTopics(requestedTopics.name(), requestedTopics.topicId())
                 .setErrorCode(error.code())
                 .setErrorMessage(message);
     }

@@ -3,6 +3,7 @@ package io.millrace.kafka.api.topic;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
+import io.millrace.common.Outcome;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.AuthorizedOperations;
 import io.millrace.kafka.api.RequestContext;
@@ -14,7 +15,6 @@ import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicNames;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.Outcome;
 import io.millrace.metadata.service.ConfigService;
 import io.vertx.core.Future;
 import java.util.List;
@@ -44,7 +44,7 @@ final class DescribeTopicPartitionsHandler
     @Override
     public Future<DescribeTopicPartitionsResponseData> handle(
             RequestContext context, DescribeTopicPartitionsRequestData request) {
-        if (request.cursor() != null && !makesSense(request)) {
+        if (request.cursor() != null && !isValid(request)) {
             DescribeTopicPartitionsResponseData refused = new DescribeTopicPartitionsResponseData();
             request.topics().stream()
                     .map(TopicRequest::name)
@@ -58,7 +58,7 @@ final class DescribeTopicPartitionsHandler
         return Future.succeededFuture(page(new RequestTopicResolver(cluster.image(), context), request, most));
     }
 
-    private static boolean makesSense(DescribeTopicPartitionsRequestData request) {
+    private static boolean isValid(DescribeTopicPartitionsRequestData request) {
         List<TopicRequest> topics = request.topics();
         return request.cursor().partitionIndex() >= 0
                 && (topics.isEmpty()
@@ -75,7 +75,7 @@ final class DescribeTopicPartitionsHandler
             if (left == 0) {
                 return response.setNextCursor(cursor(name, 0));
             }
-            if (!(asked.named(DESCRIBE, name) instanceof Outcome.Done<TopicRegistration> topic)) {
+            if (!(asked.resolveByName(DESCRIBE, name) instanceof Outcome.Done<TopicRegistration> topic)) {
                 response.topics().add(unknown(asked.context(), name));
                 continue;
             }
@@ -95,7 +95,7 @@ final class DescribeTopicPartitionsHandler
     private static List<String> names(RequestTopicResolver asked, DescribeTopicPartitionsRequestData request) {
         Stream<String> names = request.topics().isEmpty()
                 ? asked.image().topicsByName().keySet().stream()
-                        .filter(name -> asked.context().may(DESCRIBE, TOPIC, name))
+                        .filter(name -> asked.context().isAuthorized(DESCRIBE, TOPIC, name))
                 : request.topics().stream().map(TopicRequest::name).distinct();
         String from = request.cursor() == null ? "" : request.cursor().topicName();
         return names.filter(name -> name.compareTo(from) >= 0).sorted().toList();
@@ -112,10 +112,10 @@ final class DescribeTopicPartitionsHandler
     }
 
     private static DescribeTopicPartitionsResponseTopic unknown(RequestContext context, String name) {
-        if (!context.may(DESCRIBE, TOPIC, name)) {
+        if (!context.isAuthorized(DESCRIBE, TOPIC, name)) {
             return failed(name, Errors.TOPIC_AUTHORIZATION_FAILED);
         }
-        Errors error = TopicNames.complaint(name).isPresent()
+        Errors error = TopicNames.validationError(name).isPresent()
                 ? Errors.INVALID_TOPIC_EXCEPTION
                 : Errors.UNKNOWN_TOPIC_OR_PARTITION;
         return failed(name, error).setTopicAuthorizedOperations(AuthorizedOperations.of(context.access(), TOPIC, name));
@@ -132,7 +132,7 @@ final class DescribeTopicPartitionsHandler
             RequestTopicResolver asked, TopicRegistration topic, int first, int endExclusive) {
         return new DescribeTopicPartitionsResponseTopic()
                 .setName(topic.name())
-                .setTopicId(TopicIds.wire(topic.id()))
+                .setTopicId(TopicIds.toUuid(topic.id()))
                 .setIsInternal(InternalTopics.contains(topic.name()))
                 .setTopicAuthorizedOperations(
                         AuthorizedOperations.of(asked.context().access(), TOPIC, topic.name()))

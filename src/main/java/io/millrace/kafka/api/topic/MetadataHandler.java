@@ -4,6 +4,8 @@ import static io.millrace.security.access.Operation.CREATE;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
 import io.millrace.kafka.api.AdvertisedAddress;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.AuthorizedOperations;
@@ -18,8 +20,6 @@ import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicNames;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.CreateTopic;
-import io.millrace.common.OperationError.Reason;
-import io.millrace.common.Outcome;
 import io.millrace.metadata.service.ConfigService;
 import io.millrace.metadata.service.TopicAutoCreation;
 import io.millrace.metadata.service.TopicService;
@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  * the next request finds it, and the ID of a topic that the caller may not describe is reported as unknown.
  */
 final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataResponseData> {
-    private static final int CREATION_IS_A_WISH_SINCE = 4;
+    private static final int ALLOW_AUTO_CREATE_SINCE = 4;
     private static final int TOPIC_IDS_SINCE = 12;
 
     private final ClusterView cluster;
@@ -71,7 +71,7 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
     @Override
     public Future<MetadataResponseData> handle(RequestContext context, MetadataRequestData request) {
         if (allTopics(context, request)) {
-            return Future.succeededFuture(answer(context, request, Map.of()));
+            return Future.succeededFuture(buildResponse(context, request, Map.of()));
         }
         if (malformed(context, request)) {
             MetadataResponseData response = brokers(context, request, cluster.image());
@@ -84,13 +84,13 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
             return Future.succeededFuture(response);
         }
         Map<String, Errors> errors = new HashMap<>();
-        List<CreateTopic> missing = missing(context, request, errors);
+        List<CreateTopic> missing = topicsToAutoCreate(context, request, errors);
         if (missing.isEmpty()) {
-            return Future.succeededFuture(answer(context, request, errors));
+            return Future.succeededFuture(buildResponse(context, request, errors));
         }
         return topics.create(missing, false).map(outcomes -> {
-            addUnknownYet(missing, outcomes, errors);
-            return answer(context, request, errors);
+            addAutoCreateErrors(missing, outcomes, errors);
+            return buildResponse(context, request, errors);
         });
     }
 
@@ -111,8 +111,9 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
      *
      * @param errors collects the names that the caller may not create
      */
-    private List<CreateTopic> missing(RequestContext context, MetadataRequestData request, Map<String, Errors> errors) {
-        boolean wished = context.apiVersion() < CREATION_IS_A_WISH_SINCE || request.allowAutoTopicCreation();
+    private List<CreateTopic> topicsToAutoCreate(
+            RequestContext context, MetadataRequestData request, Map<String, Errors> errors) {
+        boolean wished = context.apiVersion() < ALLOW_AUTO_CREATE_SINCE || request.allowAutoTopicCreation();
         if (!wished) {
             return List.of();
         }
@@ -121,15 +122,15 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
         Set<String> names = new LinkedHashSet<>();
         for (MetadataRequestTopic topic : request.topics()) {
             if (topic.topicId().equals(Uuid.ZERO_UUID)
-                    && context.may(DESCRIBE, TOPIC, topic.name())
+                    && context.isAuthorized(DESCRIBE, TOPIC, topic.name())
                     && image.topic(topic.name()).isEmpty()) {
                 names.add(topic.name());
             }
         }
         List<CreateTopic> missing = new ArrayList<>();
         for (String name : names) {
-            Optional<CreateTopic> creation = TopicAutoCreation.creation(configs.effective(), name);
-            if (creation.isPresent() && !everywhere && !context.may(CREATE, TOPIC, name)) {
+            Optional<CreateTopic> creation = TopicAutoCreation.createCommand(configs.effective(), name);
+            if (creation.isPresent() && !everywhere && !context.isAuthorized(CREATE, TOPIC, name)) {
                 errors.put(name, Errors.TOPIC_AUTHORIZATION_FAILED);
             } else {
                 creation.ifPresent(missing::add);
@@ -139,19 +140,19 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
     }
 
     /** Collects the errors for topics that did not exist, except those that another request created meanwhile. */
-    private static void addUnknownYet(
+    private static void addAutoCreateErrors(
             List<CreateTopic> wanted, List<Outcome<TopicRegistration>> outcomes, Map<String, Errors> unknown) {
         for (int index = 0; index < wanted.size(); index++) {
             String name = wanted.get(index).name();
             if (!(outcomes.get(index) instanceof Outcome.Refused<TopicRegistration> refused)) {
                 unknown.put(name, Errors.UNKNOWN_TOPIC_OR_PARTITION);
-            } else if (refused.refusal().reason() != Reason.TOPIC_ALREADY_EXISTS) {
-                unknown.put(name, ErrorCodes.of(refused.refusal().reason()));
+            } else if (refused.error().reason() != Reason.TOPIC_ALREADY_EXISTS) {
+                unknown.put(name, ErrorCodes.of(refused.error().reason()));
             }
         }
     }
 
-    private MetadataResponseData answer(
+    private MetadataResponseData buildResponse(
             RequestContext context, MetadataRequestData request, Map<String, Errors> unknownYet) {
         ClusterImage image = cluster.image();
         MetadataResponseData response = brokers(context, request, image);
@@ -159,7 +160,7 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
         boolean operations = request.includeTopicAuthorizedOperations();
         if (allTopics(context, request)) {
             for (TopicRegistration topic : image.topicsByName().values()) {
-                if (context.may(DESCRIBE, TOPIC, topic.name())) {
+                if (context.isAuthorized(DESCRIBE, TOPIC, topic.name())) {
                     response.topics().add(found(asked, topic, operations));
                 }
             }
@@ -191,7 +192,7 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
             return failed(null, topic.topicId(), Errors.UNKNOWN_TOPIC_ID);
         }
         String name = topic.name();
-        if (!asked.context().may(DESCRIBE, TOPIC, name)) {
+        if (!asked.context().isAuthorized(DESCRIBE, TOPIC, name)) {
             return failed(name, Uuid.ZERO_UUID, Errors.TOPIC_AUTHORIZATION_FAILED);
         }
         Errors error = unknownYet.getOrDefault(name, unknown(name));
@@ -201,17 +202,17 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
 
     /** A topic that does not exist also has authorized operations, in case it is to be created. */
     private static int operations(RequestContext context, String topic, boolean asked) {
-        return asked ? AuthorizedOperations.of(context.access(), TOPIC, topic) : AuthorizedOperations.NOT_ASKED;
+        return asked ? AuthorizedOperations.of(context.access(), TOPIC, topic) : AuthorizedOperations.OMITTED;
     }
 
     private static Errors unknown(String name) {
-        return TopicNames.complaint(name).isPresent()
+        return TopicNames.validationError(name).isPresent()
                 ? Errors.INVALID_TOPIC_EXCEPTION
                 : Errors.UNKNOWN_TOPIC_OR_PARTITION;
     }
 
     private static MetadataResponseTopic failed(@Nullable String name, Uuid id, Errors error) {
-        return UnknownTopicResponses.described(name, id)
+        return UnknownTopicResponses.forMetadata(name, id)
                 .setErrorCode(error.code())
                 .setIsInternal(name != null && InternalTopics.contains(name));
     }
@@ -223,7 +224,7 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
         topic.partitions().forEach(partition -> partitions.add(partition(asked.image(), partition)));
         return new MetadataResponseTopic()
                 .setName(topic.name())
-                .setTopicId(TopicIds.wire(topic.id()))
+                .setTopicId(TopicIds.toUuid(topic.id()))
                 .setIsInternal(InternalTopics.contains(topic.name()))
                 .setTopicAuthorizedOperations(operations(asked.context(), topic.name(), operations))
                 .setPartitions(partitions);
@@ -249,8 +250,8 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
                 .setClusterAuthorizedOperations(
                         request.includeClusterAuthorizedOperations()
                                 ? AuthorizedOperations.ofCluster(context.access())
-                                : AuthorizedOperations.NOT_ASKED);
-        image.brokersNamedBy(nodeId).forEach(broker -> {
+                                : AuthorizedOperations.OMITTED);
+        image.brokersAdvertisedBy(nodeId).forEach(broker -> {
             AdvertisedAddress address = AdvertisedAddress.of(broker, context);
             response.brokers()
                     .add(new MetadataResponseBroker()

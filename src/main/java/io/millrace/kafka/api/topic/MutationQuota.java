@@ -1,9 +1,9 @@
 package io.millrace.kafka.api.topic;
 
-import io.millrace.kafka.api.RequestContext;
-import io.millrace.metadata.ClusterView;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
+import io.millrace.kafka.api.RequestContext;
+import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.service.ConfigService;
 import java.util.Optional;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
@@ -19,7 +19,7 @@ final class MutationQuota {
     private static final short CREATE_PARTITIONS_SINCE = 3;
 
     /** The error for an exceeded quota. */
-    static final OperationError USED_UP = new OperationError(
+    static final OperationError QUOTA_EXCEEDED = new OperationError(
             Reason.THROTTLED, "The client has exceeded its controller_mutation_rate quota. Retry later.");
 
     private final ClusterView cluster;
@@ -30,24 +30,24 @@ final class MutationQuota {
         this.configs = configs;
     }
 
-    boolean allowsToCreate(RequestContext context, CreatableTopic topic) {
+    boolean allowsCreate(RequestContext context, CreatableTopic topic) {
         return allows(context, CREATE_TOPICS_SINCE, partitions(topic));
     }
 
     /** @param partitions the topic's partition count; 0 if it does not exist */
-    boolean allowsToDelete(RequestContext context, int partitions) {
+    boolean allowsDelete(RequestContext context, int partitions) {
         return allows(context, DELETE_TOPICS_SINCE, partitions);
     }
 
     /** @param count the requested total number of partitions */
-    boolean allowsToGrow(RequestContext context, String topic, int count) {
+    boolean allowsAddPartitions(RequestContext context, String topic, int count) {
         Optional<Integer> there =
                 cluster.image().topic(topic).map(known -> known.partitions().size());
         return allows(context, CREATE_PARTITIONS_SINCE, count - there.orElse(0));
     }
 
     private static boolean allows(RequestContext context, short refusedSince, int partitions) {
-        return context.mayChange(Math.max(0, partitions), context.apiVersion() >= refusedSince);
+        return context.tryRecordMutations(Math.max(0, partitions), context.apiVersion() >= refusedSince);
     }
 
     private int partitions(CreatableTopic topic) {

@@ -13,30 +13,30 @@ public final class TopicApis {
 
     public static void addTo(ApiTable.Builder apis, ClusterView cluster, TopicService topics, ConfigService configs) {
         MutationQuota quota = new MutationQuota(cluster, configs);
-        apis.add(ApiKeys.METADATA, 0, 13, RequiredPermission.nothing(), new MetadataHandler(cluster, topics, configs))
+        apis.add(ApiKeys.METADATA, 0, 13, RequiredPermission.none(), new MetadataHandler(cluster, topics, configs))
                 .add(
                         ApiKeys.CREATE_TOPICS,
                         2,
                         7,
-                        RequiredPermission.nothing(),
+                        RequiredPermission.none(),
                         new CreateTopicsHandler(topics, configs, quota))
                 .add(
                         ApiKeys.DELETE_TOPICS,
                         1,
                         6,
-                        RequiredPermission.nothing(),
+                        RequiredPermission.none(),
                         new DeleteTopicsHandler(topics, cluster, quota))
                 .add(
                         ApiKeys.CREATE_PARTITIONS,
                         0,
                         3,
-                        RequiredPermission.nothing(),
+                        RequiredPermission.none(),
                         new CreatePartitionsHandler(topics, quota))
                 .add(
                         ApiKeys.DESCRIBE_TOPIC_PARTITIONS,
                         0,
                         0,
-                        RequiredPermission.nothing(),
+                        RequiredPermission.none(),
                         new DescribeTopicPartitionsHandler(cluster, configs));
     }
 }

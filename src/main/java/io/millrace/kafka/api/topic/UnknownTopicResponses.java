@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class UnknownTopicResponses {
     private UnknownTopicResponses() {}
 
-    static MetadataResponseTopic described(@Nullable String name, Uuid id) {
+    static MetadataResponseTopic forMetadata(@Nullable String name, Uuid id) {
         MetadataResponseTopic topic = new MetadataResponseTopic() {
             @Override
             public int hashCode() {
@@ -28,7 +28,7 @@ final class UnknownTopicResponses {
         return topic.setName(name).setTopicId(id);
     }
 
-    static DeletableTopicResult deleted(@Nullable String name, Uuid id) {
+    static DeletableTopicResult forDeleteTopics(@Nullable String name, Uuid id) {
         DeletableTopicResult topic = new DeletableTopicResult() {
             @Override
             public int hashCode() {

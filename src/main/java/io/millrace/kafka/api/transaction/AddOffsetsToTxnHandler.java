@@ -1,9 +1,9 @@
 package io.millrace.kafka.api.transaction;
 
-import io.millrace.kafka.api.ApiHandler;
-import io.millrace.kafka.api.RequestContext;
 import io.millrace.coordinator.transaction.ProducerIdentity;
 import io.millrace.coordinator.transaction.service.TransactionService;
+import io.millrace.kafka.api.ApiHandler;
+import io.millrace.kafka.api.RequestContext;
 import io.vertx.core.Future;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddOffsetsToTxnResponseData;
@@ -15,7 +15,7 @@ import org.apache.kafka.common.protocol.Errors;
  * previous transaction to complete.
  */
 final class AddOffsetsToTxnHandler implements ApiHandler<AddOffsetsToTxnRequestData, AddOffsetsToTxnResponseData> {
-    private static final int NAMES_FENCING_SINCE = 2;
+    private static final int PRODUCER_FENCED_SINCE = 2;
 
     private final TransactionService transactions;
 
@@ -37,6 +37,6 @@ final class AddOffsetsToTxnHandler implements ApiHandler<AddOffsetsToTxnRequestD
         return transactions
                 .addOffsets(request.transactionalId(), producer, request.groupId())
                 .map(refusal -> new AddOffsetsToTxnResponseData()
-                        .setErrorCode(Fencing.code(refusal, context.apiVersion(), NAMES_FENCING_SINCE)));
+                        .setErrorCode(Fencing.code(refusal, context.apiVersion(), PRODUCER_FENCED_SINCE)));
     }
 }

@@ -3,8 +3,6 @@ package io.millrace.kafka.api.transaction;
 import static io.millrace.security.access.Operation.WRITE;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
-import io.millrace.kafka.api.ApiHandler;
-import io.millrace.kafka.api.RequestContext;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.TopicPartition;
@@ -12,6 +10,8 @@ import io.millrace.coordinator.transaction.AddPartitions;
 import io.millrace.coordinator.transaction.ProducerIdentity;
 import io.millrace.coordinator.transaction.Transaction;
 import io.millrace.coordinator.transaction.service.TransactionService;
+import io.millrace.kafka.api.ApiHandler;
+import io.millrace.kafka.api.RequestContext;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -34,8 +34,8 @@ import org.apache.kafka.common.message.AddPartitionsToTxnResponseData.AddPartiti
  */
 final class AddPartitionsToTxnHandler
         implements ApiHandler<AddPartitionsToTxnRequestData, AddPartitionsToTxnResponseData> {
-    private static final int NAMES_FENCING_SINCE = 2;
-    static final int SEVERAL_SINCE = 4;
+    private static final int PRODUCER_FENCED_SINCE = 2;
+    static final int BATCHED_SINCE = 4;
 
     private final TransactionService transactions;
 
@@ -47,13 +47,13 @@ final class AddPartitionsToTxnHandler
     public Future<AddPartitionsToTxnResponseData> handle(
             RequestContext context, AddPartitionsToTxnRequestData request) {
         short version = context.apiVersion();
-        if (version < SEVERAL_SINCE) {
+        if (version < BATCHED_SINCE) {
             AddPartitionsToTxnTransaction only = new AddPartitionsToTxnTransaction()
                     .setTransactionalId(request.v3AndBelowTransactionalId())
                     .setProducerId(request.v3AndBelowProducerId())
                     .setProducerEpoch(request.v3AndBelowProducerEpoch())
                     .setTopics(request.v3AndBelowTopics());
-            return (mayWrite(context, only) ? add(only, version) : refuse(context, only))
+            return (mayWrite(context, only) ? add(only, version) : reject(context, only))
                     .map(results -> new AddPartitionsToTxnResponseData().setResultsByTopicV3AndBelow(results));
         }
         List<Future<AddPartitionsToTxnResult>> added = request.transactions().stream()
@@ -70,16 +70,16 @@ final class AddPartitionsToTxnHandler
     }
 
     private static boolean mayWrite(RequestContext context, AddPartitionsToTxnTransaction transaction) {
-        return transaction.topics().stream().allMatch(topic -> context.may(WRITE, TOPIC, topic.name()));
+        return transaction.topics().stream().allMatch(topic -> context.isAuthorized(WRITE, TOPIC, topic.name()));
     }
 
     /** If one topic is rejected, no partition is added to the transaction. */
-    private static Future<AddPartitionsToTxnTopicResultCollection> refuse(
+    private static Future<AddPartitionsToTxnTopicResultCollection> reject(
             RequestContext context, AddPartitionsToTxnTransaction transaction) {
         List<TopicPartition> partitions = partitions(transaction.topics());
         List<Optional<OperationError>> refusals = partitions.stream()
                 .map(partition -> Optional.of(
-                        context.may(WRITE, TOPIC, partition.topic())
+                        context.isAuthorized(WRITE, TOPIC, partition.topic())
                                 ? new OperationError(
                                         Reason.OPERATION_NOT_ATTEMPTED,
                                         "The operation was not attempted, because authorization failed for another topic.")
@@ -105,9 +105,9 @@ final class AddPartitionsToTxnHandler
                 transaction.transactionalId(),
                 new ProducerIdentity(transaction.producerId(), transaction.producerEpoch()),
                 partitions,
-                version < SEVERAL_SINCE ? 0 : Transaction.EPOCH_FOR_EACH,
+                version < BATCHED_SINCE ? 0 : Transaction.EPOCH_FOR_EACH,
                 transaction.verifyOnly());
-        return transactions.add(command).map(refusals -> results(partitions, refusals, version));
+        return transactions.addPartitions(command).map(refusals -> results(partitions, refusals, version));
     }
 
     /**
@@ -137,7 +137,7 @@ final class AddPartitionsToTxnHandler
             topic.resultsByPartition()
                     .add(new AddPartitionsToTxnPartitionResult()
                             .setPartitionIndex(partition.partition())
-                            .setPartitionErrorCode(Fencing.code(refusals.get(i), version, NAMES_FENCING_SINCE)));
+                            .setPartitionErrorCode(Fencing.code(refusals.get(i), version, PRODUCER_FENCED_SINCE)));
         }
         return topics;
     }

@@ -4,13 +4,13 @@ import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 import static io.millrace.security.access.ResourceKind.TRANSACTIONAL_ID;
 
-import io.millrace.kafka.api.ApiHandler;
-import io.millrace.kafka.api.ErrorCodes;
-import io.millrace.kafka.api.RequestContext;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.transaction.Transaction;
 import io.millrace.coordinator.transaction.service.TransactionService;
+import io.millrace.kafka.api.ApiHandler;
+import io.millrace.kafka.api.ErrorCodes;
+import io.millrace.kafka.api.RequestContext;
 import io.vertx.core.Future;
 import java.util.List;
 import org.apache.kafka.common.message.DescribeTransactionsRequestData;
@@ -40,7 +40,7 @@ final class DescribeTransactionsHandler
 
     private Future<TransactionState> describe(RequestContext context, String transactionalId) {
         TransactionState answer = new TransactionState().setTransactionalId(transactionalId);
-        if (!context.may(DESCRIBE, TRANSACTIONAL_ID, transactionalId)) {
+        if (!context.isAuthorized(DESCRIBE, TRANSACTIONAL_ID, transactionalId)) {
             return Future.succeededFuture(answer.setErrorCode(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.code()));
         }
         if (transactionalId.isEmpty()) {
@@ -56,7 +56,7 @@ final class DescribeTransactionsHandler
     /** Omits topics that the caller may not describe. */
     private static TransactionState fill(RequestContext context, TransactionState answer, Transaction transaction) {
         for (TopicPartition partition : transaction.partitions()) {
-            if (!context.may(DESCRIBE, TOPIC, partition.topic())) {
+            if (!context.isAuthorized(DESCRIBE, TOPIC, partition.topic())) {
                 continue;
             }
             TopicData topic = answer.topics().find(partition.topic());
@@ -66,7 +66,7 @@ final class DescribeTransactionsHandler
             }
             topic.partitions().add(partition.partition());
         }
-        return answer.setTransactionState(transaction.state().title())
+        return answer.setTransactionState(transaction.state().label())
                 .setTransactionTimeoutMs(transaction.timeoutMs())
                 .setTransactionStartTimeMs(transaction.startedMs())
                 .setProducerId(transaction.producer().producerId())

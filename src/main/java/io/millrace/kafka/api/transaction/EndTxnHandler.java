@@ -1,11 +1,11 @@
 package io.millrace.kafka.api.transaction;
 
-import io.millrace.kafka.api.ApiHandler;
-import io.millrace.kafka.api.RequestContext;
 import io.millrace.common.Outcome;
 import io.millrace.coordinator.transaction.ProducerIdentity;
 import io.millrace.coordinator.transaction.Transaction;
 import io.millrace.coordinator.transaction.service.TransactionService;
+import io.millrace.kafka.api.ApiHandler;
+import io.millrace.kafka.api.RequestContext;
 import io.vertx.core.Future;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.EndTxnResponseData;
@@ -19,8 +19,8 @@ import org.apache.kafka.common.protocol.Errors;
  * original request, whereas Kafka makes the client retry again.
  */
 final class EndTxnHandler implements ApiHandler<EndTxnRequestData, EndTxnResponseData> {
-    private static final int NAMES_FENCING_SINCE = 2;
-    private static final int NEXT_IDENTITY_SINCE = 5;
+    private static final int PRODUCER_FENCED_SINCE = 2;
+    private static final int EPOCH_BUMP_SINCE = 5;
 
     private final TransactionService transactions;
 
@@ -39,14 +39,14 @@ final class EndTxnHandler implements ApiHandler<EndTxnRequestData, EndTxnRespons
                         request.transactionalId(),
                         new ProducerIdentity(request.producerId(), request.producerEpoch()),
                         request.committed(),
-                        version >= NEXT_IDENTITY_SINCE ? Transaction.EPOCH_FOR_EACH : 0)
-                .map(outcome -> answer(outcome, version));
+                        version >= EPOCH_BUMP_SINCE ? Transaction.EPOCH_FOR_EACH : 0)
+                .map(outcome -> toResponse(outcome, version));
     }
 
-    private static EndTxnResponseData answer(Outcome<ProducerIdentity> outcome, short version) {
+    private static EndTxnResponseData toResponse(Outcome<ProducerIdentity> outcome, short version) {
         EndTxnResponseData answer =
-                new EndTxnResponseData().setErrorCode(Fencing.code(outcome, version, NAMES_FENCING_SINCE));
-        if (version >= NEXT_IDENTITY_SINCE && outcome instanceof Outcome.Done<ProducerIdentity> done) {
+                new EndTxnResponseData().setErrorCode(Fencing.code(outcome, version, PRODUCER_FENCED_SINCE));
+        if (version >= EPOCH_BUMP_SINCE && outcome instanceof Outcome.Done<ProducerIdentity> done) {
             answer.setProducerId(done.value().producerId())
                     .setProducerEpoch(done.value().epoch());
         }

@@ -1,8 +1,8 @@
 package io.millrace.kafka.api.transaction;
 
-import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
+import io.millrace.kafka.api.ErrorCodes;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 

@@ -1,11 +1,11 @@
 package io.millrace.kafka.api.transaction;
 
-import io.millrace.kafka.api.ApiHandler;
-import io.millrace.kafka.api.RequestContext;
 import io.millrace.common.Outcome;
 import io.millrace.coordinator.transaction.ProducerIdentity;
 import io.millrace.coordinator.transaction.service.ProducerIdService;
 import io.millrace.coordinator.transaction.service.TransactionService;
+import io.millrace.kafka.api.ApiHandler;
+import io.millrace.kafka.api.RequestContext;
 import io.vertx.core.Future;
 import java.util.Optional;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
@@ -22,7 +22,7 @@ import org.apache.kafka.common.protocol.Errors;
  */
 final class InitProducerIdHandler implements ApiHandler<InitProducerIdRequestData, InitProducerIdResponseData> {
     private static final int NONE = -1;
-    private static final int NAMES_FENCING_SINCE = 4;
+    private static final int PRODUCER_FENCED_SINCE = 4;
 
     private final TransactionService transactions;
     private final ProducerIdService producerIds;
@@ -37,9 +37,9 @@ final class InitProducerIdHandler implements ApiHandler<InitProducerIdRequestDat
         String transactionalId = request.transactionalId();
         boolean half = (request.producerId() == NONE) != (request.producerEpoch() == NONE);
         if (half || (transactionalId != null && transactionalId.isEmpty())) {
-            return Future.succeededFuture(refused(Errors.INVALID_REQUEST.code()));
+            return Future.succeededFuture(errorResponse(Errors.INVALID_REQUEST.code()));
         }
-        return identity(transactionalId, request).map(outcome -> answer(outcome, context.apiVersion()));
+        return identity(transactionalId, request).map(outcome -> toResponse(outcome, context.apiVersion()));
     }
 
     private Future<Outcome<ProducerIdentity>> identity(String transactionalId, InitProducerIdRequestData request) {
@@ -51,19 +51,19 @@ final class InitProducerIdHandler implements ApiHandler<InitProducerIdRequestDat
         Optional<ProducerIdentity> expected = request.producerId() == NONE
                 ? Optional.empty()
                 : Optional.of(new ProducerIdentity(request.producerId(), request.producerEpoch()));
-        return transactions.begin(transactionalId, request.transactionTimeoutMs(), expected);
+        return transactions.initProducer(transactionalId, request.transactionTimeoutMs(), expected);
     }
 
-    private static InitProducerIdResponseData answer(Outcome<ProducerIdentity> outcome, short version) {
+    private static InitProducerIdResponseData toResponse(Outcome<ProducerIdentity> outcome, short version) {
         if (outcome instanceof Outcome.Done<ProducerIdentity> done) {
             return new InitProducerIdResponseData()
                     .setProducerId(done.value().producerId())
                     .setProducerEpoch(done.value().epoch());
         }
-        return refused(Fencing.code(outcome, version, NAMES_FENCING_SINCE));
+        return errorResponse(Fencing.code(outcome, version, PRODUCER_FENCED_SINCE));
     }
 
-    private static InitProducerIdResponseData refused(short errorCode) {
+    private static InitProducerIdResponseData errorResponse(short errorCode) {
         return new InitProducerIdResponseData()
                 .setErrorCode(errorCode)
                 .setProducerId(NONE)

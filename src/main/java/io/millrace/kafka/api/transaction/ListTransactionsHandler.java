@@ -5,13 +5,13 @@ import static io.millrace.security.access.ResourceKind.TRANSACTIONAL_ID;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import io.millrace.kafka.api.ApiHandler;
-import io.millrace.kafka.api.ErrorCodes;
-import io.millrace.kafka.api.RequestContext;
 import io.millrace.common.Outcome;
 import io.millrace.coordinator.transaction.ListTransactions;
 import io.millrace.coordinator.transaction.TransactionState;
 import io.millrace.coordinator.transaction.service.TransactionService;
+import io.millrace.kafka.api.ApiHandler;
+import io.millrace.kafka.api.ErrorCodes;
+import io.millrace.kafka.api.RequestContext;
 import io.vertx.core.Future;
 import java.util.HashSet;
 import java.util.List;
@@ -37,10 +37,10 @@ final class ListTransactionsHandler implements ApiHandler<ListTransactionsReques
     @Override
     public Future<ListTransactionsResponseData> handle(RequestContext context, ListTransactionsRequestData request) {
         List<String> unknown = request.stateFilters().stream()
-                .filter(title -> TransactionState.ofTitle(title).isEmpty())
+                .filter(title -> TransactionState.ofLabel(title).isEmpty())
                 .toList();
         Set<TransactionState> states = request.stateFilters().stream()
-                .flatMap(title -> TransactionState.ofTitle(title).stream())
+                .flatMap(title -> TransactionState.ofLabel(title).stream())
                 .collect(Collectors.toSet());
         ListTransactionsResponseData answer = new ListTransactionsResponseData().setUnknownStateFilters(unknown);
         if (states.isEmpty() && !unknown.isEmpty()) {
@@ -65,7 +65,7 @@ final class ListTransactionsHandler implements ApiHandler<ListTransactionsReques
         answer.setErrorCode(ErrorCodes.of(outcome).code());
         if (outcome instanceof Outcome.Done<ListTransactions.Reply> done) {
             answer.setTransactionStates(done.value().transactions().stream()
-                    .filter(listed -> context.may(DESCRIBE, TRANSACTIONAL_ID, listed.transactionalId()))
+                    .filter(listed -> context.isAuthorized(DESCRIBE, TRANSACTIONAL_ID, listed.transactionalId()))
                     .map(ListTransactionsHandler::listed)
                     .toList());
         }
@@ -76,6 +76,6 @@ final class ListTransactionsHandler implements ApiHandler<ListTransactionsReques
         return new ListTransactionsResponseData.TransactionState()
                 .setTransactionalId(transaction.transactionalId())
                 .setProducerId(transaction.producerId())
-                .setTransactionState(transaction.state().title());
+                .setTransactionState(transaction.state().label());
     }
 }

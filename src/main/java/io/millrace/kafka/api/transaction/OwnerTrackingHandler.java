@@ -1,8 +1,8 @@
 package io.millrace.kafka.api.transaction;
 
+import io.millrace.coordinator.transaction.service.TransactionOwners.Owner;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.RequestContext;
-import io.millrace.coordinator.transaction.service.TransactionOwners.Owner;
 import io.vertx.core.Future;
 import java.util.function.BiConsumer;
 import java.util.function.Function;

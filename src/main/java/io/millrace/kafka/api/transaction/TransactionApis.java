@@ -10,14 +10,14 @@ import static io.millrace.security.access.ResourceKind.GROUP;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 import static io.millrace.security.access.ResourceKind.TRANSACTIONAL_ID;
 
+import io.millrace.coordinator.transaction.service.ProducerIdService;
+import io.millrace.coordinator.transaction.service.TransactionOwners.Owner;
+import io.millrace.coordinator.transaction.service.TransactionService;
 import io.millrace.kafka.api.ApiTable;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.kafka.api.RequestDeniedException;
 import io.millrace.kafka.api.RequiredPermission;
 import io.millrace.security.access.ResourcePattern;
-import io.millrace.coordinator.transaction.service.ProducerIdService;
-import io.millrace.coordinator.transaction.service.TransactionOwners.Owner;
-import io.millrace.coordinator.transaction.service.TransactionService;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
@@ -47,7 +47,7 @@ public final class TransactionApis {
                         ApiKeys.INIT_PRODUCER_ID,
                         0,
                         5,
-                        TransactionApis::mayInitialize,
+                        TransactionApis::authorizeInitProducerId,
                         new OwnerTrackingHandler<>(
                                 new InitProducerIdHandler(transactions, producerIds),
                                 owners,
@@ -57,7 +57,7 @@ public final class TransactionApis {
                         ApiKeys.ADD_PARTITIONS_TO_TXN,
                         0,
                         5,
-                        TransactionApis::mayAddPartitions,
+                        TransactionApis::authorizeAddPartitions,
                         new AddPartitionsToTxnHandler(transactions))
                 .add(
                         ApiKeys.ADD_OFFSETS_TO_TXN,
@@ -84,35 +84,35 @@ public final class TransactionApis {
                         ApiKeys.DESCRIBE_TRANSACTIONS,
                         0,
                         0,
-                        RequiredPermission.nothing(),
+                        RequiredPermission.none(),
                         new DescribeTransactionsHandler(transactions))
                 .add(
                         ApiKeys.LIST_TRANSACTIONS,
                         0,
                         2,
-                        RequiredPermission.nothing(),
+                        RequiredPermission.none(),
                         new ListTransactionsHandler(transactions));
     }
 
-    private static Optional<RequestDeniedException> mayInitialize(
+    private static Optional<RequestDeniedException> authorizeInitProducerId(
             RequestContext context, InitProducerIdRequestData request) {
         String id = request.transactionalId();
         if (id == null) {
-            return context.access().allowsSomewhere(WRITE, TOPIC)
+            return context.access().allowsByResourceType(WRITE, TOPIC)
                     ? Optional.empty()
-                    : context.missing(IDEMPOTENT_WRITE, CLUSTER, ResourcePattern.CLUSTER_NAME);
+                    : context.authorizationError(IDEMPOTENT_WRITE, CLUSTER, ResourcePattern.CLUSTER_NAME);
         }
-        return context.missing(WRITE, TRANSACTIONAL_ID, id)
+        return context.authorizationError(WRITE, TRANSACTIONAL_ID, id)
                 .or(() -> request.enable2Pc()
-                        ? context.missing(TWO_PHASE_COMMIT, TRANSACTIONAL_ID, id)
+                        ? context.authorizationError(TWO_PHASE_COMMIT, TRANSACTIONAL_ID, id)
                         : Optional.empty());
     }
 
     /** Newer versions are for brokers only. */
-    private static Optional<RequestDeniedException> mayAddPartitions(
+    private static Optional<RequestDeniedException> authorizeAddPartitions(
             RequestContext context, AddPartitionsToTxnRequestData request) {
-        return context.apiVersion() < AddPartitionsToTxnHandler.SEVERAL_SINCE
-                ? context.missing(WRITE, TRANSACTIONAL_ID, request.v3AndBelowTransactionalId())
-                : context.missing(CLUSTER_ACTION, CLUSTER, ResourcePattern.CLUSTER_NAME);
+        return context.apiVersion() < AddPartitionsToTxnHandler.BATCHED_SINCE
+                ? context.authorizationError(WRITE, TRANSACTIONAL_ID, request.v3AndBelowTransactionalId())
+                : context.authorizationError(CLUSTER_ACTION, CLUSTER, ResourcePattern.CLUSTER_NAME);
     }
 }

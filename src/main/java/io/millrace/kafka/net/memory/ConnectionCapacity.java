@@ -47,7 +47,7 @@ public final class ConnectionCapacity {
     private final AtomicLong rejections = new AtomicLong();
     private final AtomicLong nextLogMs = new AtomicLong(Long.MIN_VALUE);
     private volatile long nextSampleMs = Long.MIN_VALUE;
-    private volatile boolean filesToSpare;
+    private volatile boolean hasSpareFiles;
 
     /** The kinds of connections, each with the heap of an idle one plus one small request in flight. */
     public enum Kind {
@@ -94,10 +94,10 @@ public final class ConnectionCapacity {
                 : new ConnectionCapacity(account, Long.MAX_VALUE, () -> 0, clock);
     }
 
-    /** Counts a connection until {@link #leave}. Returns false, and logs why, if it must be closed instead. */
-    public boolean enter(Kind kind, String clientAddress) {
+    /** Counts a connection until {@link #release}. Returns false, and logs why, if it must be closed instead. */
+    public boolean tryAcquire(Kind kind, String clientAddress) {
         boolean heapAdmits = heap.admits(kind.heapBytes);
-        change(kind, 1);
+        adjustCount(kind, 1);
         if (kind.isHttp() && httpCount.get() <= GUARANTEED_HTTP_CONNECTIONS) {
             return true;
         }
@@ -109,12 +109,12 @@ public final class ConnectionCapacity {
             reason = heap.reject("accept a connection");
         } else if (kind.isHttp() && (httpCount.get() > maxCount / 2 || httpBytes.get() > heap.limitBytes() / 2)) {
             reason = (httpCount.get() - 1) + " HTTP connections use half of the capacity allowed by "
-                    + heap.use().setting() + " or the open-file limit (ulimit -n). Increase these limits.";
+                    + heap.use().configKey() + " or the open-file limit (ulimit -n). Increase these limits.";
         } else {
             return true;
         }
-        change(kind, -1);
-        rejected(clientAddress, reason);
+        adjustCount(kind, -1);
+        recordRejection(clientAddress, reason);
         return false;
     }
 
@@ -125,16 +125,16 @@ public final class ConnectionCapacity {
         long nowMs = clock.monotonicMs();
         if (nowMs >= nextSampleMs) { // Counting is expensive: it lists a directory in /proc.
             nextSampleMs = nowMs + SAMPLE_INTERVAL_MS;
-            filesToSpare = openFiles.getAsLong() < fileLimit / 4 * 3;
+            hasSpareFiles = openFiles.getAsLong() < fileLimit / 4 * 3;
         }
-        return filesToSpare;
+        return hasSpareFiles;
     }
 
-    public void leave(Kind kind) {
-        change(kind, -1);
+    public void release(Kind kind) {
+        adjustCount(kind, -1);
     }
 
-    private void change(Kind kind, int connections) {
+    private void adjustCount(Kind kind, int connections) {
         count.addAndGet(connections);
         heap.add((long) connections * kind.heapBytes);
         if (kind.isHttp()) {
@@ -147,9 +147,9 @@ public final class ConnectionCapacity {
     boolean addHeaders(long bytes, String clientAddress) {
         if (headerBytes.addAndGet(bytes) > heap.limitBytes() / HEADERS_DIVISOR) {
             headerBytes.addAndGet(-bytes);
-            rejected(
+            recordRejection(
                     clientAddress,
-                    "large HTTP headers use a quarter of " + heap.use().setting()
+                    "large HTTP headers use a quarter of " + heap.use().configKey()
                             + ". Send smaller headers, or raise that limit.");
             return false;
         }
@@ -163,7 +163,7 @@ public final class ConnectionCapacity {
     }
 
     /** Counts a connection that a limit rejected. Logs one line for each interval, because clients retry at once. */
-    public void rejected(String clientAddress, String reason) {
+    public void recordRejection(String clientAddress, String reason) {
         long total = rejections.incrementAndGet();
         long nowMs = clock.monotonicMs();
         long dueMs = nextLogMs.get();

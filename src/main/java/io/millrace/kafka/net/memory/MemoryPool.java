@@ -33,7 +33,7 @@ public final class MemoryPool {
     private int turn;
 
     /** The waiter that is next in line. It stays selected until its reservation fits. */
-    private @Nullable Waiter chosen;
+    private @Nullable Waiter nextWaiter;
 
     /** A queued reservation. */
     record Waiter(long sequence, long bytes, Runnable granted) {}
@@ -111,23 +111,23 @@ public final class MemoryPool {
     }
 
     private @Nullable Waiter choose() {
-        if (chosen == null && !byAge.isEmpty()) {
-            chosen = switch (turn) {
+        if (nextWaiter == null && !byAge.isEmpty()) {
+            nextWaiter = switch (turn) {
                 case 0 -> byAge.first();
                 case 1 -> bySize.first();
                 default -> byAge.last();
             };
             turn = (turn + 1) % ORDERS;
         }
-        return chosen;
+        return nextWaiter;
     }
 
     private void remove(Waiter waiter) {
         byAge.remove(waiter);
         bySize.remove(waiter);
         waiterCount = byAge.size();
-        if (waiter.equals(chosen)) {
-            chosen = null;
+        if (waiter.equals(nextWaiter)) {
+            nextWaiter = null;
         }
     }
 

@@ -47,7 +47,7 @@ public final class RequestMemory {
     }
 
     /** Records a change in the read buffers that no reservation covers. */
-    public void buffered(long changeBytes) {
+    public void addBufferedBytes(long changeBytes) {
         bufferedBytes.addAndGet(changeBytes);
     }
 

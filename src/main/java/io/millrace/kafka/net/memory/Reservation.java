@@ -19,7 +19,7 @@ public final class Reservation {
     private MemoryPool.@Nullable Waiter waiter;
 
     /** Distinguishes the grant of a canceled wait from that of the current one. */
-    private int waits;
+    private int waitGeneration;
 
     /**
      * Starts empty.
@@ -62,7 +62,7 @@ public final class Reservation {
     }
 
     private void await(MemoryPool queue, long wantedBytes) {
-        int wait = ++waits;
+        int wait = ++waitGeneration;
         pool = queue;
         bytes = wantedBytes;
         waiter = queue.enqueue(wantedBytes, () -> eventLoop.execute(() -> granted(wait, queue, wantedBytes)));
@@ -70,7 +70,7 @@ public final class Reservation {
     }
 
     private void granted(int wait, MemoryPool from, long grantedBytes) {
-        if (wait == waits) {
+        if (wait == waitGeneration) {
             waiter = null;
             onGrant.run();
         } else {
@@ -92,7 +92,7 @@ public final class Reservation {
     }
 
     /** Empties this reservation and returns its pool. The caller must release {@link #heldBytes} there. */
-    public MemoryPool handOver() {
+    public MemoryPool detach() {
         Invariants.check(isHeld(), "no bytes are reserved");
         MemoryPool holder = Objects.requireNonNull(pool);
         pool = null;
@@ -106,7 +106,7 @@ public final class Reservation {
         pool = null;
         waiter = null;
         if (holder != null && queued != null) {
-            waits++;
+            waitGeneration++;
             holder.cancel(queued);
         } else if (holder != null) {
             holder.release(bytes);

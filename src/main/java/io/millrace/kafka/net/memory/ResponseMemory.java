@@ -69,7 +69,7 @@ public final class ResponseMemory {
     }
 
     /** Records a change in the chunks that wait for their sockets. */
-    public void chunked(long changeBytes) {
+    public void addChunkBytes(long changeBytes) {
         chunkBytes.addAndGet(changeBytes);
     }
 

@@ -1,8 +1,8 @@
 package io.millrace.kafka.net.replica;
 
+import io.millrace.cluster.tls.MemberSockets;
 import io.millrace.kafka.net.FrameReads;
 import io.millrace.kafka.net.SliceWriter;
-import io.millrace.cluster.tls.MemberSockets;
 import io.millrace.kafka.protocol.EncodedResponse;
 import io.millrace.kafka.protocol.FrameAssembler;
 import io.netty.buffer.ByteBuf;
@@ -41,10 +41,10 @@ final class FrameSocket extends ChannelInboundHandlerAdapter {
     /** The owner of the socket. */
     interface Listener {
         /** Called for each received frame. The listener must release it. */
-        void frame(FrameSocket from, ByteBuf frame);
+        void onFrame(FrameSocket from, ByteBuf onFrame);
 
         /** Called once, when the socket has closed. */
-        void closed(FrameSocket socket);
+        void onClosed(FrameSocket socket);
     }
 
     private FrameSocket(ContextInternal context, FrameAssembler frames, boolean plain, Listener listener) {
@@ -55,7 +55,7 @@ final class FrameSocket extends ChannelInboundHandlerAdapter {
     }
 
     /** Takes over a newly opened socket. Must be called on its event loop. */
-    static FrameSocket takeOver(NetSocket opened, ContextInternal context, FrameAssembler frames, Listener listener) {
+    static FrameSocket attach(NetSocket opened, ContextInternal context, FrameAssembler frames, Listener listener) {
         var channel = ((NetSocketInternal) opened).channelHandlerContext().channel();
         boolean plain = MemberSockets.isPlain(channel.pipeline());
         FrameSocket socket = new FrameSocket(context, frames, plain, listener);
@@ -73,7 +73,7 @@ final class FrameSocket extends ChannelInboundHandlerAdapter {
     }
 
     /** Returns the remote address, for logging. */
-    String remote() {
+    String remoteAddress() {
         return String.valueOf(channel().channel().remoteAddress());
     }
 
@@ -83,14 +83,14 @@ final class FrameSocket extends ChannelInboundHandlerAdapter {
             frame.release();
             return;
         }
-        writer.write(channel(), frame, channel().newPromise(), this::recordsLost);
+        writer.write(channel(), frame, channel().newPromise(), this::onRecordReadFailure);
         channel().flush();
     }
 
-    private void recordsLost(IOException cause) {
+    private void onRecordReadFailure(IOException cause) {
         log.warn(
                 "{}: closing the replication connection: the records to replicate cannot be read: {}",
-                remote(),
+                remoteAddress(),
                 cause.getMessage());
         close();
     }
@@ -111,7 +111,7 @@ final class FrameSocket extends ChannelInboundHandlerAdapter {
         ContextInternal previous = context.beginDispatch();
         try {
             while (!closing && hasFrame()) {
-                listener.frame(this, frames.takeFrame());
+                listener.onFrame(this, frames.takeFrame());
             }
         } finally {
             context.endDispatch(previous);
@@ -119,9 +119,9 @@ final class FrameSocket extends ChannelInboundHandlerAdapter {
     }
 
     private boolean hasFrame() {
-        Optional<String> violation = frames.violation();
+        Optional<String> violation = frames.lengthViolation();
         violation.ifPresent(reason -> {
-            log.warn("{}: closing the replication connection: {}", remote(), reason);
+            log.warn("{}: closing the replication connection: {}", remoteAddress(), reason);
             close();
         });
         return violation.isEmpty() && frames.hasFrame();
@@ -138,7 +138,7 @@ final class FrameSocket extends ChannelInboundHandlerAdapter {
         frames.release();
         ContextInternal previous = context.beginDispatch();
         try {
-            listener.closed(this);
+            listener.onClosed(this);
         } finally {
             context.endDispatch(previous);
         }
@@ -148,9 +148,9 @@ final class FrameSocket extends ChannelInboundHandlerAdapter {
     @Override
     public void exceptionCaught(ChannelHandlerContext ignored, Throwable cause) {
         if (cause instanceof IOException) {
-            log.debug("{}: connection lost: {}", remote(), cause.toString());
+            log.debug("{}: connection lost: {}", remoteAddress(), cause.toString());
         } else {
-            log.error("{}: closing the replication connection after an unexpected error", remote(), cause);
+            log.error("{}: closing the replication connection after an unexpected error", remoteAddress(), cause);
         }
         close();
     }

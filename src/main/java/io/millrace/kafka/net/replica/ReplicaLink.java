@@ -34,7 +34,7 @@ final class ReplicaLink implements FrameSocket.Listener {
     private final ByteBufAllocator allocator;
 
     /** The in-flight requests by correlation ID, oldest first. */
-    private final Map<Long, Asked> pending = new LinkedHashMap<>();
+    private final Map<Long, PendingRequest> pending = new LinkedHashMap<>();
 
     private final Promise<FrameSocket> connected = Promise.promise();
     private long nextCorrelationId;
@@ -43,7 +43,7 @@ final class ReplicaLink implements FrameSocket.Listener {
     /** The reason why the link ended; null until then. */
     private @Nullable Exception ended;
 
-    private record Asked(Promise<ReceivedMessage> promise, long deadlineNanos) {}
+    private record PendingRequest(Promise<ReceivedMessage> promise, long deadlineNanos) {}
 
     ReplicaLink(Clock clock, ByteBufAllocator allocator) {
         this.clock = clock;
@@ -63,7 +63,7 @@ final class ReplicaLink implements FrameSocket.Listener {
         }
         ByteBuf hello = allocator.directBuffer(Integer.BYTES + token.remaining());
         hello.writeInt(token.remaining()).writeBytes(token.duplicate());
-        socket.send(frame(hello));
+        socket.send(onFrame(hello));
         connected.complete(socket);
     }
 
@@ -73,52 +73,53 @@ final class ReplicaLink implements FrameSocket.Listener {
         }
         lastUseNanos = clock.nowNanos();
         long correlationId = nextCorrelationId++;
-        Asked asked = new Asked(Promise.promise(), lastUseNanos + timeoutMs * 1_000_000);
+        PendingRequest asked = new PendingRequest(Promise.promise(), lastUseNanos + timeoutMs * 1_000_000);
         pending.put(correlationId, asked);
         connected.future().onSuccess(socket -> socket.send(Frames.of(allocator, correlationId, request)));
         return asked.promise().future();
     }
 
-    private static EncodedResponse frame(ByteBuf bytes) {
+    private static EncodedResponse onFrame(ByteBuf bytes) {
         return new EncodedResponse(List.of(new EncodedResponse.Part.Bytes(bytes)), bytes.readableBytes());
     }
 
     @Override
-    public void frame(FrameSocket from, ByteBuf frame) {
-        Asked asked = frame.readableBytes() < Frames.CORRELATION_BYTES ? null : pending.remove(frame.readLong());
+    public void onFrame(FrameSocket from, ByteBuf onFrame) {
+        PendingRequest asked =
+                onFrame.readableBytes() < Frames.CORRELATION_BYTES ? null : pending.remove(onFrame.readLong());
         if (asked == null) {
-            frame.release();
-            end(new IOException(from.remote() + " sent a response that matches no request"));
+            onFrame.release();
+            close(new IOException(from.remoteAddress() + " sent a response that matches no request"));
             return;
         }
-        asked.promise().complete(new ReceivedMessage(frame.nioBuffer(), frame::release));
+        asked.promise().complete(new ReceivedMessage(onFrame.nioBuffer(), onFrame::release));
     }
 
     @Override
-    public void closed(FrameSocket socket) {
-        end(new IOException("the connection was closed"));
+    public void onClosed(FrameSocket socket) {
+        close(new IOException("the connection was closed"));
     }
 
     /** Ends the link if its oldest request has timed out or the link has been idle for too long. */
-    void onTime() {
+    void checkTimeouts() {
         long nowNanos = clock.nowNanos();
         boolean late = pending.values().stream().limit(1).anyMatch(oldest -> nowNanos - oldest.deadlineNanos() >= 0);
         if (late) {
-            end(new TimeoutException("the request timed out"));
+            close(new TimeoutException("the request timed out"));
         } else if (pending.isEmpty() && nowNanos - lastUseNanos >= IDLE_MAX_NANOS) {
-            end(new IOException("the connection was idle"));
+            close(new IOException("the connection was idle"));
         }
     }
 
     /** Closes the socket and fails all pending requests. */
-    void end(Exception why) {
+    void close(Exception why) {
         if (ended != null) {
             return;
         }
         ended = why;
         connected.future().onSuccess(FrameSocket::close);
         connected.tryFail(why);
-        List<Asked> failed = List.copyOf(pending.values());
+        List<PendingRequest> failed = List.copyOf(pending.values());
         pending.clear();
         failed.forEach(asked -> asked.promise().fail(why));
     }

@@ -52,7 +52,7 @@ final class ReplicaServer implements FrameSocket.Listener {
     private final ByteBuf token;
     private final NetServer server;
     private final MessageConsumer<JsonObject> addressRequests;
-    private final Set<FrameSocket> trusted = new HashSet<>();
+    private final Set<FrameSocket> authenticatedSockets = new HashSet<>();
 
     ReplicaServer(
             Vertx vertx,
@@ -91,12 +91,12 @@ final class ReplicaServer implements FrameSocket.Listener {
                 .recover(failure -> Future.failedFuture(new ListenException(
                         options.host() + ":" + options.port() + " for replication", "replication.port=", failure)))
                 .compose(bound -> {
-                    addressRequests.handler(asked -> asked.reply(place()));
+                    addressRequests.handler(asked -> asked.reply(endpoint()));
                     return addressRequests.completion();
                 });
     }
 
-    private JsonObject place() {
+    private JsonObject endpoint() {
         return new JsonObject()
                 .put(HOST, options.host())
                 .put(PORT, server.actualPort())
@@ -105,56 +105,56 @@ final class ReplicaServer implements FrameSocket.Listener {
     }
 
     private void accept(NetSocket opened) {
-        FrameSocket.takeOver(opened, context, new FrameAssembler(allocator, MAX_REQUEST_BYTES), this);
+        FrameSocket.attach(opened, context, new FrameAssembler(allocator, MAX_REQUEST_BYTES), this);
     }
 
     @Override
-    public void frame(FrameSocket from, ByteBuf frame) {
+    public void onFrame(FrameSocket from, ByteBuf onFrame) {
         try {
-            if (trusted.contains(from)) {
-                answer(from, frame);
-            } else if (frame.equals(token)) {
-                trusted.add(from);
+            if (authenticatedSockets.contains(from)) {
+                respond(from, onFrame);
+            } else if (onFrame.equals(token)) {
+                authenticatedSockets.add(from);
             } else {
                 log.warn(
                         "{}: closing the connection: the peer did not present this broker's replication token",
-                        from.remote());
+                        from.remoteAddress());
                 from.close();
             }
         } finally {
-            frame.release();
+            onFrame.release();
         }
     }
 
-    private void answer(FrameSocket from, ByteBuf frame) {
-        if (frame.readableBytes() < Frames.CORRELATION_BYTES) {
+    private void respond(FrameSocket from, ByteBuf onFrame) {
+        if (onFrame.readableBytes() < Frames.CORRELATION_BYTES) {
             log.warn(
                     "{}: closing the connection: a request of {} bytes is too short",
-                    from.remote(),
-                    frame.readableBytes());
+                    from.remoteAddress(),
+                    onFrame.readableBytes());
             from.close();
             return;
         }
-        long correlationId = frame.readLong();
-        handler.apply(frame.nioBuffer())
+        long correlationId = onFrame.readLong();
+        handler.apply(onFrame.nioBuffer())
                 .onComplete(message -> from.send(Frames.of(allocator, correlationId, message)), failure -> {
-                    log.warn("{}: closing the connection: {}", from.remote(), failure.getMessage());
+                    log.warn("{}: closing the connection: {}", from.remoteAddress(), failure.getMessage());
                     from.close();
                 });
     }
 
     @Override
-    public void closed(FrameSocket socket) {
-        trusted.remove(socket);
+    public void onClosed(FrameSocket socket) {
+        authenticatedSockets.remove(socket);
     }
 
     Future<Void> close() {
-        return Future.join(addressRequests.unregister().recover(this::alreadyOut), server.close())
+        return Future.join(addressRequests.unregister().recover(this::ignoreIfLeftCluster), server.close())
                 .mapEmpty();
     }
 
     /** A broker that has already left the cluster cannot unregister its address, and no member will request it. */
-    private Future<Void> alreadyOut(Throwable failure) {
+    private Future<Void> ignoreIfLeftCluster(Throwable failure) {
         log.info(
                 "Stopped serving replica fetch requests without unregistering the event bus address: {}",
                 failure.toString());

@@ -1,7 +1,7 @@
 package io.millrace.kafka.net.replica;
 
-import io.millrace.common.config.BrokerConfig;
 import io.millrace.cluster.tls.MemberSockets;
+import io.millrace.common.config.BrokerConfig;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -17,13 +17,13 @@ import java.util.UUID;
  */
 public record ReplicaSocketOptions(
         String host, int port, UUID token, int maxReplyBytes, int sendBufferBytes, Optional<MemberSockets> sockets) {
-    private static final int AROUND_BATCH_BYTES = 1 << 20;
+    private static final int BATCH_OVERHEAD_BYTES = 1 << 20;
 
     /** Reads the options from the broker config. */
     public static ReplicaSocketOptions of(
             BrokerConfig config, String host, UUID token, Optional<MemberSockets> sockets) {
         int maxReplyBytes =
-                (int) Math.min(Integer.MAX_VALUE, (long) config.connections().maxRequestBytes() + AROUND_BATCH_BYTES);
+                (int) Math.min(Integer.MAX_VALUE, (long) config.connections().maxRequestBytes() + BATCH_OVERHEAD_BYTES);
         return new ReplicaSocketOptions(
                 host,
                 config.replicationPort(),

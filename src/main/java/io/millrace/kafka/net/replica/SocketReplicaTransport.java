@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SocketReplicaTransport implements ReplicaTransport {
     private static final int CONNECT_TIMEOUT_MS = 2_000;
-    private static final long LOOK_MS = 250;
+    private static final long CHECK_INTERVAL_MS = 250;
 
     private final Vertx vertx;
     private final Clock clock;
@@ -47,7 +47,7 @@ public final class SocketReplicaTransport implements ReplicaTransport {
     private @Nullable Long timerId;
 
     private @Nullable NetClient client;
-    private Optional<ReplicaServer> door = Optional.empty();
+    private Optional<ReplicaServer> server = Optional.empty();
 
     /** Creates a broker's transport. No socket is opened until first use. */
     public SocketReplicaTransport(Vertx vertx, Clock clock, int nodeId, ReplicaSocketOptions options) {
@@ -72,7 +72,7 @@ public final class SocketReplicaTransport implements ReplicaTransport {
             link = new ReplicaLink(clock, allocator);
             links.put(toNodeId, link);
             connect(toNodeId, link);
-            lookAfterLinks();
+            checkLinks();
         }
         return link.request(request, timeoutMs);
     }
@@ -85,8 +85,8 @@ public final class SocketReplicaTransport implements ReplicaTransport {
                         new JsonObject(),
                         new DeliveryOptions().setSendTimeout(CONNECT_TIMEOUT_MS))
                 .compose(reply -> open(reply.body(), context, link))
-                .onFailure(failure -> link.end(new IOException(
-                        "cannot connect to broker " + toNodeId + ": " + SocketErrorMessages.of(failure))));
+                .onFailure(failure -> link.close(new IOException(
+                        "cannot connect to broker " + toNodeId + ": " + SocketErrorMessages.describe(failure))));
     }
 
     private Future<?> open(JsonObject place, ContextInternal context, ReplicaLink link) {
@@ -98,7 +98,7 @@ public final class SocketReplicaTransport implements ReplicaTransport {
         }
         return client().connect(port, host)
                 .onSuccess(socket -> link.connected(
-                        FrameSocket.takeOver(
+                        FrameSocket.attach(
                                 socket, context, new FrameAssembler(allocator, options.maxReplyBytes()), link),
                         token));
     }
@@ -113,17 +113,17 @@ public final class SocketReplicaTransport implements ReplicaTransport {
         return client;
     }
 
-    private void lookAfterLinks() {
+    private void checkLinks() {
         if (timerId == null) {
-            timerId = vertx.setPeriodic(LOOK_MS, ignored -> {
-                links.values().forEach(ReplicaLink::onTime);
+            timerId = vertx.setPeriodic(CHECK_INTERVAL_MS, ignored -> {
+                links.values().forEach(ReplicaLink::checkTimeouts);
                 links.values().removeIf(ReplicaLink::ended);
-                stopLookingIfUnused();
+                cancelTimerIfUnused();
             });
         }
     }
 
-    private void stopLookingIfUnused() {
+    private void cancelTimerIfUnused() {
         if (links.isEmpty() && timerId != null) {
             vertx.cancelTimer(timerId);
             timerId = null;
@@ -134,25 +134,25 @@ public final class SocketReplicaTransport implements ReplicaTransport {
     public void disconnect(int otherId) {
         ReplicaLink link = links.remove(otherId);
         if (link != null) {
-            link.end(new IOException("broker " + otherId + " left the cluster"));
+            link.close(new IOException("broker " + otherId + " left the cluster"));
         }
-        stopLookingIfUnused();
+        cancelTimerIfUnused();
     }
 
     // ---- as a leader
 
     @Override
     public Future<Void> serve(Function<ByteBuffer, Future<OutgoingMessage>> handler) {
-        Invariants.check(door.isEmpty(), "broker %d is already serving replica fetch requests", nodeId);
+        Invariants.check(server.isEmpty(), "broker %d is already serving replica fetch requests", nodeId);
         ReplicaServer opening = new ReplicaServer(vertx, allocator, nodeId, options, handler);
-        door = Optional.of(opening);
+        server = Optional.of(opening);
         return opening.open();
     }
 
     @Override
     public Future<Void> stop() {
-        Future<Void> closed = door.map(ReplicaServer::close).orElseGet(Future::succeededFuture);
-        door = Optional.empty();
+        Future<Void> closed = server.map(ReplicaServer::close).orElseGet(Future::succeededFuture);
+        server = Optional.empty();
         return closed;
     }
 }

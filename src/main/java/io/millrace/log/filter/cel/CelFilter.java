@@ -30,7 +30,7 @@ final class CelFilter implements RecordFilter {
         for (Map.Entry<SizeClass, CelRuntime.Program> program : programs.entrySet()) {
             if (variables.sizeBytes() <= program.getKey().maxBytes()) {
                 Verdict verdict = test(program.getValue(), record, variables);
-                fields.look(variables, verdict == Verdict.FAILED);
+                fields.observe(variables, verdict == Verdict.FAILED);
                 return verdict;
             }
         }
@@ -61,7 +61,7 @@ final class CelFilter implements RecordFilter {
 
     @Override
     public Optional<String> missingField() {
-        return fields.neverSeen();
+        return fields.missingFieldMessage();
     }
 
     @Override

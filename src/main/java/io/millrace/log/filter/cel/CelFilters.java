@@ -20,7 +20,7 @@ import dev.cel.runtime.CelStandardFunctions;
 import dev.cel.runtime.standard.AddOperator.AddOverload;
 import io.millrace.log.filter.FilterCompilation;
 import io.millrace.log.filter.FilterCompilation.Compiled;
-import io.millrace.log.filter.FilterCompilation.Faulty;
+import io.millrace.log.filter.FilterCompilation.Invalid;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +91,7 @@ public final class CelFilters {
     /** Compiles an expression, which must evaluate to a boolean. */
     public static FilterCompilation compile(String expression) {
         if (expression.length() > MAX_EXPRESSION_CHARS) {
-            return new Faulty(
+            return new Invalid(
                     1,
                     MAX_EXPRESSION_CHARS + 1,
                     "The expression has " + expression.length() + " characters, and the maximum is "
@@ -99,22 +99,22 @@ public final class CelFilters {
         }
         CelValidationResult result = COMPILER.compile(expression);
         if (result.hasError()) {
-            return faulty(expression, result.getErrors());
+            return invalid(expression, result.getErrors());
         }
         try {
             CelAbstractSyntaxTree tree = result.getAst();
             CelType type = tree.getResultType();
             if (!type.equals(SimpleType.BOOL) && !type.equals(SimpleType.DYN)) {
-                return new Faulty(
+                return new Invalid(
                         1, 1, "The expression must evaluate to a boolean, but its type is " + type.name() + ".");
             }
             Map<SizeClass, CelRuntime.Program> programs = new EnumMap<>(SizeClass.class);
             for (SizeClass size : SizeClass.values()) {
-                programs.put(size, runtime(size.maxTurns()).createProgram(tree));
+                programs.put(size, runtime(size.maxIterations()).createProgram(tree));
             }
             return new Compiled(new CelFilter(programs, UsedFields.of(tree)));
         } catch (CelValidationException | CelEvaluationException refused) {
-            return new Faulty(1, 1, sentence(String.valueOf(refused.getMessage())));
+            return new Invalid(1, 1, shortenError(String.valueOf(refused.getMessage())));
         }
     }
 
@@ -128,18 +128,18 @@ public final class CelFilters {
                 .build();
     }
 
-    private static Faulty faulty(String expression, List<CelIssue> issues) {
+    private static Invalid invalid(String expression, List<CelIssue> issues) {
         CelIssue first = issues.get(0);
         int line = Math.max(1, first.getSourceLocation().getLine());
         int column = Math.max(0, first.getSourceLocation().getColumn()) + 1;
-        return new Faulty(
+        return new Invalid(
                 line,
                 column,
-                SyntaxHints.on(expression, first.getMessage()).orElseGet(() -> sentence(first.getMessage())));
+                SyntaxHints.hintFor(expression, first.getMessage()).orElseGet(() -> shortenError(first.getMessage())));
     }
 
     /** Shortens parser errors, which list every expected token. */
-    private static String sentence(String message) {
+    private static String shortenError(String message) {
         String text = UNWANTED_TOKEN
                 .matcher(message)
                 .replaceFirst("unexpected $1")
@@ -157,19 +157,19 @@ public final class CelFilters {
         LARGE(1 << 20, 60);
 
         private final int maxBytes;
-        private final int maxTurns;
+        private final int maxIterations;
 
-        SizeClass(int maxBytes, int maxTurns) {
+        SizeClass(int maxBytes, int maxIterations) {
             this.maxBytes = maxBytes;
-            this.maxTurns = maxTurns;
+            this.maxIterations = maxIterations;
         }
 
         int maxBytes() {
             return maxBytes;
         }
 
-        int maxTurns() {
-            return maxTurns;
+        int maxIterations() {
+            return maxIterations;
         }
     }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** The variables that an expression sees for a record, computed lazily. Confined to the evaluation of that record. */
 final class RecordVariables implements CelVariableResolver {
     private final CandidateRecord record;
-    private final Map<String, Object> made = new HashMap<>(4);
+    private final Map<String, Object> computed = new HashMap<>(4);
 
     RecordVariables(CandidateRecord record) {
         this.record = record;
@@ -34,22 +34,22 @@ final class RecordVariables implements CelVariableResolver {
 
     @Override
     public Optional<Object> find(String name) {
-        Object known = made.get(name);
+        Object known = computed.get(name);
         if (known == null) {
-            known = make(name);
+            known = compute(name);
             if (known != null) {
-                made.put(name, known);
+                computed.put(name, known);
             }
         }
         return Optional.ofNullable(known);
     }
 
     /** Returns a variable if it has already been computed. */
-    Optional<Object> made(String name) {
-        return Optional.ofNullable(made.get(name));
+    Optional<Object> computed(String name) {
+        return Optional.ofNullable(computed.get(name));
     }
 
-    private @Nullable Object make(String name) {
+    private @Nullable Object compute(String name) {
         return switch (name) {
             case "key" -> value(record.key());
             case "value" -> value(record.value());

@@ -8,12 +8,12 @@ import java.util.regex.Pattern;
 
 /** Suggests the CEL equivalent of syntax from other languages. Stateless. */
 final class SyntaxHints {
-    private static final Pattern TEXTS = Pattern.compile("\"(?:[^\"\\\\]|\\\\.)*\"|'(?:[^'\\\\]|\\\\.)*'");
+    private static final Pattern STRING_LITERALS = Pattern.compile("\"(?:[^\"\\\\]|\\\\.)*\"|'(?:[^'\\\\]|\\\\.)*'");
     /** Operators from other languages, matched outside string literals. */
-    private static final Pattern FOREIGN = Pattern.compile(
+    private static final Pattern FOREIGN_OPERATORS = Pattern.compile(
             "===|!==|<>|(?<![=!<>])=(?!=)|(?<!&)&(?!&)|(?<!\\|)\\|(?!\\|)|(?i:\\b(?:and|or|not|like|is)\\b)(?!\\s*[.(])");
 
-    private static final Map<String, String> OURS = Map.ofEntries(
+    private static final Map<String, String> CEL_EQUIVALENTS = Map.ofEntries(
             Map.entry("=", "=="),
             Map.entry("===", "=="),
             Map.entry("!==", "!="),
@@ -30,13 +30,14 @@ final class SyntaxHints {
     private SyntaxHints() {}
 
     /** Returns a hint for an expression that failed to compile with the given error. */
-    static Optional<String> on(String expression, String complaint) {
+    static Optional<String> hintFor(String expression, String complaint) {
         Matcher unknown = UNKNOWN_NAME.matcher(complaint);
-        Matcher foreign = FOREIGN.matcher(TEXTS.matcher(expression)
+        Matcher foreign = FOREIGN_OPERATORS.matcher(STRING_LITERALS
+                .matcher(expression)
                 .replaceAll(text -> " ".repeat(text.group().length())));
         if (foreign.find()) {
             String theirs = foreign.group();
-            return Optional.ofNullable(OURS.get(theirs.toLowerCase(Locale.ROOT)))
+            return Optional.ofNullable(CEL_EQUIVALENTS.get(theirs.toLowerCase(Locale.ROOT)))
                     .map(ours -> "Use " + ours + " instead of " + theirs + ".");
         }
         return unknown.find()

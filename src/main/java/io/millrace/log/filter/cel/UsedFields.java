@@ -91,15 +91,15 @@ final class UsedFields {
     /**
      * Checks a record for the fields not seen so far. Inspects only the variables that the expression has evaluated.
      */
-    void look(RecordVariables variables, boolean failed) {
+    void observe(RecordVariables variables, boolean failed) {
         for (Field field : fields) {
             if (!field.seen) {
-                variables.made(field.path.get(0)).ifPresent(root -> look(field, root, failed));
+                variables.computed(field.path.get(0)).ifPresent(root -> observe(field, root, failed));
             }
         }
     }
 
-    private static void look(Field field, Object root, boolean failed) {
+    private static void observe(Field field, Object root, boolean failed) {
         Object at = root;
         for (String name : field.path.subList(1, field.path.size())) {
             if (!(at instanceof Map<?, ?> object) || !object.containsKey(name)) {
@@ -115,14 +115,14 @@ final class UsedFields {
     }
 
     /** Describes a field that no record had, and the fields found instead. */
-    Optional<String> neverSeen() {
+    Optional<String> missingFieldMessage() {
         return fields.stream()
                 .filter(field -> field.missed && !field.seen)
                 .findFirst()
-                .map(UsedFields::sentence);
+                .map(UsedFields::describe);
     }
 
-    private static String sentence(Field field) {
+    private static String describe(Field field) {
         String name = field.path.get(field.path.size() - 1);
         String parent = String.join(".", field.path.subList(0, field.path.size() - 1));
         String text = "No record had the field " + parent + "." + name + ".";

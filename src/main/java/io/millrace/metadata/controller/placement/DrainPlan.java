@@ -57,7 +57,7 @@ public final class DrainPlan {
         List<Integer> removing = new ArrayList<>();
         for (int leaving : partition.replicas()) {
             if (draining(leaving)) {
-                placement.another(target, replicaCounts).ifPresent(home -> {
+                placement.chooseExtraReplica(target, replicaCounts).ifPresent(home -> {
                     target.set(target.indexOf(leaving), home);
                     replicaCounts.merge(home, 1, Integer::sum);
                     adding.add(home);
@@ -69,7 +69,7 @@ public final class DrainPlan {
             return partition;
         }
         target.addAll(removing);
-        return partition.on(target, partition.isr(), partition.leader(), adding, removing);
+        return partition.withReplicas(target, partition.isr(), partition.leader(), adding, removing);
     }
 
     private boolean draining(int node) {

@@ -18,7 +18,7 @@ import java.util.Set;
  *
  * @param stuck the partitions that would stay because no other broker can take them
  */
-public record DrainPreview(List<Move> moves, List<Place> stuck) {
+public record DrainPreview(List<Move> moves, List<StuckPartition> stuck) {
     public DrainPreview {
         moves = List.copyOf(moves);
         stuck = List.copyOf(stuck);
@@ -28,12 +28,12 @@ public record DrainPreview(List<Move> moves, List<Place> stuck) {
     public record Move(String topic, int partition, List<Integer> from, List<Integer> to) {}
 
     /** A partition that cannot be moved. Immutable. */
-    public record Place(String topic, int partition) {}
+    public record StuckPartition(String topic, int partition) {}
 
     public static DrainPreview of(ClusterImage image, BrokerRegistration leaving) {
         ClusterImage drained = draining(image, leaving);
         List<Move> moves = new ArrayList<>();
-        Set<Place> moved = new HashSet<>();
+        Set<StuckPartition> moved = new HashSet<>();
         for (MetadataChange change : new DrainPlan(drained).next(Integer.MAX_VALUE)) {
             PartitionChanged partition = (PartitionChanged) change;
             TopicRegistration topic = image.topic(partition.topicId()).orElseThrow();
@@ -42,14 +42,14 @@ public record DrainPreview(List<Move> moves, List<Place> stuck) {
             if (from.contains(leaving.nodeId())) {
                 moves.add(new Move(
                         topic.name(), number, from, partition.partition().targetReplicas()));
-                moved.add(new Place(topic.name(), number));
+                moved.add(new StuckPartition(topic.name(), number));
             }
         }
-        List<Place> stuck = new ArrayList<>();
+        List<StuckPartition> stuck = new ArrayList<>();
         for (TopicRegistration topic : image.topicsByName().values()) {
             topic.partitions().stream()
                     .filter(partition -> partition.targetReplicas().contains(leaving.nodeId()))
-                    .map(partition -> new Place(topic.name(), partition.partition()))
+                    .map(partition -> new StuckPartition(topic.name(), partition.partition()))
                     .filter(place -> !moved.contains(place))
                     .forEach(stuck::add);
         }

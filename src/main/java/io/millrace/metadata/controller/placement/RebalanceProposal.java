@@ -22,14 +22,14 @@ public record RebalanceProposal(List<Move> moves) {
     }
 
     /** A partition, identified by topic name and index. Immutable. */
-    public record Place(String topic, int partition) {}
+    public record PartitionName(String topic, int partition) {}
 
     /**
      * A partition with its replicas before and after, preferred leader first. Immutable.
      *
      * @param leader the current leader, or {@link PartitionRegistration#NO_LEADER}
      */
-    public record Move(Place place, int leader, List<Integer> from, List<Integer> to) {
+    public record Move(PartitionName partition, int leader, List<Integer> from, List<Integer> to) {
         public Move {
             from = List.copyOf(from);
             to = List.copyOf(to);
@@ -53,18 +53,18 @@ public record RebalanceProposal(List<Move> moves) {
      * @param replicaCount the target replication factor; empty to keep each partition's current one
      */
     public static RebalanceProposal of(
-            ClusterImage image, List<Place> places, List<Integer> brokers, Optional<Integer> replicaCount) {
+            ClusterImage image, List<PartitionName> places, List<Integer> brokers, Optional<Integer> replicaCount) {
         ReplicaBalancer spread = new ReplicaBalancer(image, brokers);
-        List<ReplicaBalancer.Placed> chosen = new ArrayList<>();
+        List<ReplicaBalancer.Assignment> chosen = new ArrayList<>();
         List<Move> staying = new ArrayList<>();
-        Set<Place> wanted = new HashSet<>(places);
+        Set<PartitionName> wanted = new HashSet<>(places);
         for (TopicRegistration topic : image.topicsByName().values()) {
             for (PartitionRegistration partition : topic.partitions()) {
-                Place place = new Place(topic.name(), partition.partition());
+                PartitionName place = new PartitionName(topic.name(), partition.partition());
                 List<Integer> now = partition.targetReplicas();
                 boolean moves = partition.hasLeader() && replicaCount.orElse(now.size()) <= brokers.size();
                 if (wanted.contains(place) && moves) {
-                    chosen.add(new ReplicaBalancer.Placed(place, partition));
+                    chosen.add(new ReplicaBalancer.Assignment(place, partition));
                     continue;
                 }
                 spread.count(topic.name(), now);
@@ -73,17 +73,17 @@ public record RebalanceProposal(List<Move> moves) {
                 }
             }
         }
-        chosen.sort(Comparator.comparing((ReplicaBalancer.Placed each) -> each.topic())
-                .thenComparing(each -> each.place().partition()));
-        chosen.forEach(each -> spread.begin(
+        chosen.sort(Comparator.comparing((ReplicaBalancer.Assignment each) -> each.topic())
+                .thenComparing(each -> each.partition().partition()));
+        chosen.forEach(each -> spread.assignInitial(
                 each, replicaCount.orElse(each.before().targetReplicas().size())));
-        spread.even(chosen);
+        spread.balance(chosen);
         Stream<Move> moving = chosen.stream()
                 .map(each -> new Move(
-                        each.place(), each.before().leader(), each.before().targetReplicas(), each.replicas()));
+                        each.partition(), each.before().leader(), each.before().targetReplicas(), each.replicas()));
         return new RebalanceProposal(Stream.concat(moving, staying.stream())
-                .sorted(Comparator.comparing((Move each) -> each.place().topic())
-                        .thenComparing(each -> each.place().partition()))
+                .sorted(Comparator.comparing((Move each) -> each.partition().topic())
+                        .thenComparing(each -> each.partition().partition()))
                 .toList());
     }
 }

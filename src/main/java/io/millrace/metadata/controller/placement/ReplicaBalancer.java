@@ -3,7 +3,7 @@ package io.millrace.metadata.controller.placement;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.PartitionRegistration;
-import io.millrace.metadata.controller.placement.RebalanceProposal.Place;
+import io.millrace.metadata.controller.placement.RebalanceProposal.PartitionName;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  */
 final class ReplicaBalancer {
     /** A weight that makes balance within a topic outrank any imbalance across all topics. */
-    private static final long OF_TOPIC = 1L << 32;
+    private static final long TOPIC_WEIGHT = 1L << 32;
 
     private final ClusterImage image;
     private final List<Integer> brokers;
@@ -32,32 +32,32 @@ final class ReplicaBalancer {
     }
 
     /** A partition and its tentative replicas. */
-    record Placed(Place place, PartitionRegistration before, List<Integer> replicas) {
-        Placed(Place place, PartitionRegistration before) {
-            this(place, before, new ArrayList<>());
+    record Assignment(PartitionName partition, PartitionRegistration before, List<Integer> replicas) {
+        Assignment(PartitionName partition, PartitionRegistration before) {
+            this(partition, before, new ArrayList<>());
         }
 
         String topic() {
-            return place.topic();
+            return partition.topic();
         }
     }
 
     /** A count per broker, both per topic and in total. */
     private static final class Load {
-        private final Map<String, Map<Integer, Integer>> ofTopics = new HashMap<>();
-        private final Map<Integer, Integer> ofAll = new HashMap<>();
+        private final Map<String, Map<Integer, Integer>> byTopic = new HashMap<>();
+        private final Map<Integer, Integer> totals = new HashMap<>();
 
         void add(String topic, int broker, int change) {
-            ofTopics.computeIfAbsent(topic, first -> new HashMap<>()).merge(broker, change, Integer::sum);
-            ofAll.merge(broker, change, Integer::sum);
+            byTopic.computeIfAbsent(topic, first -> new HashMap<>()).merge(broker, change, Integer::sum);
+            totals.merge(broker, change, Integer::sum);
         }
 
         int inTopic(String topic, int broker) {
-            return ofTopics.getOrDefault(topic, Map.of()).getOrDefault(broker, 0);
+            return byTopic.getOrDefault(topic, Map.of()).getOrDefault(broker, 0);
         }
 
         long of(String topic, int broker) {
-            return inTopic(topic, broker) * OF_TOPIC + ofAll.getOrDefault(broker, 0);
+            return inTopic(topic, broker) * TOPIC_WEIGHT + totals.getOrDefault(broker, 0);
         }
 
         /**
@@ -65,7 +65,7 @@ final class ReplicaBalancer {
          * improvement.
          */
         long gain(String topic, int from, int to) {
-            return of(topic, from) - of(topic, to) - OF_TOPIC - 1;
+            return of(topic, from) - of(topic, to) - TOPIC_WEIGHT - 1;
         }
     }
 
@@ -76,7 +76,7 @@ final class ReplicaBalancer {
     }
 
     /** Keeps the replicas that can stay, and fills the remaining slots with the least loaded brokers. */
-    void begin(Placed partition, int count) {
+    void assignInitial(Assignment partition, int count) {
         List<Integer> chosen = partition.replicas();
         partition.before().targetReplicas().stream()
                 .filter(brokers::contains)
@@ -95,29 +95,29 @@ final class ReplicaBalancer {
         leaders.add(partition.topic(), chosen.get(0), 1);
     }
 
-    void even(List<Placed> chosen) {
+    void balance(List<Assignment> chosen) {
         boolean changed = true;
         while (changed) {
             changed = false;
-            for (Placed partition : chosen) {
+            for (Assignment partition : chosen) {
                 changed |= moveOne(partition);
             }
         }
-        Map<String, List<Placed>> topics = chosen.stream().collect(Collectors.groupingBy(Placed::topic));
+        Map<String, List<Assignment>> topics = chosen.stream().collect(Collectors.groupingBy(Assignment::topic));
         changed = true;
         while (changed) {
             changed = false;
-            for (Placed partition : chosen) {
-                changed |= lead(partition);
+            for (Assignment partition : chosen) {
+                changed |= balanceLeader(partition);
             }
-            for (List<Placed> partitions : topics.values()) {
-                changed |= leadInTurn(partitions);
+            for (List<Assignment> partitions : topics.values()) {
+                changed |= moveLeaderInTwoHops(partitions);
             }
         }
     }
 
     /** Makes the best single replica move for a partition, if any improves the balance. */
-    private boolean moveOne(Placed partition) {
+    private boolean moveOne(Assignment partition) {
         String topic = partition.topic();
         List<Integer> nodes = partition.replicas();
         long best = 0;
@@ -146,17 +146,17 @@ final class ReplicaBalancer {
         return true;
     }
 
-    private boolean lead(Placed partition) {
+    private boolean balanceLeader(Assignment partition) {
         String topic = partition.topic();
         int now = partition.replicas().get(0);
         Optional<Integer> better = partition.replicas().stream()
                 .filter(node -> leaders.gain(topic, now, node) > 0)
                 .min(Comparator.comparingLong(node -> leaders.of(topic, node)));
-        better.ifPresent(next -> putFirst(partition, next));
+        better.ifPresent(next -> setPreferredLeader(partition, next));
         return better.isPresent();
     }
 
-    private void putFirst(Placed partition, int next) {
+    private void setPreferredLeader(Assignment partition, int next) {
         leaders.add(partition.topic(), partition.replicas().get(0), -1);
         leaders.add(partition.topic(), next, 1);
         partition.replicas().remove(Integer.valueOf(next));
@@ -167,7 +167,7 @@ final class ReplicaBalancer {
      * Transfers leadership in two hops, for when the overloaded and the underloaded broker share no partition. An
      * intermediate broker takes over one leadership and hands off another.
      */
-    private boolean leadInTurn(List<Placed> partitions) {
+    private boolean moveLeaderInTwoHops(List<Assignment> partitions) {
         String topic = partitions.get(0).topic();
         int[] counts = brokers.stream()
                 .mapToInt(broker -> leaders.inTopic(topic, broker))
@@ -176,16 +176,16 @@ final class ReplicaBalancer {
         if (counts[counts.length - 1] - counts[0] <= 1) {
             return false;
         }
-        for (Placed first : partitions) {
+        for (Assignment first : partitions) {
             int most = leaders.inTopic(topic, first.replicas().get(0));
-            for (Placed second : partitions) {
+            for (Assignment second : partitions) {
                 int between = second.replicas().get(0);
                 int least = second.replicas().stream()
                         .min(Comparator.comparingInt(node -> leaders.inTopic(topic, node)))
                         .orElseThrow();
                 if (first.replicas().indexOf(between) > 0 && most - leaders.inTopic(topic, least) > 1) {
-                    putFirst(second, least);
-                    putFirst(first, between);
+                    setPreferredLeader(second, least);
+                    setPreferredLeader(first, between);
                     return true;
                 }
             }

@@ -1,11 +1,11 @@
 package io.millrace.metadata.controller.placement;
 
-import io.millrace.metadata.BrokerRegistration;
-import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.PartitionRegistration;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.text.Amounts;
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.PartitionRegistration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,7 +38,7 @@ public final class ReplicaPlacement {
                 .filter(broker -> !broker.draining())
                 .sorted(Comparator.comparingInt(BrokerRegistration::nodeId))
                 .toList();
-        ring = alternating(
+        ring = interleaveRacks(
                 candidates.stream().filter(BrokerRegistration::active).toList());
         spare = candidates.stream().filter(broker -> !broker.active()).toList();
     }
@@ -66,7 +66,7 @@ public final class ReplicaPlacement {
         List<PartitionRegistration> placed = new ArrayList<>(assignments.size());
         for (List<Integer> replicas : assignments) {
             int partition = firstPartition + placed.size();
-            String complaint = complaint(replicas, replicationFactor);
+            String complaint = validationError(replicas, replicationFactor);
             if (!complaint.isEmpty()) {
                 return Outcome.refused(
                         Reason.INVALID_REPLICA_ASSIGNMENT,
@@ -78,7 +78,7 @@ public final class ReplicaPlacement {
     }
 
     /** Chooses the broker for an additional replica: prefers an unused rack, then the fewest replicas. */
-    Optional<Integer> another(List<Integer> replicas, Map<Integer, Integer> replicaCounts) {
+    Optional<Integer> chooseExtraReplica(List<Integer> replicas, Map<Integer, Integer> replicaCounts) {
         Set<String> racks = new HashSet<>();
         replicas.stream()
                 .map(registered::get)
@@ -120,7 +120,7 @@ public final class ReplicaPlacement {
     }
 
     /** Interleaves the racks in a fixed order, so that followers on the ring are chosen equally often. */
-    private static List<BrokerRegistration> alternating(List<BrokerRegistration> brokers) {
+    private static List<BrokerRegistration> interleaveRacks(List<BrokerRegistration> brokers) {
         Map<String, Deque<BrokerRegistration>> racks = new LinkedHashMap<>();
         for (BrokerRegistration broker : brokers) {
             String place = broker.rack().map(rack -> "rack " + rack).orElse("node " + broker.nodeId());
@@ -136,7 +136,7 @@ public final class ReplicaPlacement {
         return ordered;
     }
 
-    private String complaint(List<Integer> replicas, int replicationFactor) {
+    private String validationError(List<Integer> replicas, int replicationFactor) {
         if (replicas.isEmpty()) {
             return "the replica list is empty.";
         }

@@ -83,7 +83,7 @@ class ConfigTableTest {
     void everyDefaultIsAllowedByItsOwnRule() {
         for (ConfigTable table : Set.of(ConfigTable.BROKER, ConfigTable.TOPIC)) {
             for (ConfigKey key : table.keys()) {
-                assertThat(key.defaultValue().flatMap(key::complaint))
+                assertThat(key.defaultValue().flatMap(key::validationError))
                         .as(key.name())
                         .isEmpty();
                 assertThat(key.documentation()).as(key.name()).endsWith(".");
@@ -103,7 +103,7 @@ class ConfigTableTest {
                 "http.read.only|yes|true or false",
             })
     void saysWhatTheKeyAllowsAndNotOnlyItsType(String name, String value, String allowed) {
-        assertThat(ConfigTable.BROKER.complaint(name, value))
+        assertThat(ConfigTable.BROKER.validationError(name, value))
                 .hasValue("Invalid value '" + value + "' for " + name + ": it must be " + allowed + ".");
     }
 
@@ -158,7 +158,7 @@ class ConfigTableTest {
                 "delete.retention.ms|1.5|false",
             })
     void acceptsAndRefusesTopicValuesAsKafkaDoes(String name, String value, boolean accepted) {
-        assertThat(ConfigTable.TOPIC.complaint(name, value).isEmpty()).isEqualTo(accepted);
+        assertThat(ConfigTable.TOPIC.validationError(name, value).isEmpty()).isEqualTo(accepted);
     }
 
     /** What Kafka 4.4 says to capitals and blanks where a broker's key has a fixed set of values. */
@@ -180,7 +180,7 @@ class ConfigTableTest {
                 "auto.create.topics.enable|yes|false",
             })
     void looksAtCapitalsAndBlanksWhereKafkaDoes(String name, String value, boolean accepted) {
-        assertThat(ConfigTable.BROKER.complaint(name, value).isEmpty()).isEqualTo(accepted);
+        assertThat(ConfigTable.BROKER.validationError(name, value).isEmpty()).isEqualTo(accepted);
     }
 
     @Test
@@ -208,16 +208,16 @@ class ConfigTableTest {
 
     @Test
     void refusalNamesKeyValueAndWhatIsAllowed() {
-        assertThat(ConfigTable.TOPIC.complaint("compression.lz4.level", "18"))
+        assertThat(ConfigTable.TOPIC.validationError("compression.lz4.level", "18"))
                 .hasValue("Invalid value '18' for compression.lz4.level: it must be between 1 and 17.");
-        assertThat(ConfigTable.TOPIC.complaint("retention.mss", "5"))
+        assertThat(ConfigTable.TOPIC.validationError("retention.mss", "5"))
                 .hasValue("Unknown config key retention.mss. Did you mean retention.ms?");
     }
 
     /** Suites with short-lived groups set it, and Kafka takes it. */
     @Test
     void theShortestSessionMayBeNone() {
-        assertThat(ConfigTable.BROKER.complaint("group.min.session.timeout.ms", "0"))
+        assertThat(ConfigTable.BROKER.validationError("group.min.session.timeout.ms", "0"))
                 .isEmpty();
     }
 

@@ -74,7 +74,7 @@ class GroupAlertsTest {
     void goesOnSayingWhatWasWrongUntilItIsOver() {
         look(1_001, true, 0);
 
-        assertThat(look(0, true, 0).standing())
+        assertThat(look(0, true, 0).active())
                 .singleElement()
                 .satisfies(alert -> assertThat(alert.message()).contains("1,001 records"));
     }
@@ -137,11 +137,11 @@ class GroupAlertsTest {
     void clearsWhatIsAboutAGroupThatIsGone() {
         look(5_000, true, 0);
 
-        alerts.forget("app");
+        alerts.remove("app");
         GroupAlerts.Changes changes = alerts.drainChanges();
 
         assertThat(changes.cleared()).hasSize(1);
-        assertThat(changes.standing()).isEmpty();
+        assertThat(changes.active()).isEmpty();
     }
 
     @RepeatedTest(10)
@@ -173,7 +173,7 @@ class GroupAlertsTest {
                         .as("how long all was well")
                         .isGreaterThanOrEqualTo(RULES.clearAfterMs());
             }
-            assertThat(changes.standing()).extracting(GroupAlert::kind).containsExactlyInAnyOrderElementsOf(standing);
+            assertThat(changes.active()).extracting(GroupAlert::kind).containsExactlyInAnyOrderElementsOf(standing);
         }
     }
 

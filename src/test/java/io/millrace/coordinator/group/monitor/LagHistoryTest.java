@@ -71,7 +71,7 @@ class LagHistoryTest {
     @Test
     void forgetsAGroupThatIsGoneAndGivesItsPlaceToAnother() {
         round(List.of(look("gone", 1)), 1_000);
-        history.forget("gone");
+        history.remove("gone");
         round(List.of(look("new", 3)), 2_000);
 
         assertThat(history.of("gone", 10, topic -> true)).isEqualTo(LagSeries.NONE);

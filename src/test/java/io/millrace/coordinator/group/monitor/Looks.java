@@ -5,7 +5,7 @@ import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.command.Rebalance;
 import io.millrace.coordinator.group.command.ViewGroups.GroupView;
 import io.millrace.coordinator.group.command.ViewGroups.MemberView;
-import io.millrace.coordinator.group.command.ViewGroups.PositionView;
+import io.millrace.coordinator.group.command.ViewGroups.PartitionView;
 import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.coordinator.group.event.CommittedOffset;
 import java.util.ArrayList;
@@ -19,8 +19,8 @@ final class Looks {
 
     private Looks() {}
 
-    static PositionView position(long committed, boolean owned) {
-        return new PositionView(
+    static PartitionView position(long committed, boolean owned) {
+        return new PartitionView(
                 new TopicId(7, 1),
                 PARTITION,
                 Optional.of(new CommittedOffset(new TopicId(7, 1), committed, -1, "", 0, Optional.empty())),
@@ -36,11 +36,11 @@ final class Looks {
         }
         MemberView member =
                 new MemberView("m-1", Optional.empty(), new ClientIdentity("app", "/127.0.0.1"), Optional.of(nowMs));
-        PositionView position = position(committed, owned);
+        PartitionView position = position(committed, owned);
         GroupView view = new GroupView(
                 groupId, "Stable", "Classic", "consumer", List.of(member), List.of(position), lossesInHour, rebalances);
-        Optional<LogView.Unread> unread = committed < end
-                ? Optional.of(new LogView.Unread(nowMs - 1, Optional.empty(), Optional.empty()))
+        Optional<LogView.FirstUnconsumed> unread = committed < end
+                ? Optional.of(new LogView.FirstUnconsumed(nowMs - 1, Optional.empty(), Optional.empty()))
                 : Optional.empty();
         return GroupLag.of(view, Map.of(position, new LogView(0, end, end, unread)), nowMs);
     }
@@ -57,18 +57,18 @@ final class Looks {
                 view.type(),
                 view.protocolType(),
                 List.of(slow),
-                view.positions(),
+                view.partitions(),
                 0,
                 List.of());
         LogView log = new LogView(0, 10, 10, Optional.empty());
-        return GroupLag.of(gathering, Map.of(view.positions().get(0), log), nowMs);
+        return GroupLag.of(gathering, Map.of(view.partitions().get(0), log), nowMs);
     }
 
     /** A group whose only member is the owner of the partition. */
     static GroupLag ownedBy(String memberId, long committed, long end, long nowMs) {
         GroupLag look = look("app", committed, end, true, 0, nowMs);
         GroupView view = look.view();
-        PositionView position = new PositionView(
+        PartitionView position = new PartitionView(
                 new TopicId(7, 1), PARTITION, position(committed, true).committed(), Optional.of(memberId));
         MemberView member =
                 new MemberView(memberId, Optional.empty(), new ClientIdentity("app", "/127.0.0.1"), Optional.of(nowMs));
@@ -82,7 +82,7 @@ final class Looks {
                 0,
                 List.of());
         LogView log = new LogView(
-                0, end, end, Optional.of(new LogView.Unread(nowMs - 1, Optional.empty(), Optional.empty())));
+                0, end, end, Optional.of(new LogView.FirstUnconsumed(nowMs - 1, Optional.empty(), Optional.empty())));
         return GroupLag.of(owned, Map.of(position, log), nowMs);
     }
 
@@ -98,7 +98,7 @@ final class Looks {
                     view.type(),
                     view.protocolType(),
                     view.members(),
-                    view.positions(),
+                    view.partitions(),
                     1,
                     List.of(first));
             return new GroupLag(begun, look.partitions(), nowMs);
@@ -108,11 +108,11 @@ final class Looks {
     /** A group without members that last committed at {@code committedMs}. */
     static GroupLag abandoned(String groupId, long lag, long committedMs, long nowMs) {
         CommittedOffset committed = new CommittedOffset(new TopicId(7, 1), 0, -1, "", committedMs, Optional.empty());
-        PositionView position =
-                new PositionView(new TopicId(7, 1), PARTITION, Optional.of(committed), Optional.empty());
+        PartitionView position =
+                new PartitionView(new TopicId(7, 1), PARTITION, Optional.of(committed), Optional.empty());
         GroupView view = new GroupView(groupId, "Empty", "Classic", "", List.of(), List.of(position), 0, List.of());
         LogView log = new LogView(
-                0, lag, lag, Optional.of(new LogView.Unread(nowMs - 1, Optional.empty(), Optional.empty())));
+                0, lag, lag, Optional.of(new LogView.FirstUnconsumed(nowMs - 1, Optional.empty(), Optional.empty())));
         return GroupLag.of(view, Map.of(position, log), nowMs);
     }
 }

@@ -37,7 +37,7 @@ class MonitoredGroupsTest {
     @Test
     void raisesAnAlertWhenAGroupWithLagDoesNotCommitForMinutes() {
         for (long stalledMs = 0; stalledMs < AlertRules.DEFAULTS.stalledMs(); stalledMs += STEP_MS) {
-            assertThat(consume(7, 12).standing()).isEmpty();
+            assertThat(consume(7, 12).active()).isEmpty();
         }
 
         GroupAlerts.Changes changes = consume(7, 12);
@@ -48,18 +48,18 @@ class MonitoredGroupsTest {
         });
         consume(8, 12);
         nowMs += AlertRules.DEFAULTS.clearAfterMs();
-        assertThat(consume(9, 12).standing()).isEmpty();
+        assertThat(consume(9, 12).active()).isEmpty();
     }
 
     @Test
     void aSlowGroupAndAnIdleGroupAreNotStalled() {
         for (int round = 0; round < 200; round++) {
-            assertThat(consume(round / 20, 100).standing()).isEmpty();
+            assertThat(consume(round / 20, 100).active()).isEmpty();
         }
         for (int round = 0; round < 200; round++) {
-            assertThat(consume(100, 100).standing()).isEmpty();
+            assertThat(consume(100, 100).active()).isEmpty();
         }
-        assertThat(consume(100, 101).standing()).isEmpty();
+        assertThat(consume(100, 101).active()).isEmpty();
     }
 
     @Test
@@ -112,6 +112,6 @@ class MonitoredGroupsTest {
         monitored.retain(0, Set.of());
 
         assertThat(monitored.summaries()).isEmpty();
-        assertThat(monitored.endRound().standing()).isEmpty();
+        assertThat(monitored.endRound().active()).isEmpty();
     }
 }

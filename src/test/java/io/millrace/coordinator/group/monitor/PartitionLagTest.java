@@ -3,7 +3,7 @@ package io.millrace.coordinator.group.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.TopicId;
-import io.millrace.coordinator.group.command.ViewGroups.PositionView;
+import io.millrace.coordinator.group.command.ViewGroups.PartitionView;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +15,7 @@ class PartitionLagTest {
                 start,
                 stable,
                 highWatermark,
-                Optional.of(new LogView.Unread(NOW_MS - 4_000, Optional.empty(), Optional.empty())));
+                Optional.of(new LogView.FirstUnconsumed(NOW_MS - 4_000, Optional.empty(), Optional.empty())));
     }
 
     @Test
@@ -64,7 +64,7 @@ class PartitionLagTest {
 
     @Test
     void saysNothingWhereNothingWasCommittedOrNobodyAnswered() {
-        PositionView fresh = new PositionView(TopicId.ZERO, Looks.PARTITION, Optional.empty(), Optional.of("m-1"));
+        PartitionView fresh = new PartitionView(TopicId.ZERO, Looks.PARTITION, Optional.empty(), Optional.of("m-1"));
 
         assertThat(PartitionLag.of(fresh, Optional.of(log(0, 30, 30)), NOW_MS).lag())
                 .isEmpty();

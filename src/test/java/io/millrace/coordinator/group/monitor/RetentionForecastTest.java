@@ -10,8 +10,8 @@ class RetentionForecastTest {
 
     private static PartitionLag look(
             long committed, long start, long end, Optional<Long> expiresMs, Optional<Long> spareBytes, long nowMs) {
-        Optional<LogView.Unread> unread = committed < end
-                ? Optional.of(new LogView.Unread(nowMs - 1_000, expiresMs, spareBytes))
+        Optional<LogView.FirstUnconsumed> unread = committed < end
+                ? Optional.of(new LogView.FirstUnconsumed(nowMs - 1_000, expiresMs, spareBytes))
                 : Optional.empty();
         return PartitionLag.of(
                 Looks.position(committed, true), Optional.of(new LogView(start, end, end, unread)), nowMs);

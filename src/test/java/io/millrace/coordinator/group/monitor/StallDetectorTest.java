@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.TopicId;
 import io.millrace.coordinator.group.command.ViewGroups.GroupView;
-import io.millrace.coordinator.group.command.ViewGroups.PositionView;
+import io.millrace.coordinator.group.command.ViewGroups.PartitionView;
 import io.millrace.coordinator.group.monitor.Hysteresis.Level;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +14,7 @@ class StallDetectorTest {
     private final StallDetector detector = new StallDetector(1_000);
 
     private static GroupLag neverCommitted(long records) {
-        PositionView position = new PositionView(TopicId.ZERO, Looks.PARTITION, Optional.empty(), Optional.of("m-1"));
+        PartitionView position = new PartitionView(TopicId.ZERO, Looks.PARTITION, Optional.empty(), Optional.of("m-1"));
         GroupView view = Looks.look("app", 0, records, true, 0, 0).view();
         LogView log = new LogView(0, records, records, Optional.empty());
         return new GroupLag(view, List.of(PartitionLag.of(position, Optional.of(log), 0)), 0);
@@ -22,15 +22,15 @@ class StallDetectorTest {
 
     @Test
     void aGroupThatNeverCommitsIsStalledIfItsPartitionsHoldRecords() {
-        assertThat(detector.of(neverCommitted(10), 0).level()).isEqualTo(Level.GOOD);
+        assertThat(detector.evaluate(neverCommitted(10), 0).level()).isEqualTo(Level.GOOD);
 
-        assertThat(detector.of(neverCommitted(10), 1_000).level()).isEqualTo(Level.BAD);
+        assertThat(detector.evaluate(neverCommitted(10), 1_000).level()).isEqualTo(Level.BAD);
     }
 
     @Test
     void aGroupOnEmptyPartitionsIsNotStalled() {
-        detector.of(neverCommitted(0), 0);
+        detector.evaluate(neverCommitted(0), 0);
 
-        assertThat(detector.of(neverCommitted(0), 1_000).level()).isEqualTo(Level.GOOD);
+        assertThat(detector.evaluate(neverCommitted(0), 1_000).level()).isEqualTo(Level.GOOD);
     }
 }

@@ -3,9 +3,9 @@ package io.millrace.coordinator.group.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.monitor.LogView;
-import io.millrace.cluster.rpc.PeerCodec;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -25,18 +25,18 @@ class LogViewMessagesTest {
     @Test
     void carriesQuestionsAndAnswers() throws IOException {
         var places = List.of(
-                new LogViewMessages.Place(new TopicPartition("orders", 3), 17),
-                new LogViewMessages.Place(new TopicPartition("payments", 0), LogViewMessages.NO_OFFSET));
+                new LogViewMessages.PartitionOffset(new TopicPartition("orders", 3), 17),
+                new LogViewMessages.PartitionOffset(new TopicPartition("payments", 0), LogViewMessages.NO_OFFSET));
         List<Optional<LogView>> views = List.of(
                 Optional.empty(),
                 Optional.of(new LogView(1, 2, 3, Optional.empty())),
-                Optional.of(
-                        new LogView(1, 2, 3, Optional.of(new LogView.Unread(4, Optional.of(5L), Optional.empty())))),
-                Optional.of(
-                        new LogView(1, 2, 3, Optional.of(new LogView.Unread(4, Optional.empty(), Optional.of(-6L))))));
+                Optional.of(new LogView(
+                        1, 2, 3, Optional.of(new LogView.FirstUnconsumed(4, Optional.of(5L), Optional.empty())))),
+                Optional.of(new LogView(
+                        1, 2, 3, Optional.of(new LogView.FirstUnconsumed(4, Optional.empty(), Optional.of(-6L))))));
 
-        assertThat(backAndForth(LogViewMessages.KIND.question(), places)).isEqualTo(places);
-        assertThat(backAndForth(LogViewMessages.KIND.answer(), views)).isEqualTo(views);
+        assertThat(backAndForth(LogViewMessages.KIND.requestCodec(), places)).isEqualTo(places);
+        assertThat(backAndForth(LogViewMessages.KIND.responseCodec(), views)).isEqualTo(views);
     }
 
     @Test
@@ -44,7 +44,7 @@ class LogViewMessagesTest {
         byte[] bytes = {-1, -1, -1, -1};
 
         assertThatThrownBy(() ->
-                        LogViewMessages.KIND.question().read(new DataInputStream(new ByteArrayInputStream(bytes))))
+                        LogViewMessages.KIND.requestCodec().read(new DataInputStream(new ByteArrayInputStream(bytes))))
                 .isInstanceOf(IOException.class);
     }
 }

@@ -4,9 +4,6 @@ import static io.millrace.testkit.HostedNode.await;
 import static io.millrace.testkit.HostedNode.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.ClusterState;
-import io.millrace.metadata.InternalTopics;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.SystemClock;
@@ -18,19 +15,22 @@ import io.millrace.coordinator.group.command.GroupCommand;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.coordinator.group.command.OffsetTransaction;
-import io.millrace.coordinator.group.event.GroupEvent;
-import io.millrace.coordinator.group.event.GroupEventCodec;
 import io.millrace.coordinator.group.common.ConsumerTimings;
 import io.millrace.coordinator.group.common.GroupSettings;
 import io.millrace.coordinator.group.common.ShareTimings;
 import io.millrace.coordinator.group.common.StreamsGroupConfig;
+import io.millrace.coordinator.group.event.GroupEvent;
+import io.millrace.coordinator.group.event.GroupEventCodec;
 import io.millrace.coordinator.runtime.CoordinatorHosting;
 import io.millrace.coordinator.runtime.CoordinatorKind;
-import io.millrace.partition.HostedPartition;
 import io.millrace.coordinator.transaction.service.GroupTransactionMarkers;
 import io.millrace.coordinator.transaction.service.OffsetTransactionEffects;
 import io.millrace.coordinator.transaction.service.TransactionMarker;
 import io.millrace.coordinator.transaction.service.TransactionMarkers;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.partition.HostedPartition;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.GatedDisk;
 import io.millrace.testkit.HostedNode;
@@ -73,8 +73,8 @@ class TransactionalOffsetsTest {
                 SHARD.topic(),
                 () -> new GroupCoordinator(
                         GroupSettings.DEFAULTS,
-                        ConsumerTimings.same(45_000, 5_000),
-                        ShareTimings.same(45_000, 5_000, 0),
+                        ConsumerTimings.fixed(45_000, 5_000),
+                        ShareTimings.fixed(45_000, 5_000, 0),
                         groupId -> StreamsGroupConfig.DEFAULTS,
                         new ImageTopicCatalog(),
                         new Random(1),
@@ -106,7 +106,7 @@ class TransactionalOffsetsTest {
     void countsOffsetsWithTheMarkerAndHoldsTheLogBackUntilThen() {
         value(await(submit(commit(1, 0, 5))));
         assertThat(partition().snapshot().lastStable().offset()).isZero();
-        assertThat(position(true).refusal()).isPresent();
+        assertThat(position(true).error()).isPresent();
 
         assertThat(await(markers.write(marker(1, 1, true)))).containsExactly(Optional.empty());
 
@@ -126,7 +126,7 @@ class TransactionalOffsetsTest {
         start(1);
 
         assertThat(position(false).offset()).isEqualTo(5);
-        assertThat(position(true).refusal()).isPresent();
+        assertThat(position(true).error()).isPresent();
         await(markers.write(marker(3, 1, true)));
         assertThat(position(true).offset()).isEqualTo(7);
     }
@@ -156,8 +156,8 @@ class TransactionalOffsetsTest {
         return hosting.directory().find(0).orElseThrow().submit(command);
     }
 
-    private OffsetFetch.FetchedPosition position(boolean requireStable) {
-        return value(await(submit(fetch(requireStable)))).positions().get(0);
+    private OffsetFetch.FetchedOffset position(boolean requireStable) {
+        return value(await(submit(fetch(requireStable)))).offsets().get(0);
     }
 
     private static OffsetFetch fetch(boolean requireStable) {
@@ -173,7 +173,7 @@ class TransactionalOffsetsTest {
                 Optional.empty(),
                 Optional.of(new OffsetTransaction("tx", producerId, (short) epoch, true)),
                 false,
-                List.of(new OffsetCommit.Position(TopicId.ZERO, ORDERS, offset, -1, "")));
+                List.of(new OffsetCommit.PartitionOffset(TopicId.ZERO, ORDERS, offset, -1, "")));
     }
 
     private static TransactionMarker marker(long producerId, int epoch, boolean commit) {

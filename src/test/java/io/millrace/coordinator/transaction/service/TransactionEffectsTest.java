@@ -2,8 +2,6 @@ package io.millrace.coordinator.transaction.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.ClusterState;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
@@ -13,6 +11,8 @@ import io.millrace.coordinator.runtime.ServingShard;
 import io.millrace.coordinator.transaction.MarkersWritten;
 import io.millrace.coordinator.transaction.ProducerIdentity;
 import io.millrace.coordinator.transaction.WriteMarkers;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterState;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.FakeDataServices;
 import io.vertx.core.Future;
@@ -79,7 +79,7 @@ class TransactionEffectsTest {
     }
 
     private void begin() {
-        vertx.runOnContext(ignored -> effects.begin(WANTED, shard));
+        vertx.runOnContext(ignored -> effects.execute(WANTED, shard));
     }
 
     @Test

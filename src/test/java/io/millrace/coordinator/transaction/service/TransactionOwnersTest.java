@@ -2,13 +2,13 @@ package io.millrace.coordinator.transaction.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.TopicId;
+import io.millrace.coordinator.transaction.service.TransactionOwners.Owner;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.DynamicConfigs;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.common.TopicId;
-import io.millrace.coordinator.transaction.service.TransactionOwners.Owner;
 import io.millrace.testkit.Await;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -47,8 +47,8 @@ class TransactionOwnersTest {
 
     @Test
     void knowsWhoCameLast() {
-        owners.saw("orders", new Owner("before", "10.0.0.6"));
-        owners.saw("orders", SHOP);
+        owners.recordOwner("orders", new Owner("before", "10.0.0.6"));
+        owners.recordOwner("orders", SHOP);
 
         Map<String, Owner> known = of("orders", "payments");
 
@@ -59,8 +59,8 @@ class TransactionOwnersTest {
     void doesNotBelieveItsOwnWordWhenItComesBackLate() {
         List<Object> told = new CopyOnWriteArrayList<>();
         vertx.eventBus().consumer(TransactionOwners.ADDRESS, message -> told.add(message.body()));
-        owners.saw("orders", new Owner("before", "10.0.0.6"));
-        owners.saw("orders", SHOP);
+        owners.recordOwner("orders", new Owner("before", "10.0.0.6"));
+        owners.recordOwner("orders", SHOP);
         Await.until("both are told", () -> told.size() == 2);
 
         vertx.eventBus().publish(TransactionOwners.ADDRESS, told.get(0));
@@ -72,8 +72,8 @@ class TransactionOwnersTest {
     @Test
     void theNextCoordinatorKnowsWhomTheOneBeforeSaw() {
         TransactionOwners next = new TransactionOwners(vertx, () -> image, OTHER_NODE, 2);
-        owners.saw("orders", new Owner("before", "10.0.0.6"));
-        owners.saw("orders", SHOP);
+        owners.recordOwner("orders", new Owner("before", "10.0.0.6"));
+        owners.recordOwner("orders", SHOP);
 
         image = coordinatedBy(OTHER_NODE, 4);
 
@@ -87,7 +87,7 @@ class TransactionOwnersTest {
 
     @Test
     void knowsNobodyAfterTheCoordinatorWasElsewhere() {
-        owners.saw("orders", SHOP);
+        owners.recordOwner("orders", SHOP);
 
         image = coordinatedBy(OTHER_NODE, 4);
         Map<String, Owner> meanwhile = of("orders");
@@ -95,14 +95,14 @@ class TransactionOwnersTest {
 
         assertThat(meanwhile).isEmpty();
         assertThat(of("orders")).isEmpty();
-        owners.saw("orders", SHOP);
+        owners.recordOwner("orders", SHOP);
         assertThat(of("orders")).containsOnlyKeys("orders");
     }
 
     @Test
     void remembersNothingOfIdsThatAreCoordinatedElsewhere() {
         image = coordinatedBy(OTHER_NODE, 3);
-        owners.saw("orders", SHOP);
+        owners.recordOwner("orders", SHOP);
 
         image = coordinatedBy(OWN_NODE, 3);
 
@@ -111,17 +111,17 @@ class TransactionOwnersTest {
 
     @Test
     void forgetsTheIdThatWasQuietTheLongest() {
-        owners.saw("first", SHOP);
-        owners.saw("second", SHOP);
-        owners.saw("third", SHOP);
+        owners.recordOwner("first", SHOP);
+        owners.recordOwner("second", SHOP);
+        owners.recordOwner("third", SHOP);
 
         assertThat(of("first", "second", "third")).containsOnlyKeys("second", "third");
     }
 
     @Test
     void keepsNoLongTexts() {
-        owners.saw("x".repeat(2_000), SHOP);
-        owners.saw("orders", new Owner("y".repeat(2_000), "10.0.0.7"));
+        owners.recordOwner("x".repeat(2_000), SHOP);
+        owners.recordOwner("orders", new Owner("y".repeat(2_000), "10.0.0.7"));
 
         assertThat(of("x".repeat(2_000))).isEmpty();
         assertThat(of("orders").values())

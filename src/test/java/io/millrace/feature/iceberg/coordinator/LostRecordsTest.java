@@ -17,7 +17,7 @@ class LostRecordsTest {
 
     @BeforeEach
     void begin() {
-        tables.send(new TableCommand.Begin(TOPIC, "orders", "rows", "rejected", false))
+        tables.send(new TableCommand.CreateTable(TOPIC, "orders", "rows", "rejected", false))
                 .reply();
     }
 
@@ -26,7 +26,7 @@ class LostRecordsTest {
         TableHead head = skip(Map.of(0, 100L));
 
         assertThat(head.lostOffsets()).isZero();
-        assertThat(head.ends()).containsEntry(0, new TableHead.End(100, -1));
+        assertThat(head.endOffsets()).containsEntry(0, new TableHead.EndOffset(100, -1));
     }
 
     @Test
@@ -44,7 +44,7 @@ class LostRecordsTest {
 
     private TableHead skip(Map<Integer, Long> starts) {
         Outcome<TopicTable> answer =
-                tables.send(new TableCommand.Skip(TOPIC, starts)).reply();
+                tables.send(new TableCommand.SkipOffsets(TOPIC, starts)).reply();
         return ((Outcome.Done<TopicTable>) answer).value().head();
     }
 }

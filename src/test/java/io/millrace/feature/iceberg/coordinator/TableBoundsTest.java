@@ -25,13 +25,13 @@ class TableBoundsTest {
             new CoordinatorDriver<>(TableCoordinator::new, event -> event);
 
     private Outcome<TopicTable> begin(int number) {
-        return tables.send(new TableCommand.Begin(
+        return tables.send(new TableCommand.CreateTable(
                         new TopicId(1, number), "t" + number, "rows" + number, "rejected" + number, false))
                 .reply();
     }
 
     private TableVersion tidy(SnapshotRetention snapshotRetention) {
-        return ((Outcome.Done<TopicTable>) tables.send(new TableCommand.Tidy(TOPIC, snapshotRetention, -1))
+        return ((Outcome.Done<TopicTable>) tables.send(new TableCommand.CleanUp(TOPIC, snapshotRetention, -1))
                         .reply())
                 .value()
                 .rows();
@@ -51,16 +51,16 @@ class TableBoundsTest {
         for (int offset = 0; offset < 100; offset++) {
             DataFile file = new DataFile("f" + offset, 1, 1, Map.of(), List.of(4L));
             TableCommand.Content content =
-                    new TableCommand.Content(TableColumns.FIRST, List.of(file), List.of(), Map.of(), Set.of(), null);
+                    new TableCommand.Content(TableColumns.INITIAL, List.of(file), List.of(), Map.of(), Set.of(), null);
             tables.send(new TableCommand.Append(
                             TOPIC, 0, List.of(new OffsetRange(0, offset, offset + 1, 0)), content, 1))
                     .reply();
         }
 
         tables.advanceMs(1);
-        TableVersion version = tidy(SnapshotRetention.shared(500, 1));
+        TableVersion version = tidy(SnapshotRetention.scaledFor(500, 1));
 
-        assertThat(version.listed()).hasSize(10);
+        assertThat(version.listedSnapshots()).hasSize(10);
         assertThat(version.snapshots()).hasSize(30);
         assertThat(version.currentFiles()).hasSize(100);
     }
@@ -69,12 +69,12 @@ class TableBoundsTest {
     void anEmptyTableKeepsOnlyItsLastSchemas() {
         begin(0);
         for (int schema = 0; schema < 50; schema++) {
-            tables.send(new TableCommand.Expect(
-                            TOPIC, schema, new TableColumns(TableColumns.FIRST.columns(), 8 + schema), Set.of()))
+            tables.send(new TableCommand.SetExpectedColumns(
+                            TOPIC, schema, new TableColumns(TableColumns.INITIAL.columns(), 8 + schema), Set.of()))
                     .reply();
         }
 
-        assertThat(tidy(SnapshotRetention.USUAL).schemas()).hasSize(10).containsKey(50);
+        assertThat(tidy(SnapshotRetention.DEFAULT).schemas()).hasSize(10).containsKey(50);
     }
 
     @Test

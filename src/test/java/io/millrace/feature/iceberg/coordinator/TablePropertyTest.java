@@ -66,7 +66,8 @@ class TablePropertyTest {
                     compact();
                     tables.failOver();
                 }
-                case 6 -> tables.send(new TableCommand.Tidy(TOPIC, HASTY, -1)).reply();
+                case 6 ->
+                    tables.send(new TableCommand.CleanUp(TOPIC, HASTY, -1)).reply();
                 case 7 -> sendLate(random);
                 case 8 -> decide(random, merge(belief(random), random));
                 default -> decide(random, append(belief(random), random));
@@ -77,7 +78,7 @@ class TablePropertyTest {
     }
 
     private TopicTable begin() {
-        return granted(tables.send(new TableCommand.Begin(TOPIC, "orders", "rows", "rejected", false))
+        return granted(tables.send(new TableCommand.CreateTable(TOPIC, "orders", "rows", "rejected", false))
                         .reply())
                 .orElseThrow();
     }
@@ -114,7 +115,7 @@ class TablePropertyTest {
     private Optional<Append> append(TopicTable belief, Random random) {
         List<OffsetRange> ranges = new ArrayList<>();
         for (int partition = 0; partition < PARTITIONS; partition++) {
-            TableHead.End end = belief.head().ends().get(partition);
+            TableHead.EndOffset end = belief.head().endOffsets().get(partition);
             long from = end == null ? 0 : end.offset();
             long to = from + random.nextInt((int) Math.max(1, ends[partition] - from + 1));
             if (to > from) {
@@ -163,12 +164,15 @@ class TablePropertyTest {
 
     private static List<String> committed(TopicTable table) {
         List<String> records = new ArrayList<>();
-        table.head().ends().forEach((partition, end) -> {
+        table.head().endOffsets().forEach((partition, end) -> {
             for (long offset = 0; offset < end.offset(); offset++) {
                 records.add(partition + ":" + offset);
             }
         });
-        assertThat(table.rows().current().map(TableSnapshot::summary).map(summary -> summary.get("total-records")))
+        assertThat(table.rows()
+                        .currentSnapshot()
+                        .map(TableSnapshot::summary)
+                        .map(summary -> summary.get("total-records")))
                 .isEqualTo(records.isEmpty() ? Optional.empty() : Optional.of(Integer.toString(records.size())));
         return records.stream().sorted().toList();
     }

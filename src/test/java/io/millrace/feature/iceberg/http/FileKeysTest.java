@@ -2,9 +2,9 @@ package io.millrace.feature.iceberg.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.feature.iceberg.http.FileKeys.CheckResult;
 import io.millrace.feature.iceberg.http.FileKeys.FileKey;
-import io.millrace.feature.iceberg.http.FileKeys.Use;
-import io.millrace.feature.iceberg.http.FileKeys.Verdict;
+import io.millrace.feature.iceberg.http.FileKeys.KeyScope;
 import io.millrace.security.access.Caller;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -15,11 +15,11 @@ class FileKeysTest {
     private static final Caller ANN = new Caller("User:ann.x/y", "10.0.0.1", Set.of("ops, Köln"));
 
     private final FileKeys keys = new FileKeys("shared");
-    private final FileKey key = keys.make(new Use("orders", TABLE, ANN), 60_000);
+    private final FileKey key = keys.issue(new KeyScope("orders", TABLE, ANN), 60_000);
 
     @Test
     void tellsWhoseKeyItIsAndItsSecret() {
-        Verdict verdict = keys.check(key.name(), "orders", TABLE, "10.0.0.1", 60_000);
+        CheckResult verdict = keys.check(key.keyId(), "orders", TABLE, "10.0.0.1", 60_000);
 
         assertThat(verdict.holder()).contains(ANN);
         assertThat(verdict.text()).isEqualTo(key.secret());
@@ -27,18 +27,18 @@ class FileKeysTest {
 
     @Test
     void opensNothingElseAndNotForEver() {
-        assertThat(keys.check(key.name(), "orders", OTHER, "", 0).text()).contains("not valid for this table");
-        assertThat(keys.check(key.name(), "orders", TABLE, "", 60_001).text()).contains("has expired");
+        assertThat(keys.check(key.keyId(), "orders", OTHER, "", 0).text()).contains("not valid for this table");
+        assertThat(keys.check(key.keyId(), "orders", TABLE, "", 60_001).text()).contains("has expired");
         assertThat(keys.check("AKIA123", "orders", TABLE, "", 0).holder()).isEmpty();
-        assertThat(keys.check(key.name() + ".a", "orders", TABLE, "", 0).holder())
+        assertThat(keys.check(key.keyId() + ".a", "orders", TABLE, "", 0).holder())
                 .isEmpty();
     }
 
     @Test
     void aNameThatWasChangedHasAnotherSecret() {
-        String later = key.name().replace("x3cx", "xffffx");
+        String later = key.keyId().replace("x3cx", "xffffx");
 
         assertThat(keys.check(later, "orders", TABLE, "", 0).text()).isNotEqualTo(key.secret());
-        assertThat(keys.check(key.name(), "others", TABLE, "", 0).text()).isNotEqualTo(key.secret());
+        assertThat(keys.check(key.keyId(), "others", TABLE, "", 0).text()).isNotEqualTo(key.secret());
     }
 }

@@ -9,20 +9,20 @@ class ByteArrayPoolTest {
 
     @Test
     void anArrayThatWasGivenBackIsTakenOnce() {
-        byte[] first = spares.take(100_000);
-        spares.give(first);
+        byte[] first = spares.acquire(100_000);
+        spares.release(first);
 
-        assertThat(spares.take(70_000)).isSameAs(first).hasSize(1 << 17);
-        assertThat(spares.take(70_000)).isNotSameAs(first);
+        assertThat(spares.acquire(70_000)).isSameAs(first).hasSize(1 << 17);
+        assertThat(spares.acquire(70_000)).isNotSameAs(first);
     }
 
     @Test
     void smallAndHugeOnesAreNotKept() {
         for (int size : new int[] {64, 8 << 20}) {
-            byte[] array = spares.take(size);
-            spares.give(array);
+            byte[] array = spares.acquire(size);
+            spares.release(array);
 
-            assertThat(spares.take(size)).hasSize(size).isNotSameAs(array);
+            assertThat(spares.acquire(size)).hasSize(size).isNotSameAs(array);
         }
     }
 }

@@ -18,14 +18,14 @@ import io.millrace.feature.iceberg.coordinator.TopicTable;
 import io.millrace.feature.iceberg.table.DataFile;
 import io.millrace.feature.iceberg.table.DataFileFactory;
 import io.millrace.feature.iceberg.table.TableColumns;
+import io.millrace.feature.iceberg.table.latest.DeleteFiles;
+import io.millrace.feature.iceberg.table.latest.RowDeletes;
+import io.millrace.feature.iceberg.table.merge.FileMerge;
 import io.millrace.feature.iceberg.table.metadata.Deletes;
 import io.millrace.feature.iceberg.table.metadata.OffsetRange;
 import io.millrace.feature.iceberg.table.metadata.TableFile;
 import io.millrace.feature.iceberg.table.metadata.TableSnapshot;
 import io.millrace.feature.iceberg.table.metadata.TableVersion;
-import io.millrace.feature.iceberg.table.latest.DeleteFiles;
-import io.millrace.feature.iceberg.table.latest.RowDeletes;
-import io.millrace.feature.iceberg.table.merge.FileMerge;
 import io.millrace.feature.iceberg.table.rows.RangeTranslation.Translated;
 import io.millrace.feature.iceberg.table.rows.RangeTranslator;
 import io.millrace.testkit.DuckDb;
@@ -81,7 +81,7 @@ class LatestTableIT {
                 switch (random.nextInt(6)) {
                     case 0, 1 -> merge(random);
                     case 2 ->
-                        tables.send(new TableCommand.Tidy(TOPIC, new SnapshotRetention(0, 1, 3, 0), -1))
+                        tables.send(new TableCommand.CleanUp(TOPIC, new SnapshotRetention(0, 1, 3, 0), -1))
                                 .reply();
                     default -> {
                         change(random);
@@ -96,12 +96,12 @@ class LatestTableIT {
 
     /** ClickHouse counts rows from the summary, and Polars finds the deletes of a data file by their bounds. */
     private void assertMetadataIsExact(TableVersion version) {
-        version.current()
+        version.currentSnapshot()
                 .map(TableSnapshot::summary)
                 .ifPresent(summary -> assertThat(Long.parseLong(summary.get("total-records"))
                                 - Long.parseLong(summary.get("total-position-deletes")))
                         .isEqualTo(map.size()));
-        version.currentFiles().stream().filter(TableFile::isDeletes).forEach(file -> {
+        version.currentFiles().stream().filter(TableFile::isDeleteFile).forEach(file -> {
             DataFile.ColumnMetrics paths =
                     Objects.requireNonNull(file.file().metrics().get(TableColumns.DELETED_PATH_ID));
             assertThat(file.deletes().keySet())
@@ -127,7 +127,7 @@ class LatestTableIT {
     }
 
     private TopicTable table() {
-        return granted(tables.send(new TableCommand.Begin(TOPIC, "orders", "rows", "rejected", true))
+        return granted(tables.send(new TableCommand.CreateTable(TOPIC, "orders", "rows", "rejected", true))
                 .reply());
     }
 
@@ -141,7 +141,7 @@ class LatestTableIT {
     private void append(TopicTable table) throws IOException {
         List<PlannedRange> plan = new ArrayList<>();
         for (int partition = 0; partition < PARTITIONS; partition++) {
-            TableHead.End end = table.head().ends().get(partition);
+            TableHead.EndOffset end = table.head().endOffsets().get(partition);
             long from = end == null ? 0 : end.offset();
             List<Change> changes = log.get(partition);
             long to = changes.isEmpty() ? 0 : changes.get(changes.size() - 1).offset() + 1;
@@ -155,7 +155,7 @@ class LatestTableIT {
         try (RangeTranslator translation = translate(table, plan)) {
             Translated content = translation.finish();
             Deletes deletes =
-                    RowDeletes.of(content.files(), translation.latest().orElseThrow(), deletes(table));
+                    RowDeletes.of(content.files(), translation.latestRows().orElseThrow(), deletes(table));
             granted(tables.send(new TableCommand.Append(
                             TOPIC, table.rows().schemas().lastKey(), ranges(plan), content(content, deletes), 1))
                     .reply());
@@ -166,7 +166,7 @@ class LatestTableIT {
     private void merge(Random random) throws IOException {
         TopicTable table = table();
         List<TableFile> data = table.rows().currentFilesInOrder().stream()
-                .filter(file -> !file.isDeletes())
+                .filter(file -> !file.isDeleteFile())
                 .toList();
         if (data.isEmpty()) {
             return;
@@ -180,7 +180,7 @@ class LatestTableIT {
             append(table);
         }
         if (random.nextInt(3) == 0) {
-            granted(tables.send(TableCommand.Replace.merging(
+            granted(tables.send(TableCommand.Replace.forMerge(
                             table(),
                             List.of(),
                             List.of(),
@@ -188,10 +188,10 @@ class LatestTableIT {
                             deletes(table()).split()))
                     .reply());
         }
-        TopicTable after = granted(tables.send(TableCommand.Replace.merging(
+        TopicTable after = granted(tables.send(TableCommand.Replace.forMerge(
                         table(), merged.inputs(), merged.output(), false, merged.deletesSince(deletes(table()))))
                 .reply());
-        assertThat(after.rows().current().orElseThrow().operation()).isEqualTo(TableSnapshot.Operation.REPLACE);
+        assertThat(after.rows().currentSnapshot().orElseThrow().operation()).isEqualTo(TableSnapshot.Operation.REPLACE);
     }
 
     private RangeTranslator translate(TopicTable table, List<PlannedRange> plan) throws IOException {
@@ -270,7 +270,7 @@ class LatestTableIT {
 
     private String names(TopicTable table, boolean isDeletes) {
         return table.rows().currentFiles().stream()
-                .filter(file -> file.isDeletes() == isDeletes)
+                .filter(file -> file.isDeleteFile() == isDeletes)
                 .map(file -> "'" + directory.resolve(file.file().name()) + "'")
                 .collect(Collectors.joining(","));
     }

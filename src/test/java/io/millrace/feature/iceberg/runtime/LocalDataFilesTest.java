@@ -3,9 +3,9 @@ package io.millrace.feature.iceberg.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.millrace.common.Outcome;
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.common.Outcome;
 import io.millrace.feature.iceberg.table.DataFileFactory.NewFile;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -54,7 +54,7 @@ class LocalDataFilesTest {
 
     private String write(Instant time) throws IOException {
         files++;
-        NewFile file = folder.ofTable(TABLE, List.of()).create();
+        NewFile file = folder.fileFactory(TABLE, List.of()).create();
         file.bytes().write(new byte[10]);
         file.bytes().close();
         Files.setLastModifiedTime(path(file.name()), FileTime.from(time));
@@ -67,7 +67,7 @@ class LocalDataFilesTest {
         String orphan = write(OLD);
         String inWork = write(YOUNG);
 
-        int removed = folder.sweep(TABLE, Set.of(named), Instant.ofEpochSecond(2_000));
+        int removed = folder.deleteOrphans(TABLE, Set.of(named), Instant.ofEpochSecond(2_000));
 
         assertThat(removed).isEqualTo(1);
         assertThat(path(orphan)).doesNotExist();
@@ -81,7 +81,7 @@ class LocalDataFilesTest {
         files++;
         Path full = path("1-" + new UUID(0, files) + ".parquet");
         Files.createSymbolicLink(full, Path.of("/dev/full"));
-        NewFile file = folder.ofTable(TABLE, List.of()).create();
+        NewFile file = folder.fileFactory(TABLE, List.of()).create();
 
         assertThatThrownBy(() -> file.bytes().write(new byte[1 << 20]))
                 .hasMessageStartingWith("Cannot write to " + full.getParent() + ": ");

@@ -3,16 +3,16 @@ package io.millrace.feature.iceberg.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
-import io.millrace.partition.waiting.BlockingPool;
-import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.feature.iceberg.table.DataFileFactory;
 import io.millrace.feature.iceberg.table.TableColumns;
 import io.millrace.feature.iceberg.table.rows.RangeTranslation.Translated;
 import io.millrace.feature.iceberg.table.rows.RangeTranslator;
+import io.millrace.log.record.RecordBatchBuilder;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -38,23 +38,23 @@ class LogRangeReaderTest {
     /** A partition with three offsets. */
     private record OneBatch(Supplier<ByteBuffer> batch) implements TableLog {
         @Override
-        public Future<Outcome<Long>> start(TopicRegistration topic, int partition) {
+        public Future<Outcome<Long>> logStartOffset(TopicRegistration topic, int partition) {
             return Future.succeededFuture(Outcome.done(0L));
         }
 
         @Override
-        public Future<Outcome<Long>> end(TopicRegistration topic, int partition) {
+        public Future<Outcome<Long>> lastStableOffset(TopicRegistration topic, int partition) {
             return Future.succeededFuture(Outcome.done(3L));
         }
 
         @Override
-        public Future<Outcome<Long>> openEnd(TopicRegistration topic, int partition) {
-            return end(topic, partition);
+        public Future<Outcome<Long>> highWatermark(TopicRegistration topic, int partition) {
+            return lastStableOffset(topic, partition);
         }
 
         @Override
-        public Future<Outcome<Found>> read(TopicRegistration topic, int partition, long offset, int maxBytes) {
-            return Future.succeededFuture(Outcome.done(new Found(List.of(), batch.get())));
+        public Future<Outcome<ReadResult>> read(TopicRegistration topic, int partition, long offset, int maxBytes) {
+            return Future.succeededFuture(Outcome.done(new ReadResult(List.of(), batch.get())));
         }
     }
 
@@ -62,14 +62,14 @@ class LogRangeReaderTest {
         DataFileFactory files = () -> new DataFileFactory.NewFile("file", OutputStream.nullOutputStream());
         TopicRegistration topic = new TopicRegistration(new TopicId(1, 2), "orders", Map.of(), List.of());
         try (RangeTranslator translation = new RangeTranslator(
-                TableColumns.FIRST, files, files, tag -> Outcome.refused(Reason.INVALID_RECORD, "none"))) {
+                TableColumns.INITIAL, files, files, tag -> Outcome.refused(Reason.INVALID_RECORD, "none"))) {
             new LogRangeReader(
                             vertx.getOrCreateContext(),
                             new BlockingPool(vertx, "copy", 1),
                             new OneBatch(batch),
                             topic,
                             List.of(new PlannedRange(0, 0, 3)),
-                            LogRangeReader.into(translation),
+                            LogRangeReader.sinkFor(translation),
                             () -> false)
                     .run()
                     .await();
@@ -79,7 +79,7 @@ class LogRangeReaderTest {
 
     @Test
     void reportsTheRestOfACorruptBatchAsRejected() throws IOException {
-        ByteBuffer claimsThree = RecordBatchBuilder.plain()
+        ByteBuffer claimsThree = RecordBatchBuilder.uncompressed()
                 .append(1, null, ByteBuffer.allocate(1))
                 .build();
         claimsThree.putInt(RECORD_COUNT_AT, 3).putInt(LAST_OFFSET_DELTA_AT, 2);

@@ -9,19 +9,19 @@ class SnapshotTimeTest {
 
     @Test
     void takesTheTimeOfTheFirstRecordOnlyIfItArrivedThen() {
-        time.lookBegins(100_000);
-        time.caughtUp();
-        time.lookBegins(105_000);
+        time.onPollStart(100_000);
+        time.markCaughtUp();
+        time.onPollStart(105_000);
 
-        assertThat(time.of(103_000)).isEqualTo(103_000);
-        assertThat(time.of(7)).as("an old timestamp").isEqualTo(100_000);
-        assertThat(time.of(900_000)).as("a timestamp in the future").isEqualTo(100_000);
+        assertThat(time.timestampFor(103_000)).isEqualTo(103_000);
+        assertThat(time.timestampFor(7)).as("an old timestamp").isEqualTo(100_000);
+        assertThat(time.timestampFor(900_000)).as("a timestamp in the future").isEqualTo(100_000);
     }
 
     @Test
     void backdatesByAMinuteAtMost() {
-        time.lookBegins(100_000);
+        time.onPollStart(100_000);
 
-        assertThat(time.of(7)).isEqualTo(40_000);
+        assertThat(time.timestampFor(7)).isEqualTo(40_000);
     }
 }

@@ -2,9 +2,9 @@ package io.millrace.feature.iceberg.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.TopicId;
 import io.millrace.common.config.TableSettings;
+import io.millrace.metadata.TopicRegistration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -20,11 +20,11 @@ class TopicJobTest {
     @Test
     void aTransactionThatStaysOpenHoldsTheTableBack() {
         for (int second = 0; second <= 90; second += 10) {
-            job.seesOpen(List.of(new OpenRange(3, 17, 20 + second)), second * SECOND);
-            job.sees(0, 1, second * SECOND);
+            job.updateOpenRanges(List.of(new OpenRange(3, 17, 20 + second)), second * SECOND);
+            job.updateLag(0, 1, second * SECOND);
         }
 
-        assertThat(job.standing(90 * SECOND).complaint().orElseThrow().sentence())
+        assertThat(job.tableLag(90 * SECOND).alert().orElseThrow().message())
                 .contains("Table orders", "93 records", "1 min 30 s", "transaction", "offset 17 of partition 3")
                 .endsWith("millrace transaction list --state ongoing.");
     }
@@ -32,10 +32,10 @@ class TopicJobTest {
     @Test
     void transactionsThatComeAndGoDoNot() {
         for (int second = 0; second <= 90; second += 10) {
-            job.seesOpen(List.of(new OpenRange(3, 17 + second, 20 + second)), second * SECOND);
-            job.sees(0, 1, second * SECOND);
+            job.updateOpenRanges(List.of(new OpenRange(3, 17 + second, 20 + second)), second * SECOND);
+            job.updateLag(0, 1, second * SECOND);
         }
 
-        assertThat(job.standing(90 * SECOND).complaint()).isEmpty();
+        assertThat(job.tableLag(90 * SECOND).alert()).isEmpty();
     }
 }

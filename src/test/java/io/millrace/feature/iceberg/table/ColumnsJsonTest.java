@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class ColumnsJsonTest {
     @Test
     void givesColumnsBackAsTheyWere() {
-        List<Column> columns = new ArrayList<>(TableColumns.FIRST.columns());
+        List<Column> columns = new ArrayList<>(TableColumns.INITIAL.columns());
         columns.add(
                 new Column(9, "total", new Decimal(20, 0), false, List.of("number 3 of shop.Order", "field amount")));
         columns.add(Column.optional(
@@ -32,7 +32,7 @@ class ColumnsJsonTest {
 
     @Test
     void writesSchemasAsIcebergHasThem() {
-        ObjectNode json = ColumnsJson.schema(TableColumns.FIRST);
+        ObjectNode json = ColumnsJson.schema(TableColumns.INITIAL);
 
         assertThat(json.toString())
                 .startsWith(

@@ -18,20 +18,20 @@ class FailbackOffsetTranslatorTest {
         offsets.add(ORDERS, 110, 112);
         offsets.add(ORDERS, 120, 123);
 
-        assertThat(offsets.of(ORDERS, 42)).isEqualTo(42);
-        assertThat(offsets.of(ORDERS, 100)).isEqualTo(100);
-        assertThat(offsets.of(ORDERS, 105)).isEqualTo(101);
-        assertThat(offsets.of(ORDERS, 110)).isEqualTo(112);
-        assertThat(offsets.of(ORDERS, 119)).isEqualTo(112);
-        assertThat(offsets.of(ORDERS, 500)).isEqualTo(123);
+        assertThat(offsets.translate(ORDERS, 42)).isEqualTo(42);
+        assertThat(offsets.translate(ORDERS, 100)).isEqualTo(100);
+        assertThat(offsets.translate(ORDERS, 105)).isEqualTo(101);
+        assertThat(offsets.translate(ORDERS, 110)).isEqualTo(112);
+        assertThat(offsets.translate(ORDERS, 119)).isEqualTo(112);
+        assertThat(offsets.translate(ORDERS, 500)).isEqualTo(123);
     }
 
     @Test
     void beginsWhereBothPartWhenItDoesNotKnowBetter() {
         offsets.begin(ORDERS, "100", 200, 210);
 
-        assertThat(offsets.of(ORDERS, 150)).isEqualTo(100);
-        assertThat(offsets.of(ORDERS, 200)).isEqualTo(210);
+        assertThat(offsets.translate(ORDERS, 150)).isEqualTo(100);
+        assertThat(offsets.translate(ORDERS, 200)).isEqualTo(210);
     }
 
     @Test
@@ -40,17 +40,17 @@ class FailbackOffsetTranslatorTest {
         for (int next = 200; next <= 1_000_000; next += 100) {
             offsets.add(ORDERS, next, next + next / 100);
         }
-        String marks = offsets.marks(ORDERS);
+        String marks = offsets.checkpoint(ORDERS);
         FailbackOffsetTranslator again = new FailbackOffsetTranslator();
 
         again.begin(ORDERS, marks, 1_000_100, 1_010_101);
 
         assertThat(marks.length()).isLessThan(1_000);
-        assertThat(again.of(ORDERS, 100)).isEqualTo(100);
-        assertThat(again.of(ORDERS, 1_000_000)).isEqualTo(1_010_000);
+        assertThat(again.translate(ORDERS, 100)).isEqualTo(100);
+        assertThat(again.translate(ORDERS, 1_000_000)).isEqualTo(1_010_000);
         for (int lag = 100; lag < 500_000; lag *= 2) {
-            long exact = offsets.of(ORDERS, 1_000_000 - lag);
-            assertThat(again.of(ORDERS, 1_000_000 - lag)).isBetween(exact - lag * 11 / 10 - 200, exact);
+            long exact = offsets.translate(ORDERS, 1_000_000 - lag);
+            assertThat(again.translate(ORDERS, 1_000_000 - lag)).isBetween(exact - lag * 11 / 10 - 200, exact);
         }
     }
 
@@ -62,8 +62,8 @@ class FailbackOffsetTranslatorTest {
         offsets.begin(ORDERS, newer, 130, 135);
 
         assertThat(FailbackOffsetTranslator.last(newer)).isEqualTo(FailbackOffsetTranslator.last(older));
-        assertThat(offsets.of(ORDERS, 115)).isEqualTo(112);
-        assertThat(offsets.of(ORDERS, 125)).isEqualTo(123);
+        assertThat(offsets.translate(ORDERS, 115)).isEqualTo(112);
+        assertThat(offsets.translate(ORDERS, 125)).isEqualTo(123);
         assertThat(FailbackProgressGroup.writtenAtMost(130, newer)).isEqualTo(new Written(134, 2));
         assertThat(FailbackProgressGroup.deletedOffsets(newer)).isEqualTo(7);
         assertThat(FailbackProgressGroup.deletedOffsets(older)).isZero();

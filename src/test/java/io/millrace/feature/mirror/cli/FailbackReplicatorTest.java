@@ -81,7 +81,7 @@ class FailbackReplicatorTest {
     private static void writeAll(FailbackReplicator back) throws Exception {
         Await.until("nothing is missing there", () -> {
             back.step();
-            return back.missing() == 0;
+            return back.lag() == 0;
         });
     }
 
@@ -106,7 +106,7 @@ class FailbackReplicatorTest {
 
             try (FailbackReplicator back = wayBack(old, here)) {
                 writeAll(back);
-                assertThat(back.bringPositions(Map.of("workers", Map.of(ORDERS, new OffsetAndMetadata(30)))))
+                assertThat(back.commitGroupOffsets(Map.of("workers", Map.of(ORDERS, new OffsetAndMetadata(30)))))
                         .isEmpty();
             }
 
@@ -226,7 +226,7 @@ class FailbackReplicatorTest {
                     new FailbackReplicator(Map.of("bootstrap.servers", here.bootstrap()), login)) {
                 back.begin(Set.of(ORDERS, QUIET));
                 writeAll(back);
-                assertThat(back.bringPositions(Map.of("workers", Map.of(ORDERS, new OffsetAndMetadata(20)))))
+                assertThat(back.commitGroupOffsets(Map.of("workers", Map.of(ORDERS, new OffsetAndMetadata(20)))))
                         .isEmpty();
             }
 

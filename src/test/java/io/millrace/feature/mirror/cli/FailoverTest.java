@@ -138,11 +138,11 @@ class FailoverTest {
 
     @Test
     void namesBrokersThatDidNotReport() {
-        assertThat(MirrorDescribeCommand.unanswered(new JsonObject("{\"unanswered\": [2, 3]}")))
+        assertThat(MirrorDescribeCommand.missingBrokersWarning(new JsonObject("{\"unanswered\": [2, 3]}")))
                 .get()
                 .asString()
                 .contains("brokers 2, 3");
-        assertThat(MirrorDescribeCommand.unanswered(new JsonObject("{\"unanswered\": []}")))
+        assertThat(MirrorDescribeCommand.missingBrokersWarning(new JsonObject("{\"unanswered\": []}")))
                 .isEmpty();
     }
 }

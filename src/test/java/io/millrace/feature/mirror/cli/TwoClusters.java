@@ -84,7 +84,7 @@ final class TwoClusters implements AutoCloseable {
                 : MirrorCommand.withSubcommands(console.console(), SystemClock.INSTANCE);
         command.registerConverter(Duration.class, DurationText::parse);
         command.setExecutionExceptionHandler((thrown, failed, parsed) -> {
-            console.console().note(thrown.toString());
+            console.console().printErr(thrown.toString());
             return thrown instanceof CommandFailure failure ? failure.exitCode() : -1;
         });
         int exitCode = command.execute(words.subList(1, words.size()).toArray(String[]::new));

@@ -1,15 +1,14 @@
 package io.millrace.feature.mirror.runtime;
 
-import io.millrace.common.PartitionId;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.metadata.MirrorLink;
-import io.millrace.metadata.NameFilter;
+import io.millrace.common.PartitionId;
 import io.millrace.common.TopicId;
 import io.millrace.feature.mirror.runtime.MirrorHealthChecks.Finding;
 import io.millrace.feature.mirror.runtime.OpenLinks.OpenLink;
 import io.millrace.log.file.FileOpener;
+import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.NameFilter;
 import io.millrace.testkit.HostedNode;
 import io.millrace.testkit.ManualClock;
 import java.io.IOException;
@@ -39,7 +38,11 @@ class MirrorHealthChecksTest {
                 new MirroredPartition(node.directory.find(id, 0).orElseThrow(), node.vertx.getOrCreateContext(), clock);
         MirrorLink link = new MirrorLink("east", Map.of(), NameFilter.ALL, NameFilter.ALL, 0);
         OpenLink open = new OpenLink(
-                link, Optional.empty(), Optional.empty(), Map.of(new PartitionId(id, 0), partition), new LinkHealth(clock));
+                link,
+                Optional.empty(),
+                Optional.empty(),
+                Map.of(new PartitionId(id, 0), partition),
+                new LinkHealth(clock));
         findings = new MirrorHealthChecks(() -> Map.of("east", open), BEHIND_MAX_MS);
     }
 
@@ -50,47 +53,47 @@ class MirrorHealthChecksTest {
 
     @Test
     void saysWhenACopyThatWasCompleteLacksRecordsForTooLong() {
-        partition.sourceHas(0, 3);
-        partition.sourceHas(0, 1_000);
+        partition.updateSourceOffsets(0, 3);
+        partition.updateSourceOffsets(0, 1_000);
         clock.advanceMs(BEHIND_MAX_MS);
-        assertThat(findings.standing()).isEmpty();
+        assertThat(findings.activeFindings()).isEmpty();
 
         clock.advanceMs(1);
 
-        assertThat(findings.standing()).extracting(Finding::kind).containsExactly("mirror_behind");
-        partition.sourceHas(0, 3);
-        assertThat(findings.standing()).isEmpty();
+        assertThat(findings.activeFindings()).extracting(Finding::kind).containsExactly("mirror_behind");
+        partition.updateSourceOffsets(0, 3);
+        assertThat(findings.activeFindings()).isEmpty();
     }
 
     @Test
     void saysNothingOfAFirstCopy() {
-        partition.sourceHas(0, 1_000);
+        partition.updateSourceOffsets(0, 1_000);
         clock.advanceMs(10 * BEHIND_MAX_MS);
 
-        assertThat(findings.standing()).isEmpty();
+        assertThat(findings.activeFindings()).isEmpty();
     }
 
     @Test
     void saysWhenASourceThatDeletesRecordsComesNearToThoseThatAreMissing() {
-        partition.sourceHas(0, 3);
-        partition.sourceHas(0, 1_000);
+        partition.updateSourceOffsets(0, 3);
+        partition.updateSourceOffsets(0, 1_000);
         clock.advanceMs(2 * BEHIND_MAX_MS);
-        assertThat(findings.standing()).extracting(Finding::kind).doesNotContain("mirror_overtaken");
+        assertThat(findings.activeFindings()).extracting(Finding::kind).doesNotContain("mirror_overtaken");
 
-        partition.sourceHas(2, 1_000);
+        partition.updateSourceOffsets(2, 1_000);
 
-        assertThat(findings.standing()).extracting(Finding::kind).contains("mirror_overtaken");
+        assertThat(findings.activeFindings()).extracting(Finding::kind).contains("mirror_overtaken");
     }
 
     @Test
     void saysWhyNothingComes() {
-        partition.sourceHas(0, 3);
-        partition.stalls("The source is asleep.");
+        partition.updateSourceOffsets(0, 3);
+        partition.markStalled("The source is asleep.");
         clock.advanceMs(2 * BEHIND_MAX_MS);
 
-        assertThat(findings.standing())
+        assertThat(findings.activeFindings())
                 .filteredOn(finding -> finding.kind().equals("mirror_stalled"))
-                .extracting(Finding::sentence)
+                .extracting(Finding::message)
                 .containsExactly("Mirroring of orders-0 is stalled: The source is asleep.");
     }
 }

@@ -2,13 +2,13 @@ package io.millrace.feature.mirror.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.Outcome;
+import io.millrace.log.file.FileOpener;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange.MirrorLinked;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.NameFilter;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.common.Outcome;
-import io.millrace.log.file.FileOpener;
 import io.millrace.testkit.HostedNode;
 import io.millrace.testkit.ManualClock;
 import io.vertx.core.Context;
@@ -44,7 +44,7 @@ class OpenLinksTest {
             OpenLinks links = new OpenLinks(node.vertx, 1, node.directory, UNUSABLE, READ_ONLY, new ManualClock(0));
             links.onImage(running.image(), paused.image()).await();
 
-            links.lookAgain(running.image());
+            links.reapply(running.image());
 
             Promise<Void> done = Promise.promise();
             context.runOnContext(ignored -> done.complete());

@@ -36,7 +36,7 @@ class ParallelFetchRangesTest {
         long offset = random.nextInt(100);
         int scale = 1 + random.nextInt(20_000);
         for (int batch = 0; batch < 200; batch++) {
-            RecordBatchBuilder builder = RecordBatchBuilder.plain().baseOffset(offset);
+            RecordBatchBuilder builder = RecordBatchBuilder.uncompressed().baseOffset(offset);
             int count = 1 + random.nextInt(5);
             for (int record = 0; record < count; record++) {
                 builder.append(1, null, ByteBuffer.wrap(new byte[random.nextInt(scale / count + 1)]));
@@ -53,22 +53,23 @@ class ParallelFetchRangesTest {
         List<ByteBuffer> log = log(random);
         long end = lastOffset(log.get(log.size() - 1)) + 1;
         ParallelFetchRanges parallelFetchRanges = new ParallelFetchRanges();
-        parallelFetchRanges.learn(1 + random.nextInt(100), 1 + random.nextInt(50_000));
-        List<ParallelFetchRanges.Piece> underWay = new ArrayList<>();
+        parallelFetchRanges.updateEstimate(1 + random.nextInt(100), 1 + random.nextInt(50_000));
+        List<ParallelFetchRanges.Range> underWay = new ArrayList<>();
         List<Long> given = new ArrayList<>();
         long next = log.get(0).getLong(0);
 
         while (next < end) {
             while (underWay.size() < 4) {
-                Optional<ParallelFetchRanges.Piece> piece = parallelFetchRanges.add(next, end, MAX_BYTES);
+                Optional<ParallelFetchRanges.Range> piece = parallelFetchRanges.add(next, end, MAX_BYTES);
                 if (piece.isEmpty()) {
                     break;
                 }
                 underWay.add(piece.get());
             }
             assertThat(underWay).as("what is missing is asked for").isNotEmpty();
-            ParallelFetchRanges.Piece piece = underWay.remove(random.nextInt(underWay.size()));
-            assertThat(parallelFetchRanges.found(piece, fetch(log, piece.from(), Math.max(30_000, piece.maxBytes()))))
+            ParallelFetchRanges.Range piece = underWay.remove(random.nextInt(underWay.size()));
+            assertThat(parallelFetchRanges.complete(
+                            piece, fetch(log, piece.from(), Math.max(30_000, piece.maxBytes()))))
                     .isTrue();
             for (Optional<WholeBatches> taken = parallelFetchRanges.take(next);
                     taken.isPresent();

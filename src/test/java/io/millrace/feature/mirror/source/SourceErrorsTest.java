@@ -28,7 +28,7 @@ class SourceErrorsTest {
         Throwable complaint =
                 catchThrowable(() -> JaasContext.loadClientContext(Map.of("sasl.jaas.config", new Password(login))));
 
-        String sentence = SourceErrors.sentence("kafka:9092", complaint);
+        String sentence = SourceErrors.message("kafka:9092", complaint);
 
         assertThat(sentence).contains("sasl.jaas.config cannot be parsed").doesNotContain("words");
     }
@@ -39,7 +39,8 @@ class SourceErrorsTest {
                 "Failed to create new NetworkClient",
                 new KafkaException(new InvalidConfigurationException("Failed to load PEM SSL keystore /etc/ca.pem")));
 
-        assertThat(SourceErrors.trouble("kafka:9092", missing).sentence()).contains("/etc/ca.pem");
+        assertThat(SourceErrors.toException("kafka:9092", missing).errorMessage())
+                .contains("/etc/ca.pem");
     }
 
     @Test
@@ -47,8 +48,8 @@ class SourceErrorsTest {
         Throwable refused = new ExecutionException(new ClusterAuthorizationException(
                 "Request Request(processor=3, buffer=null) needs DESCRIBE permission."));
 
-        assertThat(SourceErrors.trouble("kafka:9092", refused, "DESCRIBE on the cluster", true)
-                        .sentence())
+        assertThat(SourceErrors.toException("kafka:9092", refused, "DESCRIBE on the cluster", true)
+                        .errorMessage())
                 .contains("user needs DESCRIBE on the cluster")
                 .doesNotContain("processor");
     }
@@ -57,9 +58,9 @@ class SourceErrorsTest {
     void doubtsTheAddressOnlyOfASourceThatHasNeverAnswered() {
         Throwable late = new ExecutionException(new TimeoutException("listGroups"));
 
-        assertThat(SourceErrors.trouble("kafka:9092", late, "", false).sentence())
+        assertThat(SourceErrors.toException("kafka:9092", late, "", false).errorMessage())
                 .contains("No Kafka broker responded");
-        assertThat(SourceErrors.trouble("kafka:9092", late, "", true).sentence())
+        assertThat(SourceErrors.toException("kafka:9092", late, "", true).errorMessage())
                 .contains("stopped responding", "one of its brokers");
     }
 }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class WholeBatchesTest {
     private static ByteBuffer batch(long offset, int epoch) {
-        return RecordBatchBuilder.plain()
+        return RecordBatchBuilder.uncompressed()
                 .baseOffset(offset)
                 .leaderEpoch(epoch)
                 .append(1, null, ByteBuffer.wrap(new byte[100]))

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
-import io.millrace.feature.queues.coordinator.Acknowledgement.Verdict;
+import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
 import io.millrace.feature.queues.coordinator.AcquireRequest.Batch;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +37,7 @@ class SharePartitionTest {
         return partition.acquire(new AcquireRequest(memberId, read, maxRecords, exact, 500), nowMs);
     }
 
-    private Optional<Reason> acknowledge(String memberId, long first, long last, Verdict verdict) {
+    private Optional<Reason> acknowledge(String memberId, long first, long last, AcknowledgeType verdict) {
         return partition
                 .acknowledge(memberId, List.of(new Acknowledgement(first, last, verdict)), nowMs)
                 .map(OperationError::reason);
@@ -68,20 +68,20 @@ class SharePartitionTest {
         acquire("a", 1, 10, false);
         acquire("b", 1, 10, false);
 
-        assertThat(acknowledge("b", 10, 19, Verdict.ACCEPT)).isEmpty();
+        assertThat(acknowledge("b", 10, 19, AcknowledgeType.ACCEPT)).isEmpty();
         assertThat(partition.startOffset()).isZero();
-        assertThat(partition.settledCount()).isEqualTo(10);
+        assertThat(partition.completedCount()).isEqualTo(10);
 
-        assertThat(acknowledge("a", 0, 9, Verdict.GAP)).isEmpty();
+        assertThat(acknowledge("a", 0, 9, AcknowledgeType.GAP)).isEmpty();
         assertThat(partition.startOffset()).isEqualTo(20);
-        assertThat(partition.settledCount()).isZero();
+        assertThat(partition.completedCount()).isZero();
     }
 
     @Test
     void aReleasedRecordRestsLongerEachTimeWhileOthersGoOn() {
-        partition.limit(limits(100, new ShareBackoff(100, 3, 500)));
+        partition.setLimits(limits(100, new ShareBackoff(100, 3, 500)));
         acquire("a", 1, 10, false);
-        acknowledge("a", 0, 0, Verdict.RELEASE);
+        acknowledge("a", 0, 0, AcknowledgeType.RELEASE);
 
         List<Long> rests = new ArrayList<>();
         for (int delivery = 2; delivery <= 4; delivery++) {
@@ -94,7 +94,7 @@ class SharePartitionTest {
             nowMs = dueMs;
             partition.expire(nowMs);
             assertThat(acquire("a", 1, 1, true)).containsExactly(new AcquiredRun(0, 0, delivery));
-            acknowledge("a", 0, 0, Verdict.RELEASE);
+            acknowledge("a", 0, 0, AcknowledgeType.RELEASE);
         }
 
         assertThat(rests).containsExactly(100L, 300L, 500L);
@@ -107,7 +107,7 @@ class SharePartitionTest {
 
         for (int round = 0; round < 500; round++) {
             AcquiredRun next = acquire("quick", 1, 10, false).get(0);
-            assertThat(acknowledge("quick", next.first(), next.last(), Verdict.ACCEPT))
+            assertThat(acknowledge("quick", next.first(), next.last(), AcknowledgeType.ACCEPT))
                     .isEmpty();
         }
 
@@ -120,7 +120,7 @@ class SharePartitionTest {
         acquire("a", 10, 500, false);
 
         assertThat(partition.nextOffset()).isEmpty();
-        acknowledge("a", 0, 0, Verdict.ACCEPT);
+        acknowledge("a", 0, 0, AcknowledgeType.ACCEPT);
         assertThat(partition.nextOffset()).hasValue(100);
     }
 
@@ -131,29 +131,33 @@ class SharePartitionTest {
 
         Optional<OperationError> refusal = partition.acknowledge(
                 "a",
-                List.of(new Acknowledgement(0, 4, Verdict.ACCEPT), new Acknowledgement(10, 11, Verdict.ACCEPT)),
+                List.of(
+                        new Acknowledgement(0, 4, AcknowledgeType.ACCEPT),
+                        new Acknowledgement(10, 11, AcknowledgeType.ACCEPT)),
                 nowMs);
 
         assertThat(refusal.map(OperationError::reason)).contains(Reason.INVALID_RECORD_STATE);
-        assertThat(partition.settledCount()).isZero();
-        assertThat(acknowledge("a", 0, 25, Verdict.ACCEPT)).contains(Reason.INVALID_REQUEST);
-        assertThat(acknowledge("a", 0, 9, Verdict.ACCEPT)).isEmpty();
-        assertThat(acknowledge("a", 0, 9, Verdict.ACCEPT)).as("settled already").isEmpty();
+        assertThat(partition.completedCount()).isZero();
+        assertThat(acknowledge("a", 0, 25, AcknowledgeType.ACCEPT)).contains(Reason.INVALID_REQUEST);
+        assertThat(acknowledge("a", 0, 9, AcknowledgeType.ACCEPT)).isEmpty();
+        assertThat(acknowledge("a", 0, 9, AcknowledgeType.ACCEPT))
+                .as("settled already")
+                .isEmpty();
     }
 
     @Test
     void givesBackWhatIsNotAcknowledgedInTimeAndGivesItUpAtTheLimit() {
         acquire("a", 1, 10, false);
-        acknowledge("a", 1, 9, Verdict.ACCEPT);
+        acknowledge("a", 1, 9, AcknowledgeType.ACCEPT);
         for (int delivery = 1; delivery < 5; delivery++) {
             assertThat(partition.nextTimeoutMs()).hasValue(nowMs + LOCK_MS);
             nowMs += LOCK_MS;
             partition.expire(nowMs);
             assertThat(acquire("a", 1, 10, false)).startsWith(new AcquiredRun(0, 0, delivery + 1));
-            acknowledge("a", 10, 19, Verdict.ACCEPT);
+            acknowledge("a", 10, 19, AcknowledgeType.ACCEPT);
         }
 
-        acknowledge("a", 0, 0, Verdict.RELEASE);
+        acknowledge("a", 0, 0, AcknowledgeType.RELEASE);
 
         assertThat(partition.startOffset()).isGreaterThanOrEqualTo(10);
         assertThat(partition.nextTimeoutMs()).isEmpty();
@@ -163,7 +167,7 @@ class SharePartitionTest {
     void renewingStartsTheLockAnew() {
         acquire("a", 1, 10, false);
         nowMs += LOCK_MS - 1;
-        acknowledge("a", 0, 4, Verdict.RENEW);
+        acknowledge("a", 0, 4, AcknowledgeType.RENEW);
 
         nowMs += 1;
         partition.expire(nowMs);
@@ -228,7 +232,7 @@ class SharePartitionTest {
                 500);
 
         assertThat(partition.acquire(claim, nowMs)).containsExactly(new AcquiredRun(0, 4, 1));
-        assertThat(acknowledge("a", 0, 4, Verdict.ACCEPT)).isEmpty();
+        assertThat(acknowledge("a", 0, 4, AcknowledgeType.ACCEPT)).isEmpty();
         assertThat(partition.startOffset()).isEqualTo(5);
     }
 
@@ -255,7 +259,7 @@ class SharePartitionTest {
                 500);
 
         assertThat(partition.acquire(claim, nowMs)).containsExactly(new AcquiredRun(10, 19, 1));
-        acknowledge("a", 10, 19, Verdict.ACCEPT);
+        acknowledge("a", 10, 19, AcknowledgeType.ACCEPT);
 
         assertThat(partition.startOffset()).isEqualTo(21);
     }
@@ -264,12 +268,12 @@ class SharePartitionTest {
     void followsTheStartOfTheLog() {
         acquire("a", 2, 20, false);
 
-        partition.logStartsAt(15);
+        partition.advanceToLogStart(15);
 
         assertThat(partition.startOffset()).isEqualTo(15);
-        assertThat(acknowledge("a", 0, 19, Verdict.ACCEPT)).isEmpty();
+        assertThat(acknowledge("a", 0, 19, AcknowledgeType.ACCEPT)).isEmpty();
         assertThat(partition.startOffset()).isEqualTo(20);
-        partition.logStartsAt(50);
+        partition.advanceToLogStart(50);
         assertThat(partition.nextOffset()).hasValue(50);
         assertThat(partition.nextTimeoutMs()).isEmpty();
     }
@@ -278,16 +282,16 @@ class SharePartitionTest {
     @Test
     void followsTheEndOfALogThatWasCut() {
         acquire("a", 3, 30, false);
-        acknowledge("a", 0, 9, Verdict.ACCEPT);
-        acknowledge("a", 20, 24, Verdict.ACCEPT);
+        acknowledge("a", 0, 9, AcknowledgeType.ACCEPT);
+        acknowledge("a", 20, 24, AcknowledgeType.ACCEPT);
 
-        partition.logEndsAt(15);
+        partition.truncateTo(15);
 
         SharePartition anew =
                 new SharePartition(limits(100, ShareBackoff.NONE), partition.startOffset(), partition.takeChanges());
         assertThat(partition.endOffset()).isEqualTo(15);
         assertThat(acquire("b", 1, 10, false)).containsExactly(new AcquiredRun(15, 19, 1));
-        assertThat(anew.settledCount()).isZero();
+        assertThat(anew.completedCount()).isZero();
         assertThat(anew.startOffset()).isEqualTo(10);
     }
 
@@ -295,41 +299,41 @@ class SharePartitionTest {
     @Test
     void aSettledRecordComesBackAlone() {
         acquire("a", 2, 20, false);
-        acknowledge("a", 0, 19, Verdict.ACCEPT);
+        acknowledge("a", 0, 19, AcknowledgeType.ACCEPT);
 
-        assertThat(partition.reopen(7, 1)).isTrue();
-        assertThat(partition.reopen(3, 1)).isTrue();
-        assertThat(partition.reopen(3, 1)).as("it is on its way").isFalse();
+        assertThat(partition.redrive(7, 1)).isTrue();
+        assertThat(partition.redrive(3, 1)).isTrue();
+        assertThat(partition.redrive(3, 1)).as("it is on its way").isFalse();
 
         SharePartition anew =
                 new SharePartition(limits(100, ShareBackoff.NONE), partition.startOffset(), partition.takeChanges());
         for (SharePartition each : List.of(partition, anew)) {
             AcquireRequest claim = new AcquireRequest("b", List.of(new Batch(3, 19, false)), 500, false, 500);
             assertThat(each.startOffset()).isEqualTo(3);
-            assertThat(each.settledCount()).isEqualTo(15);
+            assertThat(each.completedCount()).isEqualTo(15);
             assertThat(each.acquire(claim, nowMs)).containsExactly(new AcquiredRun(3, 3, 1), new AcquiredRun(7, 7, 1));
-            each.acknowledge("b", List.of(new Acknowledgement(3, 3, Verdict.ACCEPT)), nowMs);
-            each.acknowledge("b", List.of(new Acknowledgement(7, 7, Verdict.ACCEPT)), nowMs);
+            each.acknowledge("b", List.of(new Acknowledgement(3, 3, AcknowledgeType.ACCEPT)), nowMs);
+            each.acknowledge("b", List.of(new Acknowledgement(7, 7, AcknowledgeType.ACCEPT)), nowMs);
             assertThat(each.startOffset()).isEqualTo(20);
         }
     }
 
     @Test
     void settlesRecordsThatNobodyHasHad() {
-        assertThat(partition.settle(5, true)).isTrue();
-        assertThat(partition.settle(5, true)).isFalse();
+        assertThat(partition.complete(5, true)).isTrue();
+        assertThat(partition.complete(5, true)).isFalse();
 
         assertThat(partition.startOffset()).isZero();
-        assertThat(partition.settledCount()).isEqualTo(1);
+        assertThat(partition.completedCount()).isEqualTo(1);
         assertThat(partition.endOffset()).isEqualTo(6);
     }
 
     @Test
     void isMadeAnewFromWhatIsStored() {
         acquire("a", 2, 20, false);
-        acknowledge("a", 0, 4, Verdict.ACCEPT);
-        acknowledge("a", 10, 12, Verdict.ACCEPT);
-        acknowledge("a", 5, 6, Verdict.RELEASE);
+        acknowledge("a", 0, 4, AcknowledgeType.ACCEPT);
+        acknowledge("a", 10, 12, AcknowledgeType.ACCEPT);
+        acknowledge("a", 5, 6, AcknowledgeType.RELEASE);
 
         SharePartition anew =
                 new SharePartition(limits(100, ShareBackoff.NONE), partition.startOffset(), partition.takeChanges());

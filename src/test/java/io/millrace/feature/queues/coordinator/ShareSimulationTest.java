@@ -3,7 +3,7 @@ package io.millrace.feature.queues.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.TopicId;
-import io.millrace.feature.queues.coordinator.Acknowledgement.Verdict;
+import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
 import io.millrace.feature.queues.coordinator.AcquireRequest.Batch;
 import io.millrace.feature.queues.coordinator.OffsetRuns.Run;
 import io.millrace.testkit.Seeds;
@@ -96,9 +96,11 @@ class ShareSimulationTest {
         }
     }
 
-    private Verdict verdict() {
+    private AcknowledgeType verdict() {
         int choice = random.nextInt(10);
-        return choice < 5 ? Verdict.ACCEPT : choice < 8 ? Verdict.RELEASE : choice < 9 ? Verdict.REJECT : Verdict.RENEW;
+        return choice < 5
+                ? AcknowledgeType.ACCEPT
+                : choice < 8 ? AcknowledgeType.RELEASE : choice < 9 ? AcknowledgeType.REJECT : AcknowledgeType.RENEW;
     }
 
     private void acquire(String member, boolean exact) {
@@ -131,7 +133,7 @@ class ShareSimulationTest {
         }
     }
 
-    private void acknowledge(String member, Verdict verdict) {
+    private void acknowledge(String member, AcknowledgeType verdict) {
         List<Long> own = held.entrySet().stream()
                 .filter(lock -> lock.getValue().memberId().equals(member))
                 .map(Map.Entry::getKey)
@@ -153,14 +155,14 @@ class ShareSimulationTest {
 
         assertThat(taken).as("%s: %s of %d to %d", member, verdict, first, last).isEqualTo(allOwn);
         for (long offset = first; taken && offset <= last; offset++) {
-            if (verdict == Verdict.RENEW) {
+            if (verdict == AcknowledgeType.RENEW) {
                 held.put(offset, new Held(member, nowMs + LOCK_MS));
             } else {
                 held.remove(offset);
             }
-            if (verdict == Verdict.ACCEPT) {
+            if (verdict == AcknowledgeType.ACCEPT) {
                 accepted.add(offset);
-            } else if (verdict == Verdict.RELEASE) {
+            } else if (verdict == AcknowledgeType.RELEASE) {
                 resting.put(offset, nowMs + BACKOFF.afterMs(deliveries.getOrDefault(offset, 0)));
             }
         }
@@ -169,12 +171,12 @@ class ShareSimulationTest {
     /** Writes a dead letter, which is allowed only for what is stored as given up, or gives the records another chance. */
     private void bury(boolean forGood) {
         store();
-        partition.givenUp().ifPresent(run -> {
+        partition.firstArchiving().ifPresent(run -> {
             if (forGood) {
                 LongStream.rangeClosed(run.first(), run.last()).forEach(letters::add);
                 partition.archive(run.first(), run.last());
             } else {
-                partition.spare(run.first(), run.last(), nowMs + LOCK_MS);
+                partition.deferDeadLetter(run.first(), run.last(), nowMs + LOCK_MS);
                 LongStream.rangeClosed(run.first(), run.last()).forEach(offset -> resting.put(offset, nowMs + LOCK_MS));
             }
         });
@@ -184,7 +186,7 @@ class ShareSimulationTest {
         if (partition.hasChanges()) {
             List<StoredRun> changes = partition.takeChanges();
             states.send(new ShareCommand.Write(
-                            KEY, 0, leaderEpoch, partition.startOffset(), partition.settledCount(), changes))
+                            KEY, 0, leaderEpoch, partition.startOffset(), partition.completedCount(), changes))
                     .reply();
         }
     }
@@ -236,7 +238,7 @@ class ShareSimulationTest {
         for (int round = 0; round < 10_000 && partition.startOffset() < logEnd; round++) {
             acquire("a", false);
             held.forEach((offset, lock) -> assertThat(partition.acknowledge(
-                            "a", List.of(new Acknowledgement(offset, offset, Verdict.ACCEPT)), nowMs))
+                            "a", List.of(new Acknowledgement(offset, offset, AcknowledgeType.ACCEPT)), nowMs))
                     .isEmpty());
             accepted.addAll(held.keySet());
             held.clear();

@@ -22,7 +22,7 @@ class DeadLetterBatchBuilderTest {
     private static final DeadLetterMetadata OBITUARY = new DeadLetterMetadata(
             "billing", new TopicPartition("orders", 3), DeadLetterReason.REJECTED, 2, "app@10.0.0.1", "no amount", 1);
 
-    private record Letter(Optional<ByteBuffer> value, DeadLetterHeaders.Letter says) {}
+    private record Letter(Optional<ByteBuffer> value, DeadLetterHeaders.Parsed says) {}
 
     private static ByteBuffer utf8(String text) {
         return ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
@@ -57,10 +57,10 @@ class DeadLetterBatchBuilderTest {
 
     @Test
     void sayWhatTheyWereMadeWith() throws CorruptRecordException {
-        DeadLetterHeaders.Letter says =
+        DeadLetterHeaders.Parsed says =
                 letters(1 << 20, true, Compression.NONE, utf8("v")).get(0).says();
 
-        assertThat(says.own()).extracting(RecordHeader::key).containsExactly("trace");
+        assertThat(says.originalHeaders()).extracting(RecordHeader::key).containsExactly("trace");
         assertThat(says.source()).isEqualTo(OBITUARY.source());
         assertThat(says.offset()).isEqualTo(40);
         assertThat(says.groupId()).isEqualTo("billing");
@@ -106,7 +106,7 @@ class DeadLetterBatchBuilderTest {
         Letter letter = letters(1 << 20, false, Compression.NONE, utf8("v")).get(0);
 
         assertThat(letter.value()).isEmpty();
-        assertThat(letter.says().own()).isEmpty();
+        assertThat(letter.says().originalHeaders()).isEmpty();
         assertThat(letter.says().offset()).isEqualTo(40);
     }
 
@@ -116,13 +116,13 @@ class DeadLetterBatchBuilderTest {
         DeadLetterMetadata again = new DeadLetterMetadata(
                 "auditors", new TopicPartition("dlq.orders", 0), DeadLetterReason.DELIVERY_LIMIT, 5, "", "", 0);
 
-        DeadLetterHeaders.Letter says = DeadLetterHeaders.read(DeadLetterHeaders.write(first, again, 9, 2))
+        DeadLetterHeaders.Parsed says = DeadLetterHeaders.read(DeadLetterHeaders.write(first, again, 9, 2))
                 .orElseThrow();
 
         assertThat(says.groupId()).isEqualTo("auditors");
         assertThat(says.offset()).isEqualTo(9);
         assertThat(says.error()).isEmpty();
-        assertThat(says.own()).isEqualTo(first);
+        assertThat(says.originalHeaders()).isEqualTo(first);
         assertThat(DeadLetterHeaders.read(List.of(new RecordHeader("own", null))))
                 .isEmpty();
     }

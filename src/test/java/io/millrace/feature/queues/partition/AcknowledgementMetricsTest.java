@@ -2,10 +2,10 @@ package io.millrace.feature.queues.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.feature.queues.coordinator.Acknowledgement;
-import io.millrace.feature.queues.coordinator.Acknowledgement.Verdict;
 import io.millrace.common.metrics.Exposition;
 import io.millrace.common.metrics.Exposition.Sample;
+import io.millrace.feature.queues.coordinator.Acknowledgement;
+import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -14,9 +14,9 @@ class AcknowledgementMetricsTest {
 
     @Test
     void countsRecordsByWhatWasSaidAndNoGaps() {
-        meters.count(new Acknowledgement(0, 9, Verdict.ACCEPT));
-        meters.count(new Acknowledgement(10, 10, Verdict.GAP));
-        meters.count(new Acknowledgement(11, 12, Verdict.RENEW));
+        meters.count(new Acknowledgement(0, 9, AcknowledgeType.ACCEPT));
+        meters.count(new Acknowledgement(10, 10, AcknowledgeType.GAP));
+        meters.count(new Acknowledgement(11, 12, AcknowledgeType.RENEW));
         Exposition out = new Exposition();
 
         meters.addTo(out);

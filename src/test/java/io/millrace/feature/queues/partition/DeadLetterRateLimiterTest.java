@@ -11,12 +11,12 @@ class DeadLetterRateLimiterTest {
     void holdsWhatIsTooMuchUntilTheNextMinute() {
         assertThat(brake.admit(8, 10, 0)).isTrue();
         assertThat(brake.admit(8, 10, 1)).as("a run is not cut").isTrue();
-        assertThat(brake.heldSince(0)).isFalse();
+        assertThat(brake.throttledSince(0)).isFalse();
 
         assertThat(brake.admit(1, 10, 59_999)).isFalse();
 
-        assertThat(brake.heldSince(59_999)).isTrue();
+        assertThat(brake.throttledSince(59_999)).isTrue();
         assertThat(brake.admit(1, 10, 60_000)).isTrue();
-        assertThat(brake.heldSince(60_000)).isFalse();
+        assertThat(brake.throttledSince(60_000)).isFalse();
     }
 }

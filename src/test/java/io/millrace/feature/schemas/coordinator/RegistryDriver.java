@@ -44,7 +44,7 @@ final class RegistryDriver extends CoordinatorDriver<SchemaEvent, SchemaRegistry
     }
 
     RegistryResult<Registered> tryRegister(String subject, SchemaContent content, int id, int version) {
-        long basis = SchemaRegistry.basis(copy(), subject(subject));
+        long basis = SchemaRegistry.fingerprint(copy(), subject(subject));
         return ask(new SchemaCommand.Register(subject(subject), content, id, version, basis));
     }
 
@@ -53,20 +53,20 @@ final class RegistryDriver extends CoordinatorDriver<SchemaEvent, SchemaRegistry
     }
 
     static <T> T granted(RegistryResult<T> registryResult) {
-        if (registryResult instanceof RegistryResult.Granted<T> granted) {
+        if (registryResult instanceof RegistryResult.Success<T> granted) {
             return granted.value();
         }
         throw new AssertionError(registryResult.toString());
     }
 
-    static RegistryResult.Fault fault(RegistryResult<?> registryResult) {
-        if (registryResult instanceof RegistryResult.Denied<?> denied) {
-            return denied.fault();
+    static RegistryResult.ErrorCode fault(RegistryResult<?> registryResult) {
+        if (registryResult instanceof RegistryResult.Rejected<?> denied) {
+            return denied.errorCode();
         }
         throw new AssertionError(registryResult.toString());
     }
 
     void configure(String subject, String level) {
-        granted(ask(new SchemaCommand.Configure(subject(subject), Map.of(RegistrySettings.COMPATIBILITY, level))));
+        granted(ask(new SchemaCommand.UpdateConfig(subject(subject), Map.of(RegistrySettings.COMPATIBILITY, level))));
     }
 }

@@ -79,7 +79,7 @@ class RegistryPropertyTest {
     }
 
     private static List<String> everything(SchemaCatalog catalog) {
-        return catalog.subjects(SubjectName.EVERYWHERE, true).stream()
+        return catalog.subjects(SubjectName.GLOBAL, true).stream()
                 .flatMap(subject -> catalog.versions(subject).all(true).stream())
                 .map(version ->
                         version.subject() + " " + version.version() + " " + version.id() + " " + version.deleted())

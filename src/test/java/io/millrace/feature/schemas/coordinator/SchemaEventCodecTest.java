@@ -41,12 +41,12 @@ class SchemaEventCodecTest {
     @Test
     void writesVersionsAsOthersReadThem() {
         holds(
-                new SchemaEvent.Written(ORDERS, 1, 7, RegistryDriver.content("\"string\""), false),
+                new SchemaEvent.VersionWritten(ORDERS, 1, 7, RegistryDriver.content("\"string\""), false),
                 "{\"keytype\":\"SCHEMA\",\"subject\":\"orders-value\",\"version\":1,\"magic\":1}",
                 "{\"subject\":\"orders-value\",\"version\":1,\"id\":7,\"md5\":\"CV1xzxJVa51eMwrVdbPfXQ==\","
                         + "\"schema\":\"\\\"string\\\"\",\"deleted\":false}");
         holds(
-                new SchemaEvent.Removed(SubjectName.of(":.dev:orders-value"), 3),
+                new SchemaEvent.VersionRemoved(SubjectName.of(":.dev:orders-value"), 3),
                 "{\"keytype\":\"SCHEMA\",\"subject\":\":.dev:orders-value\",\"version\":3,\"magic\":1}",
                 "null");
     }
@@ -54,11 +54,11 @@ class SchemaEventCodecTest {
     @Test
     void writesWhatIsSaidOfSubjectsAndOfAll() {
         holds(
-                new SchemaEvent.SubjectHidden(ORDERS, 4),
+                new SchemaEvent.SubjectSoftDeleted(ORDERS, 4),
                 "{\"keytype\":\"DELETE_SUBJECT\",\"subject\":\"orders-value\",\"magic\":0}",
                 "{\"subject\":\"orders-value\",\"version\":4}");
         holds(
-                new SchemaEvent.Configured(SubjectName.REGISTRY, Map.of("compatibilityLevel", "FULL")),
+                new SchemaEvent.ConfigSet(SubjectName.REGISTRY, Map.of("compatibilityLevel", "FULL")),
                 "{\"keytype\":\"CONFIG\",\"magic\":0}",
                 "{\"compatibilityLevel\":\"FULL\"}");
         holds(
@@ -66,11 +66,11 @@ class SchemaEventCodecTest {
                 "{\"keytype\":\"MODE\",\"subject\":\"orders-value\",\"magic\":0}",
                 "{\"subject\":\"orders-value\",\"mode\":\"READONLY\"}");
         holds(
-                new SchemaEvent.ContextKnown(".dev", true),
+                new SchemaEvent.ContextSet(".dev", true),
                 "{\"keytype\":\"CONTEXT\",\"tenant\":\"default\",\"context\":\".dev\",\"magic\":0}",
                 "{\"tenant\":\"default\",\"context\":\".dev\"}");
         holds(
-                new SchemaEvent.IdsGiven(Map.of(".", 12)),
+                new SchemaEvent.HighestIds(Map.of(".", 12)),
                 "{\"keytype\":\"NOOP\",\"magic\":0}",
                 "{\"highestIds\":{\".\":12}}");
     }
@@ -80,13 +80,13 @@ class SchemaEventCodecTest {
         String oddKey = "{\"keytype\":\"CONFIG\",\"subject\":null,\"magic\":0}";
         assertThat(codec.decode(bytes(oddKey), bytes("{\"compatibilityLevel\":\"NONE\"}")))
                 .contains(
-                        new SchemaEvent.Configured(SubjectName.REGISTRY, Map.of("compatibilityLevel", "NONE"), oddKey));
+                        new SchemaEvent.ConfigSet(SubjectName.REGISTRY, Map.of("compatibilityLevel", "NONE"), oddKey));
         assertThat(codec.decode(bytes("{\"keytype\":\"NOOP\",\"magic\":0}"), null))
                 .isEmpty();
         assertThat(codec.decode(bytes("{\"keytype\":\"ASSOC\",\"tenant\":\"default\"}"), bytes("{}")))
                 .isEmpty();
 
-        SchemaEvent.Written read = (SchemaEvent.Written) codec.decode(
+        SchemaEvent.VersionWritten read = (SchemaEvent.VersionWritten) codec.decode(
                         bytes("{\"magic\":1,\"keytype\":\"SCHEMA\",\"version\":2,\"subject\":\"a\"}"),
                         bytes("{\"subject\":\"a\",\"version\":2,\"id\":9,\"schemaType\":\"JSON\",\"references\":"
                                 + "[{\"name\":\"b.json\",\"subject\":\"b\",\"version\":1}],\"schema\":\"{}\",\"deleted\":true,"

@@ -6,12 +6,12 @@ import static io.millrace.feature.schemas.coordinator.RegistryDriver.granted;
 import static io.millrace.feature.schemas.coordinator.RegistryDriver.subject;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.feature.schemas.coordinator.RegistryResult.Fault;
+import io.millrace.feature.schemas.coordinator.RegistryResult.ErrorCode;
+import io.millrace.feature.schemas.coordinator.SchemaCommand.DeleteConfig;
 import io.millrace.feature.schemas.coordinator.SchemaCommand.DeleteContext;
+import io.millrace.feature.schemas.coordinator.SchemaCommand.DeleteMode;
 import io.millrace.feature.schemas.coordinator.SchemaCommand.DeleteSubject;
 import io.millrace.feature.schemas.coordinator.SchemaCommand.DeleteVersion;
-import io.millrace.feature.schemas.coordinator.SchemaCommand.ForgetConfig;
-import io.millrace.feature.schemas.coordinator.SchemaCommand.ForgetMode;
 import io.millrace.feature.schemas.coordinator.SchemaCommand.Registered;
 import io.millrace.feature.schemas.coordinator.SchemaCommand.SetMode;
 import io.millrace.feature.schemas.type.CompatibilityLevel;
@@ -33,21 +33,21 @@ class SchemaRegistryTest {
         assertThat(registry.register("a", "1")).isEqualTo(new Registered(1, 1));
         assertThat(registry.register(":.dev:a", "9")).isEqualTo(new Registered(1, 1));
         assertThat(registry.copy().contexts()).containsExactly(".", ".dev");
-        assertThat(registry.copy().withId(".", 2)).hasSize(2);
+        assertThat(registry.copy().versionsById(".", 2)).hasSize(2);
     }
 
     @Test
     void wantsASchemaComparedAgainWhenItsSubjectHasChanged() {
-        long basis = SchemaRegistry.basis(registry.copy(), subject("a"));
+        long basis = SchemaRegistry.fingerprint(registry.copy(), subject("a"));
         registry.register("a", "1");
         SchemaCommand.Register late = new SchemaCommand.Register(subject("a"), content("2"), 0, 0, basis);
 
-        assertThat(fault(registry.ask(late))).isEqualTo(Fault.OUTDATED);
+        assertThat(fault(registry.ask(late))).isEqualTo(ErrorCode.OUTDATED);
 
-        long level = SchemaRegistry.basis(registry.copy(), subject("a"));
+        long level = SchemaRegistry.fingerprint(registry.copy(), subject("a"));
         registry.configure("a", "FULL");
         assertThat(fault(registry.ask(new SchemaCommand.Register(subject("a"), content("2"), 0, 0, level))))
-                .isEqualTo(Fault.OUTDATED);
+                .isEqualTo(ErrorCode.OUTDATED);
     }
 
     @Test
@@ -55,27 +55,28 @@ class SchemaRegistryTest {
         registry.register("a", "1");
         registry.register("a", "2");
         assertThat(fault(registry.ask(new DeleteVersion(subject("a"), 1, null))))
-                .isEqualTo(Fault.VERSION_NOT_SOFT_DELETED);
+                .isEqualTo(ErrorCode.VERSION_NOT_SOFT_DELETED);
         assertThat(fault(registry.ask(new DeleteSubject(subject("a"), true))))
-                .isEqualTo(Fault.SUBJECT_NOT_SOFT_DELETED);
+                .isEqualTo(ErrorCode.SUBJECT_NOT_SOFT_DELETED);
 
         assertThat(granted(registry.ask(new DeleteVersion(subject("a"), 2, content("2")))))
                 .isEqualTo(2);
         assertThat(fault(registry.ask(new DeleteVersion(subject("a"), 2, content("2")))))
-                .isEqualTo(Fault.VERSION_SOFT_DELETED);
-        assertThat(registry.copy().withId(".", 2))
+                .isEqualTo(ErrorCode.VERSION_SOFT_DELETED);
+        assertThat(registry.copy().versionsById(".", 2))
                 .as("still there for who has its id")
                 .hasSize(1);
         assertThat(granted(registry.ask(new DeleteSubject(subject("a"), false))))
                 .containsExactly(1);
-        assertThat(fault(registry.ask(new DeleteSubject(subject("a"), false)))).isEqualTo(Fault.SUBJECT_SOFT_DELETED);
-        assertThat(registry.copy().subjects(SubjectName.EVERYWHERE, false)).isEmpty();
+        assertThat(fault(registry.ask(new DeleteSubject(subject("a"), false))))
+                .isEqualTo(ErrorCode.SUBJECT_SOFT_DELETED);
+        assertThat(registry.copy().subjects(SubjectName.GLOBAL, false)).isEmpty();
 
         assertThat(registry.register("a", "2")).as("back under its id").isEqualTo(new Registered(2, 3));
         registry.ask(new DeleteSubject(subject("a"), false));
         assertThat(granted(registry.ask(new DeleteSubject(subject("a"), true)))).containsExactly(1, 3);
-        assertThat(fault(registry.ask(new DeleteSubject(subject("a"), true)))).isEqualTo(Fault.SUBJECT_NOT_FOUND);
-        assertThat(registry.copy().withId(".", 2)).isEmpty();
+        assertThat(fault(registry.ask(new DeleteSubject(subject("a"), true)))).isEqualTo(ErrorCode.SUBJECT_NOT_FOUND);
+        assertThat(registry.copy().versionsById(".", 2)).isEmpty();
     }
 
     @Test
@@ -84,7 +85,7 @@ class SchemaRegistryTest {
         registry.register("a", "2");
         registry.ask(new DeleteSubject(subject("a"), false));
         registry.ask(new DeleteSubject(subject("a"), true));
-        registry.log().removeIf(event -> !(event instanceof SchemaEvent.IdsGiven)); // As compaction leaves it.
+        registry.log().removeIf(event -> !(event instanceof SchemaEvent.HighestIds)); // As compaction leaves it.
         registry.failOver();
 
         assertThat(registry.register("b", "3").id()).isEqualTo(3);
@@ -97,29 +98,29 @@ class SchemaRegistryTest {
         registry.register("user", "2", reference);
 
         assertThat(fault(registry.ask(new DeleteVersion(subject("base"), 1, content("1")))))
-                .isEqualTo(Fault.REFERENCED);
+                .isEqualTo(ErrorCode.REFERENCED);
         assertThat(fault(registry.ask(new DeleteSubject(subject("base"), false))))
-                .isEqualTo(Fault.REFERENCED);
+                .isEqualTo(ErrorCode.REFERENCED);
         granted(registry.ask(new DeleteSubject(subject("user"), false)));
         granted(registry.ask(new DeleteSubject(subject("base"), false)));
         assertThat(fault(registry.ask(new DeleteSubject(subject("base"), true))))
-                .isEqualTo(Fault.REFERENCED);
+                .isEqualTo(ErrorCode.REFERENCED);
         assertThat(fault(registry.tryRegister("other", content("3", reference), 0, 0)))
-                .isEqualTo(Fault.INVALID_SCHEMA);
+                .isEqualTo(ErrorCode.INVALID_SCHEMA);
     }
 
     @Test
     void takesIdsAndVersionsInImportModeAlone() {
-        assertThat(fault(registry.tryRegister("a", content("1"), 40, 3))).isEqualTo(Fault.NOT_PERMITTED);
+        assertThat(fault(registry.tryRegister("a", content("1"), 40, 3))).isEqualTo(ErrorCode.NOT_PERMITTED);
         granted(registry.ask(new SetMode(subject("a"), RegistryMode.IMPORT, false)));
 
         assertThat(granted(registry.tryRegister("a", content("1"), 40, 3))).isEqualTo(new Registered(40, 3));
         assertThat(granted(registry.tryRegister("a", content("1"), 40, 3))).isEqualTo(new Registered(40, 3));
-        assertThat(fault(registry.tryRegister("a", content("2"), 40, 4))).isEqualTo(Fault.ID_DOES_NOT_MATCH);
-        assertThat(fault(registry.tryRegister("a", content("2"), 41, 3))).isEqualTo(Fault.NOT_PERMITTED);
+        assertThat(fault(registry.tryRegister("a", content("2"), 40, 4))).isEqualTo(ErrorCode.ID_DOES_NOT_MATCH);
+        assertThat(fault(registry.tryRegister("a", content("2"), 41, 3))).isEqualTo(ErrorCode.NOT_PERMITTED);
         assertThat(registry.register("b", "5").id()).isEqualTo(41);
         assertThat(fault(registry.ask(new SetMode(SubjectName.REGISTRY, RegistryMode.IMPORT, false))))
-                .isEqualTo(Fault.NOT_PERMITTED);
+                .isEqualTo(ErrorCode.NOT_PERMITTED);
         assertThat(granted(registry.ask(new SetMode(SubjectName.REGISTRY, RegistryMode.IMPORT, true))))
                 .isEqualTo(RegistryMode.IMPORT);
     }
@@ -128,8 +129,8 @@ class SchemaRegistryTest {
     void wantsToKnowTheIdOfWhatIsImported() {
         granted(registry.ask(new SetMode(subject("a"), RegistryMode.IMPORT, false)));
 
-        assertThat(fault(registry.tryRegister("a", content("1"), 0, 0))).isEqualTo(Fault.NOT_PERMITTED);
-        assertThat(registry.copy().withId(".", 1)).isEmpty();
+        assertThat(fault(registry.tryRegister("a", content("1"), 0, 0))).isEqualTo(ErrorCode.NOT_PERMITTED);
+        assertThat(registry.copy().versionsById(".", 1)).isEmpty();
     }
 
     @Test
@@ -152,8 +153,8 @@ class SchemaRegistryTest {
     @Test
     void settingsUnderKeysOfOtherFormsDoNotComeBack() {
         String key = "{\"keytype\":\"CONFIG\",\"magic\":0,\"subject\":\"a\"}";
-        SchemaEvent old = new SchemaEvent.Configured(subject("a"), Map.of("compatibilityLevel", "NONE"), key);
-        SchemaEvent forgotten = new SchemaEvent.Configured(subject("a"), null);
+        SchemaEvent old = new SchemaEvent.ConfigSet(subject("a"), Map.of("compatibilityLevel", "NONE"), key);
+        SchemaEvent forgotten = new SchemaEvent.ConfigSet(subject("a"), null);
         registry.log().add(old);
         registry.log().add(forgotten); // By who knew nothing of other forms.
         registry.failOver();
@@ -164,7 +165,7 @@ class SchemaRegistryTest {
 
         registry.log().add(old);
         registry.failOver();
-        granted(registry.ask(new ForgetConfig(subject("a"))));
+        granted(registry.ask(new DeleteConfig(subject("a"))));
         registry.log().removeIf(forgotten::equals);
         assertThat(registry.copy().settings().config(subject("a"))).isEmpty();
     }
@@ -175,15 +176,15 @@ class SchemaRegistryTest {
         registry.ask(new SetMode(SubjectName.REGISTRY, RegistryMode.READONLY, false));
         registry.ask(new SetMode(subject("b"), RegistryMode.READWRITE, false));
 
-        assertThat(fault(registry.tryRegister("a", content("2"), 0, 0))).isEqualTo(Fault.NOT_PERMITTED);
+        assertThat(fault(registry.tryRegister("a", content("2"), 0, 0))).isEqualTo(ErrorCode.NOT_PERMITTED);
         assertThat(registry.register("a", "1")).as("known already").isEqualTo(new Registered(1, 1));
-        assertThat(fault(registry.ask(new DeleteSubject(subject("a"), false)))).isEqualTo(Fault.NOT_PERMITTED);
+        assertThat(fault(registry.ask(new DeleteSubject(subject("a"), false)))).isEqualTo(ErrorCode.NOT_PERMITTED);
         registry.register("b", "2");
         registry.ask(new SetMode(SubjectName.REGISTRY, RegistryMode.READONLY_OVERRIDE, false));
-        assertThat(fault(registry.tryRegister("b", content("3"), 0, 0))).isEqualTo(Fault.NOT_PERMITTED);
-        granted(registry.ask(new ForgetMode(SubjectName.REGISTRY, false)));
+        assertThat(fault(registry.tryRegister("b", content("3"), 0, 0))).isEqualTo(ErrorCode.NOT_PERMITTED);
+        granted(registry.ask(new DeleteMode(SubjectName.REGISTRY, false)));
         registry.register("a", "2");
-        assertThat(fault(registry.ask(new ForgetMode(subject("a"), false)))).isEqualTo(Fault.NO_MODE);
+        assertThat(fault(registry.ask(new DeleteMode(subject("a"), false)))).isEqualTo(ErrorCode.NO_MODE);
     }
 
     @Test
@@ -199,16 +200,16 @@ class SchemaRegistryTest {
         registry.configure("", "BACKWARD_TRANSITIVE");
         assertThat(registry.copy().settings().compatibility(subject("a")))
                 .isEqualTo(CompatibilityLevel.BACKWARD_TRANSITIVE);
-        granted(registry.ask(new ForgetConfig(SubjectName.REGISTRY)));
-        granted(registry.ask(new ForgetConfig(subject(":.dev:own"))));
-        assertThat(fault(registry.ask(new ForgetConfig(subject(":.dev:own"))))).isEqualTo(Fault.NOT_CONFIGURED);
+        granted(registry.ask(new DeleteConfig(SubjectName.REGISTRY)));
+        granted(registry.ask(new DeleteConfig(subject(":.dev:own"))));
+        assertThat(fault(registry.ask(new DeleteConfig(subject(":.dev:own"))))).isEqualTo(ErrorCode.NOT_CONFIGURED);
         assertThat(registry.copy().settings().compatibility(subject("a"))).isEqualTo(CompatibilityLevel.NONE);
     }
 
     @Test
     void forgetsContextsThatAreEmpty() {
         registry.register(":.dev:a", "1");
-        assertThat(fault(registry.ask(new DeleteContext(".dev")))).isEqualTo(Fault.CONTEXT_NOT_EMPTY);
+        assertThat(fault(registry.ask(new DeleteContext(".dev")))).isEqualTo(ErrorCode.CONTEXT_NOT_EMPTY);
         registry.ask(new DeleteSubject(subject(":.dev:a"), false));
         registry.ask(new DeleteSubject(subject(":.dev:a"), true));
         granted(registry.ask(new DeleteContext(".dev")));
@@ -218,7 +219,7 @@ class SchemaRegistryTest {
     @Test
     void refusesWhatIsTooLargeForARecord() {
         assertThat(fault(registry.tryRegister("a", content("\"".repeat(600_000)), 0, 0)))
-                .isEqualTo(Fault.TOO_LARGE);
+                .isEqualTo(ErrorCode.TOO_LARGE);
         assertThat(registry.log()).isEmpty();
     }
 }

@@ -216,6 +216,6 @@ class AvroFormatTest {
 
     private static String refusal(Outcome<?> outcome) {
         assertThat(outcome).isInstanceOf(Refused.class);
-        return ((Refused<?>) outcome).refusal().message();
+        return ((Refused<?>) outcome).error().message();
     }
 }

@@ -29,7 +29,7 @@ class BadRecordTest {
                         .orElseThrow(),
                 JsonForm.PLAIN);
         assertThat(outcome).isInstanceOf(Refused.class);
-        return ((Refused<String>) outcome).refusal().message();
+        return ((Refused<String>) outcome).error().message();
     }
 
     private static byte[] filled(int length, int with) {

@@ -15,7 +15,7 @@ import io.millrace.feature.schemas.type.Shape;
 import io.millrace.feature.schemas.type.Shape.Elements;
 import io.millrace.feature.schemas.type.Shape.Field;
 import io.millrace.feature.schemas.type.Shape.Fields;
-import io.millrace.feature.schemas.type.Shape.Plain;
+import io.millrace.feature.schemas.type.Shape.Primitive;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -28,7 +28,7 @@ class RowShapeTest {
         Outcome<ParsedSchema> parsed = SchemaFormats.parse(new SchemaText(type, text, List.of()), ReferenceLookup.NONE);
         ParsedSchema schema = ((Outcome.Done<ParsedSchema>) parsed).value();
         FramedPayload first = new FramedPayload(new SchemaTag.Id(1), null, ByteBuffer.wrap(new byte[1]));
-        return schema.rows(first).shape();
+        return schema.rowFormat(first).shape();
     }
 
     @Test
@@ -39,13 +39,13 @@ class RowShapeTest {
         String json = "{'properties':{'v':{'type':'integer'},'next':{'$ref':'#'}},'additionalProperties':false}";
 
         assertThat(shape(SchemaType.AVRO, avro.replace('\'', '"')))
-                .isEqualTo(new Fields(List.of(Field.named("v", Plain.INT), Field.named("next", Plain.TEXT))));
+                .isEqualTo(new Fields(List.of(Field.named("v", Primitive.INT), Field.named("next", Primitive.TEXT))));
         assertThat(shape(SchemaType.PROTOBUF, protobuf.replace('\'', '"')))
                 .isEqualTo(new Fields(List.of(
-                        new Field("v", "1 of N", List.of(), Plain.INT),
-                        new Field("next", "2 of N", List.of(), new Elements(Plain.TEXT)))));
+                        new Field("v", "1 of N", List.of(), Primitive.INT),
+                        new Field("next", "2 of N", List.of(), new Elements(Primitive.TEXT)))));
         assertThat(shape(SchemaType.JSON, json.replace('\'', '"')))
-                .isEqualTo(new Fields(List.of(Field.named("v", Plain.LONG), Field.named("next", Plain.TEXT))));
+                .isEqualTo(new Fields(List.of(Field.named("v", Primitive.LONG), Field.named("next", Primitive.TEXT))));
     }
 
     @Test

@@ -80,9 +80,9 @@ class SchemaFuzzTest {
                 .hasValueSatisfying(again -> assertThat(again.canonical()).isEqualTo(schema.canonical()));
         assertThat(schema.normalized().canonical()).isNotEmpty();
         assertThat(schema.name()).isNotNull();
-        assertThat(schema.problemsReading(schema)).isNotNull();
-        assertThat(schema.problemsReading(other)).isNotNull();
-        assertThat(other.problemsReading(schema)).isNotNull();
+        assertThat(schema.incompatibilitiesWith(schema)).isNotNull();
+        assertThat(schema.incompatibilitiesWith(other)).isNotNull();
+        assertThat(other.incompatibilitiesWith(schema)).isNotNull();
         for (JsonForm form : JsonForm.values()) {
             for (String value : VALUES) {
                 if (schema.encode(value, form) instanceof Done<byte[]> bytes) {

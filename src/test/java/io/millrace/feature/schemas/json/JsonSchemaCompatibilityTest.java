@@ -65,7 +65,7 @@ class JsonSchemaCompatibilityTest {
                 "{'properties':{'next':{'$ref':'#'},'a':{'type':'string'}}} | {'properties':{'next':{'$ref':'#'},'a':{'type':['string','null']}}} | ",
             })
     void decidesAsConfluentDoes(String before, String after, String problem) throws Exception {
-        List<String> problems = json(after).problemsReading(json(before));
+        List<String> problems = json(after).incompatibilitiesWith(json(before));
 
         if (problem == null) {
             assertThat(problems).isEmpty();
@@ -98,9 +98,9 @@ class JsonSchemaCompatibilityTest {
         ParsedSchema wide = json(file(around, "{'type':'string','maxLength':9}"));
         ParsedSchema narrow = json(file(around, "{'type':'string','maxLength':5}"));
 
-        assertThat(wide.problemsReading(narrow)).isEmpty();
-        assertThat(narrow.problemsReading(wide)).isNotEmpty();
-        assertThat(wide.problemsReading(json(file(around, "{'title':'A text','type':'string','maxLength':9}"))))
+        assertThat(wide.incompatibilitiesWith(narrow)).isEmpty();
+        assertThat(narrow.incompatibilitiesWith(wide)).isNotEmpty();
+        assertThat(wide.incompatibilitiesWith(json(file(around, "{'title':'A text','type':'string','maxLength':9}"))))
                 .isEmpty();
     }
 
@@ -254,7 +254,7 @@ class JsonSchemaCompatibilityTest {
         ParsedSchema before = json(text.toString());
         ParsedSchema after = json(text.toString().replace("string", "number"));
 
-        assertThat(after.problemsReading(before)).isNotEmpty();
+        assertThat(after.incompatibilitiesWith(before)).isNotEmpty();
     }
 
     @Test
@@ -263,7 +263,8 @@ class JsonSchemaCompatibilityTest {
                 + "'anyOf':[{'$ref':'#/definitions/d'},{'$ref':'#/definitions/d'},{'type':'null'}]}");
         String document = "{\"a\":".repeat(100) + "null" + "}".repeat(100);
 
-        assertThat(schema.encode(document, io.millrace.feature.schemas.type.JsonForm.PLAIN).toString())
+        assertThat(schema.encode(document, io.millrace.feature.schemas.type.JsonForm.PLAIN)
+                        .toString())
                 .contains("take too long");
         assertThat(JsonTrees.parse(document)).isNotNull();
     }

@@ -123,7 +123,7 @@ class ProtobufJsonTest {
         Outcome<byte[]> outcome = parse(SHOP).encode(json, JsonForm.PLAIN);
 
         assertThat(outcome).isInstanceOf(Refused.class);
-        assertThat(((Refused<byte[]>) outcome).refusal().message()).contains(message);
+        assertThat(((Refused<byte[]>) outcome).error().message()).contains(message);
     }
 
     @Test

@@ -19,7 +19,7 @@ class FieldPathTest {
                     .getBytes(StandardCharsets.UTF_8));
 
     private static String in(String path) {
-        return FieldPath.readAll(path).get(0).in(null, VALUE).orElse("nothing");
+        return FieldPath.parseAll(path).get(0).extract(null, VALUE).orElse("nothing");
     }
 
     @Test
@@ -37,7 +37,7 @@ class FieldPathTest {
 
     @Test
     void readsSeveralAtOnce() {
-        assertThat(FieldPath.readAll("value.a,key[\"x,y]\"].b"))
+        assertThat(FieldPath.parseAll("value.a,key[\"x,y]\"].b"))
                 .extracting(FieldPath::steps)
                 .containsExactly(List.of("a"), List.of("x,y]", "b"));
     }
@@ -45,6 +45,6 @@ class FieldPathTest {
     @ParameterizedTest
     @ValueSource(strings = {"value", "price", "value.", "value.a b", "value.a,,value.b", "value[x]", "value[\"a]"})
     void refusesWhatNamesNoField(String text) {
-        assertThatThrownBy(() -> FieldPath.readAll(text)).isInstanceOf(RequestRejectedException.class);
+        assertThatThrownBy(() -> FieldPath.parseAll(text)).isInstanceOf(RequestRejectedException.class);
     }
 }

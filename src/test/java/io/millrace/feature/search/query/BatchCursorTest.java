@@ -3,10 +3,10 @@ package io.millrace.feature.search.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.AbortedTransaction;
+import io.millrace.feature.search.output.RecordView;
+import io.millrace.http.cluster.InMemoryFetchResult;
 import io.millrace.log.filter.RecordFilter;
 import io.millrace.log.filter.RecordFilter.Verdict;
-import io.millrace.http.cluster.InMemoryFetchResult;
-import io.millrace.feature.search.output.RecordView;
 import io.millrace.log.record.Compression;
 import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.testkit.ManualClock;
@@ -43,7 +43,7 @@ class BatchCursorTest {
     }
 
     private ScanStep scan(BatchCursor cursor) {
-        return cursor.scan(ALL, RecordView.cutAt(100), clock, ENOUGH);
+        return cursor.scan(ALL, RecordView.truncatedTo(100), clock, ENOUGH);
     }
 
     private static List<Long> offsets(ScanStep step) {
@@ -71,7 +71,7 @@ class BatchCursorTest {
         ScanStep step;
 
         do {
-            step = cursor.scan(ALL, RecordView.cutAt(100), clock, 1_000);
+            step = cursor.scan(ALL, RecordView.truncatedTo(100), clock, 1_000);
             assertThat(step.matches()).hasSizeLessThan(10);
             offsets.addAll(offsets(step));
             assertThat(step.nextOffset()).isEqualTo(offsets.size());
@@ -88,7 +88,7 @@ class BatchCursorTest {
             return Verdict.REJECTED;
         };
 
-        ScanStep step = cursor.scan(slow, RecordView.cutAt(100), clock, ENOUGH);
+        ScanStep step = cursor.scan(slow, RecordView.truncatedTo(100), clock, ENOUGH);
 
         assertThat(step.ended()).isFalse();
         assertThat(step.records()).isLessThan(50);
@@ -103,7 +103,7 @@ class BatchCursorTest {
             return Verdict.REJECTED;
         };
 
-        ScanStep step = cursor.scan(slow, RecordView.cutAt(100), clock, ENOUGH);
+        ScanStep step = cursor.scan(slow, RecordView.truncatedTo(100), clock, ENOUGH);
 
         assertThat(step.nextOffset()).isEqualTo(16);
         assertThat(step.bytes()).isEqualTo(batch.limit());
@@ -141,7 +141,7 @@ class BatchCursorTest {
     @Test
     void hidesWhatWasAborted() {
         ByteBuffer aborted = filled(
-                RecordBatchBuilder.plain()
+                RecordBatchBuilder.uncompressed()
                         .baseOffset(0)
                         .producer(9, (short) 0, 0)
                         .transactional(),

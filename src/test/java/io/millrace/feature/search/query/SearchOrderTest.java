@@ -81,9 +81,10 @@ class SearchOrderTest {
             }
             for (PartitionScan walk : wanted) {
                 Log log = logs.get(walk.partition());
-                walk.found(log.baseOf(walk.next()));
-                ScanStep step = log.step(walk.next(), Math.min(walk.wantedTo(), log.end()), 1 + random.nextInt(40));
-                merge.update(walk, () -> walk.take(step));
+                walk.onFirstBatch(log.baseOf(walk.next()));
+                ScanStep step =
+                        log.step(walk.next(), Math.min(walk.readEndOffset(), log.end()), 1 + random.nextInt(40));
+                merge.update(walk, () -> walk.accept(step));
             }
         }
     }
@@ -159,7 +160,7 @@ class SearchOrderTest {
     void keepsOnlyTheLastMatchesOfAWindowThatAreWanted() {
         BackwardScan walk = new BackwardScan(0, 0, 64, 3);
 
-        walk.take(step(0, 64, 10));
+        walk.accept(step(0, 64, 10));
 
         assertThat(walk.matches).extracting(Match::offset).containsExactly(63L, 62L, 61L);
         assertThat(walk.done()).isTrue();
@@ -169,24 +170,24 @@ class SearchOrderTest {
     void halvesAWindowWhoseMatchesAreTooManyBytes() {
         BackwardScan walk = new BackwardScan(0, 0, 64, Long.MAX_VALUE);
 
-        walk.take(step(0, 40, 40_000));
+        walk.accept(step(0, 40, 40_000));
 
         assertThat(walk.matches).isEmpty();
         assertThat(walk.next()).isEqualTo(32);
-        walk.take(step(32, 64, 40_000));
+        walk.accept(step(32, 64, 40_000));
         assertThat(walk.next()).as("it was halved again").isEqualTo(48);
-        walk.take(step(48, 64, 40_000));
+        walk.accept(step(48, 64, 40_000));
         assertThat(walk.matches).hasSize(16);
-        assertThat(walk.wantedTo()).isEqualTo(48);
+        assertThat(walk.readEndOffset()).isEqualTo(48);
     }
 
     @Test
     void readsLargerWindowsWhileTheyAreSmallInBytes() {
         BackwardScan walk = new BackwardScan(0, 0, 100_000, Long.MAX_VALUE);
 
-        walk.take(step(100_000 - 64, 100_000, 1));
+        walk.accept(step(100_000 - 64, 100_000, 1));
 
-        assertThat(walk.wantedTo() - walk.next()).isEqualTo(64 * 8);
+        assertThat(walk.readEndOffset() - walk.next()).isEqualTo(64 * 8);
     }
 
     @Test
@@ -194,7 +195,7 @@ class SearchOrderTest {
         BackwardScan walk = new BackwardScan(0, 0, 1_000, Long.MAX_VALUE);
         assertThat(walk.next()).isEqualTo(936);
 
-        walk.found(900);
+        walk.onFirstBatch(900);
 
         assertThat(walk.next()).isEqualTo(900);
     }
@@ -204,12 +205,12 @@ class SearchOrderTest {
         ForwardScan forward = new ForwardScan(0, 10, 100, true);
         BackwardScan backward = new BackwardScan(0, 0, 100, Long.MAX_VALUE);
 
-        forward.startsAt(50);
-        backward.startsAt(80);
+        forward.onLogStartOffset(50);
+        backward.onLogStartOffset(80);
 
         assertThat(forward.next()).isEqualTo(50);
         assertThat(backward.next()).isEqualTo(80);
-        backward.take(step(80, 100, 1));
+        backward.accept(step(80, 100, 1));
         assertThat(backward.done()).isTrue();
     }
 
@@ -221,10 +222,10 @@ class SearchOrderTest {
         for (PartitionScan walk : List.of(forward, backward)) {
             while (!walk.done()) {
                 if (walk.next() >= 300 && walk.next() < 700) {
-                    walk.passOver(700);
+                    walk.skipTo(700);
                 } else {
-                    long end = Math.min(walk.wantedTo(), walk.next() < 300 ? 300 : 1_000);
-                    walk.take(step(walk.next(), end, 1));
+                    long end = Math.min(walk.readEndOffset(), walk.next() < 300 ? 300 : 1_000);
+                    walk.accept(step(walk.next(), end, 1));
                 }
             }
             assertThat(walk.matches)

@@ -3,9 +3,9 @@ package io.millrace.feature.search.tally;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.millrace.feature.search.tally.RecordTally.Stats;
 import io.millrace.log.filter.FakeCandidate;
 import io.millrace.log.filter.RecordFilter.Verdict;
-import io.millrace.feature.search.tally.RecordTally.Figures;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ class RecordTallyTest {
         }
         tally.test(FakeCandidate.of("key-1", "").withValue(null));
 
-        Figures figures = tally.whole();
+        Stats figures = tally.finalStats();
 
         assertThat(figures.records()).isEqualTo(101);
         assertThat(figures.distinctKeys()).isEqualTo(7);

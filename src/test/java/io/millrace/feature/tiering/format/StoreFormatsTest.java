@@ -1,14 +1,13 @@
 package io.millrace.feature.tiering.format;
 
-import io.millrace.common.PartitionId;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.millrace.metadata.RemoteLogRange;
 import io.millrace.common.AbortedTransaction;
+import io.millrace.common.PartitionId;
 import io.millrace.common.TopicId;
 import io.millrace.feature.tiering.format.SegmentFooter.Chunk;
+import io.millrace.metadata.RemoteLogRange;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -31,7 +30,7 @@ class StoreFormatsTest {
             OptionalLong.of(8));
 
     private static final LogBackup BACKUP =
-            LogBackup.EMPTY.with(new LogBackup.Piece(10, 20, 3, 9, 800, OptionalInt.of(4)));
+            LogBackup.EMPTY.with(new LogBackup.Part(10, 20, 3, 9, 800, OptionalInt.of(4)));
 
     /** Written by version 1; never to be changed. */
     private static final String BACKUP_1 = "4d52544201" + "00000001" + "000000000000000a" + "0000000000000014"
@@ -73,7 +72,7 @@ class StoreFormatsTest {
         LogBackup backup = LogBackup.of(framed(BACKUP_1));
 
         assertThat(tail.chunks()).containsExactly(new Chunk(10, 0, 1_500, 97, OptionalInt.empty()));
-        assertThat(backup.pieces()).containsExactly(new LogBackup.Piece(10, 20, 3, 9, 800, OptionalInt.empty()));
+        assertThat(backup.parts()).containsExactly(new LogBackup.Part(10, 20, 3, 9, 800, OptionalInt.empty()));
     }
 
     private static byte[] framed(String hex) {
@@ -105,7 +104,7 @@ class StoreFormatsTest {
     void knowsAMarkByTheNameOfItsList() {
         RemoteLogRange mark = new RemoteLogRange(3, 1_700_000_000_000L, -5, 10, 30, 2, 3_110, 2);
 
-        assertThat(ObjectNames.mark(ObjectNames.manifest(mark), 10, 30, 2, 3_110, 2))
+        assertThat(ObjectNames.remoteRange(ObjectNames.manifest(mark), 10, 30, 2, 3_110, 2))
                 .isEqualTo(mark);
     }
 
@@ -140,8 +139,8 @@ class StoreFormatsTest {
         assertThat(LIST.since(98, 10)).contains(LIST.segments().get(1));
         assertThat(TAIL.at(19)).isEqualTo(TAIL.chunks().get(0));
         assertThat(TAIL.at(25)).isEqualTo(TAIL.chunks().get(1));
-        assertThat(TAIL.behind(19)).contains(TAIL.chunks().get(1));
-        assertThat(TAIL.behind(25)).isEmpty();
+        assertThat(TAIL.chunkAfter(19)).contains(TAIL.chunks().get(1));
+        assertThat(TAIL.chunkAfter(25)).isEmpty();
         assertThat(TAIL.since(98, 10)).contains(TAIL.chunks().get(1));
     }
 }

@@ -1,5 +1,7 @@
 package io.millrace.feature.tiering.format;
 
+import io.millrace.common.TopicId;
+import io.millrace.feature.tiering.format.ManifestTracker.Draft;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
@@ -11,8 +13,6 @@ import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.TierDecisions;
 import io.millrace.metadata.controller.TierProposal;
-import io.millrace.common.TopicId;
-import io.millrace.feature.tiering.format.ManifestTracker.Draft;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -143,7 +143,7 @@ final class TierWorld {
     }
 
     private Optional<RemoteLogRange> mark() {
-        return state.image().tier(TOPIC, 0);
+        return state.image().remoteLogRange(TOPIC, 0);
     }
 
     private void apply(List<MetadataChange> changes) {
@@ -215,7 +215,7 @@ final class TierWorld {
     /** Local retention, by what this node knows. */
     private void deleteLocally(int node) {
         Replica replica = replicas[node];
-        images.get(replica.image).tier(TOPIC, 0).ifPresent(known -> {
+        images.get(replica.image).remoteLogRange(TOPIC, 0).ifPresent(known -> {
             if (replica.up && replica.end >= known.endOffset()) {
                 replica.startAt(Math.min(known.endOffset(), replica.end));
             }
@@ -259,7 +259,7 @@ final class TierWorld {
     }
 
     private void lead(int node, List<Integer> isr) {
-        apply(List.of(new PartitionChanged(TOPIC, registration().ledBy(node, isr))));
+        apply(List.of(new PartitionChanged(TOPIC, registration().withLeader(node, isr))));
         Replica replica = replicas[node];
         replica.image = images.size() - 1;
         mark().ifPresent(known -> {
@@ -296,7 +296,7 @@ final class TierWorld {
         switch (random.nextInt(6)) {
             case 0, 1, 2 -> upload(leader, replica, ledger);
             case 3 ->
-                ledger.mark().ifPresent(known -> {
+                ledger.remoteRange().ifPresent(known -> {
                     long start = Math.min(known.startOffset() + random.nextInt(3), known.endOffset());
                     if (start > known.startOffset()) {
                         write(leader, ledger.next(List.of(), start, known.lastEpoch(), now, random.nextLong()));
@@ -315,8 +315,8 @@ final class TierWorld {
 
     /** Opens the list that this leader takes for the one that counts; one that was replaced may find that it is gone. */
     private boolean open(Leader leader) {
-        Optional<RemoteLogRange> known = images.get(replicas[leader.node].image).tier(TOPIC, 0);
-        if (leader.ledger != null && leader.ledger.isAbout(known)) {
+        Optional<RemoteLogRange> known = images.get(replicas[leader.node].image).remoteLogRange(TOPIC, 0);
+        if (leader.ledger != null && leader.ledger.refersTo(known)) {
             leader.ledger.adopt(known);
             return true;
         }
@@ -341,7 +341,7 @@ final class TierWorld {
     }
 
     private void upload(Leader leader, Replica replica, ManifestTracker ledger) {
-        Optional<RemoteLogRange> known = ledger.mark();
+        Optional<RemoteLogRange> known = ledger.remoteRange();
         long from = Math.max(known.map(RemoteLogRange::endOffset).orElse(replica.start), replica.start);
         long to = Math.min(from + 1 + random.nextInt(3), Math.min(highWatermark, replica.end));
         boolean gap = known.isPresent()
@@ -361,7 +361,7 @@ final class TierWorld {
 
     private void write(Leader leader, Draft draft) {
         if (land(() -> store.put(draft.name(), draft.manifest().toBytes()))
-                && propose(leader, Objects.requireNonNull(leader.ledger).mark(), draft.mark())) {
+                && propose(leader, Objects.requireNonNull(leader.ledger).remoteRange(), draft.remoteRange())) {
             leader.ledger.accept(draft);
         }
     }
@@ -407,7 +407,7 @@ final class TierWorld {
                     return manifest(bytes);
                 })
                 .orElse(Manifest.EMPTY);
-        long first = known.map(mark -> mark.firstOffset(leader.start)).orElse(leader.start);
+        long first = known.map(mark -> mark.logStartOffset(leader.start)).orElse(leader.start);
         committed.headMap(known.map(RemoteLogRange::startOffset).orElse(0L)).clear();
         committed.forEach((offset, term) -> {
             Object found = offset >= leader.start ? leader.log.get(offset) : stored(list, offset);

@@ -1,13 +1,15 @@
 package io.millrace.feature.tiering.restore;
 
-import io.millrace.common.PartitionId;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.PartitionId;
 import io.millrace.common.Secret;
 import io.millrace.common.TopicId;
-import io.millrace.partition.waiting.BlockingPool;
-import io.millrace.log.record.RecordBatchBuilder;
+import io.millrace.feature.tiering.backup.BackupCleanup;
+import io.millrace.feature.tiering.backup.BackupContext;
+import io.millrace.feature.tiering.backup.BackupSource;
+import io.millrace.feature.tiering.backup.BundleBackups;
+import io.millrace.feature.tiering.backup.StoreRequests;
 import io.millrace.feature.tiering.format.BackupBundle;
 import io.millrace.feature.tiering.format.LogBackup;
 import io.millrace.feature.tiering.format.ObjectNames;
@@ -19,15 +21,12 @@ import io.millrace.feature.tiering.s3.StoreAddress;
 import io.millrace.feature.tiering.s3.StoreFailure;
 import io.millrace.feature.tiering.s3.StoreSettings;
 import io.millrace.feature.tiering.s3.TransferThrottle;
+import io.millrace.log.record.RecordBatchBuilder;
+import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.testkit.ManualClock;
 import io.millrace.testkit.MemoryStore;
 import io.millrace.testkit.Seeds;
 import io.millrace.testkit.StoreServer;
-import io.millrace.feature.tiering.backup.BackupCleanup;
-import io.millrace.feature.tiering.backup.BackupContext;
-import io.millrace.feature.tiering.backup.BackupSource;
-import io.millrace.feature.tiering.backup.BundleBackups;
-import io.millrace.feature.tiering.backup.StoreRequests;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -76,7 +75,7 @@ class BackupPropertyTest {
                     StoreSettings.PART_BYTES,
                     1,
                     1,
-                    TransferThrottle.FREE,
+                    TransferThrottle.UNLIMITED,
                     Optional.empty()),
             clock);
     private final List<Partition> partitions = new ArrayList<>();
@@ -248,8 +247,7 @@ class BackupPropertyTest {
     }
 
     private void create(int count) {
-        IntStream.range(0, count)
-                .forEach(number -> partitions.add(new Partition(new PartitionId(TOPIC, number))));
+        IntStream.range(0, count).forEach(number -> partitions.add(new Partition(new PartitionId(TOPIC, number))));
     }
 
     private void cleanUp(int node) {
@@ -261,10 +259,10 @@ class BackupPropertyTest {
 
     private void writePieces(Partition partition) {
         byte[] bytes = partition.bytes();
-        LogBackup.Piece piece =
-                new LogBackup.Piece(0, partition.batches.size(), partition.epoch, 1, bytes.length, OptionalInt.empty());
+        LogBackup.Part piece =
+                new LogBackup.Part(0, partition.batches.size(), partition.epoch, 1, bytes.length, OptionalInt.empty());
         String folder = NAMES.backups(partition.key);
-        memory.put(folder + ObjectNames.piece(piece), Buffer.buffer(bytes));
+        memory.put(folder + ObjectNames.part(piece), Buffer.buffer(bytes));
         memory.put(
                 folder + ObjectNames.backup(partition.epoch, 1, 1),
                 Buffer.buffer(LogBackup.EMPTY.with(piece).toBytes()));
@@ -317,7 +315,7 @@ class BackupPropertyTest {
         }
 
         void append(int valueBytes) {
-            ByteBuffer batch = RecordBatchBuilder.plain()
+            ByteBuffer batch = RecordBatchBuilder.uncompressed()
                     .baseOffset(batches.size())
                     .append(random.nextInt(1_000_000), null, ByteBuffer.allocate(valueBytes))
                     .build();
@@ -385,12 +383,12 @@ class BackupPropertyTest {
         }
 
         @Override
-        public <T> Future<T> ask(Function<ObjectStore, Future<T>> request) {
+        public <T> Future<T> execute(Function<ObjectStore, Future<T>> request) {
             if (random.nextDouble() >= failureRate) {
                 return request.apply(store);
             }
             Future<?> effect = random.nextBoolean() ? request.apply(store) : Future.succeededFuture();
-            return effect.compose(done -> Future.failedFuture(StoreFailure.unfit("injected")));
+            return effect.compose(done -> Future.failedFuture(StoreFailure.unsupported("injected")));
         }
 
         void round() {

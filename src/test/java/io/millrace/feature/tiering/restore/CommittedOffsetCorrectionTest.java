@@ -48,7 +48,7 @@ class CommittedOffsetCorrectionTest {
     }
 
     private RecordBatchBuilder batch(GroupEvent... events) {
-        RecordBatchBuilder batch = RecordBatchBuilder.plain().baseOffset(next);
+        RecordBatchBuilder batch = RecordBatchBuilder.uncompressed().baseOffset(next);
         for (GroupEvent event : events) {
             EncodedEvent record = CODEC.encode(event);
             batch.append(1_000, record.key(), record.value());
@@ -106,7 +106,7 @@ class CommittedOffsetCorrectionTest {
     }
 
     private RecordBatchBuilder marker(long producerId, ControlRecord.Type type) {
-        return RecordBatchBuilder.plain()
+        return RecordBatchBuilder.uncompressed()
                 .baseOffset(next)
                 .producer(producerId, EPOCH, -1)
                 .transactional()

@@ -1,9 +1,8 @@
 package io.millrace.feature.tiering.restore;
 
-import io.millrace.common.PartitionId;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.PartitionId;
 import io.millrace.common.TopicId;
 import io.millrace.coordinator.EncodedEvent;
 import io.millrace.feature.queues.coordinator.RecordState;
@@ -46,7 +45,7 @@ class ShareStateCorrectionTest {
     }
 
     private void write(ShareEvent... events) throws IOException {
-        RecordBatchBuilder batch = RecordBatchBuilder.plain();
+        RecordBatchBuilder batch = RecordBatchBuilder.uncompressed();
         for (ShareEvent event : events) {
             EncodedEvent record = CODEC.encode(event);
             batch.append(1_000, record.key(), record.value());

@@ -9,12 +9,12 @@ class ChunkBufferPoolTest {
 
     @Test
     void givesTheSameArrayAgainOnceItIsFree() {
-        byte[] first = room.take(4_200_000);
-        byte[] second = room.take(4_200_000);
-        room.giveBack(first);
-        room.giveBack(second);
+        byte[] first = room.acquire(4_200_000);
+        byte[] second = room.acquire(4_200_000);
+        room.release(first);
+        room.release(second);
 
-        byte[] third = room.take(4_300_000);
+        byte[] third = room.acquire(4_300_000);
 
         assertThat(second).isNotSameAs(first);
         assertThat(third).isSameAs(first);
@@ -22,8 +22,8 @@ class ChunkBufferPoolTest {
 
     @Test
     void hasRoomForWhatIsLargerThanAllBefore() {
-        room.giveBack(room.take(10));
+        room.release(room.acquire(10));
 
-        assertThat(room.take(9_000_000)).hasSizeGreaterThanOrEqualTo(9_000_000);
+        assertThat(room.acquire(9_000_000)).hasSizeGreaterThanOrEqualTo(9_000_000);
     }
 }

@@ -35,7 +35,7 @@ class DuplicateBrokerDetectorTest {
                     StoreSettings.PART_BYTES,
                     1,
                     1,
-                    TransferThrottle.FREE,
+                    TransferThrottle.UNLIMITED,
                     Optional.empty()),
             clock);
     private final DuplicateBrokerDetector first = process(1, "first");
@@ -56,50 +56,52 @@ class DuplicateBrokerDetectorTest {
 
     @Test
     void isAloneOnceItHasLookedAndWhileItGoesOnLooking() {
-        assertThat(first.alone()).isFalse();
+        assertThat(first.isSoleProcess()).isFalse();
 
-        first.look().await();
-        process(2, "another node").look().await();
-        first.look().await();
+        first.check().await();
+        process(2, "another node").check().await();
+        first.check().await();
 
-        assertThat(first.alone()).isTrue();
-        clock.advanceMs(DuplicateBrokerDetector.SILENT_MS);
-        assertThat(first.alone()).as("the store has not answered for minutes").isFalse();
+        assertThat(first.isSoleProcess()).isTrue();
+        clock.advanceMs(DuplicateBrokerDetector.HEARTBEAT_TIMEOUT_MS);
+        assertThat(first.isSoleProcess())
+                .as("the store has not answered for minutes")
+                .isFalse();
     }
 
     @Test
     void neitherOfTwoIsAloneUntilOneHasGone() {
         DuplicateBrokerDetector copy = process(1, "copy");
-        first.look().await();
-        copy.look().await();
-        first.look().await();
-        assertThat(first.alone()).isFalse();
-        assertThat(copy.alone()).isFalse();
-        assertThat(first.complaint()).as("it may have been killed").isEmpty();
+        first.check().await();
+        copy.check().await();
+        first.check().await();
+        assertThat(first.isSoleProcess()).isFalse();
+        assertThat(copy.isSoleProcess()).isFalse();
+        assertThat(first.alertMessage()).as("it may have been killed").isEmpty();
 
         clock.advanceMs(60_000);
-        copy.look().await();
-        first.look().await();
-        assertThat(first.complaint())
+        copy.check().await();
+        first.check().await();
+        assertThat(first.alertMessage())
                 .hasValueSatisfying(said -> assertThat(said).contains("copy of the data"));
 
         copy.stop().await();
-        first.look().await();
-        assertThat(first.alone()).isTrue();
-        assertThat(first.complaint()).isEmpty();
+        first.check().await();
+        assertThat(first.isSoleProcess()).isTrue();
+        assertThat(first.alertMessage()).isEmpty();
     }
 
     @Test
     void whatAKilledProcessLeftCountsForSomeMinutes() {
-        process(1, "killed").look().await();
+        process(1, "killed").check().await();
 
-        first.look().await();
-        assertThat(first.alone()).isFalse();
-        clock.advanceMs(DuplicateBrokerDetector.SILENT_MS);
-        first.look().await();
+        first.check().await();
+        assertThat(first.isSoleProcess()).isFalse();
+        clock.advanceMs(DuplicateBrokerDetector.HEARTBEAT_TIMEOUT_MS);
+        first.check().await();
 
-        assertThat(first.alone()).isTrue();
-        assertThat(first.complaint()).isEmpty();
+        assertThat(first.isSoleProcess()).isTrue();
+        assertThat(first.alertMessage()).isEmpty();
         assertThat(memory.keys()).noneMatch(key -> key.endsWith("killed"));
     }
 }

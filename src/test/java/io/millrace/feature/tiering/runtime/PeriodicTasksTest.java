@@ -1,13 +1,13 @@
 package io.millrace.feature.tiering.runtime;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.runtime.MetadataCommands;
 import io.millrace.common.SystemClock;
 import io.millrace.common.config.BrokerConfig;
-import io.millrace.partition.HostedPartitions;
 import io.millrace.log.file.FileOpener;
 import io.millrace.log.file.OpenFiles;
 import io.millrace.log.remote.ChunkFiles;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.runtime.MetadataCommands;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.MemoryStore;
 import io.millrace.testkit.StoreServer;
@@ -37,7 +37,7 @@ class PeriodicTasksTest {
                 config = config.with(setting.getKey(), setting.getValue());
             }
             Tiering tiering = new Tiering(
-                    new Tiering.Ports(
+                    new Tiering.Dependencies(
                             vertx,
                             vertx.getOrCreateContext(),
                             1,

@@ -23,18 +23,18 @@ class StallTrackerTest {
     void complainsOfWhatHasLastedWithItsLatestReason() {
         stallTracker.add("old", "orders-0", "first");
         stallTracker.add("gone", "orders-1", "first");
-        clock.advanceMs(StallTracker.PATIENCE_MS - 1);
+        clock.advanceMs(StallTracker.REPORT_AFTER_MS - 1);
         stallTracker.add("old", "orders-0", "Second");
         stallTracker.add("young", "orders-2", "first");
         stallTracker.keepOnly(work -> !work.equals("gone"));
-        assertThat(stallTracker.complaint("Stuck:")).isEmpty();
+        assertThat(stallTracker.alertMessage("Stuck:")).isEmpty();
 
         clock.advanceMs(1);
-        assertThat(stallTracker.complaint("Stuck:").orElseThrow())
+        assertThat(stallTracker.alertMessage("Stuck:").orElseThrow())
                 .startsWith("Stuck: orders-0. This started 1 min ago")
                 .endsWith(". Second.");
 
         stallTracker.remove("old");
-        assertThat(stallTracker.complaint("Stuck:")).isEmpty();
+        assertThat(stallTracker.alertMessage("Stuck:")).isEmpty();
     }
 }

@@ -60,17 +60,17 @@ class StoreAccessTest {
                         StoreSettings.PART_BYTES,
                         1,
                         1,
-                        TransferThrottle.FREE,
+                        TransferThrottle.UNLIMITED,
                         Optional.empty()),
                 clock);
     }
 
     private void failsAlone(String word) {
-        assertThatThrownBy(() -> access.ask(open -> open.read("one", 8, 2)).await())
+        assertThatThrownBy(() -> access.execute(open -> open.read("one", 8, 2)).await())
                 .matches(StoreFailure::ofObject)
                 .hasMessageContaining("one")
                 .hasMessageContaining(word);
-        assertThat(health.trouble()).isEmpty();
+        assertThat(health.outage()).isEmpty();
     }
 
     @Test
@@ -98,9 +98,9 @@ class StoreAccessTest {
         failsAlone("no complete response");
 
         faulty.faults((method, path) -> StoreFault.CUT);
-        assertThatThrownBy(() -> access.ask(open -> open.read("one", 8, 2)).await())
+        assertThatThrownBy(() -> access.execute(open -> open.read("one", 8, 2)).await())
                 .matches(failure -> !StoreFailure.ofObject(failure));
-        assertThat(health.trouble()).isPresent();
+        assertThat(health.outage()).isPresent();
     }
 
     @Test
@@ -121,16 +121,16 @@ class StoreAccessTest {
     @Test
     void aConnectionThatIsCutDoesNotHideWhyTheStoreRefuses() {
         memory.forbid((method, key) -> method.equals("PUT"));
-        assertThatThrownBy(() ->
-                        access.ask(open -> open.put("two", Buffer.buffer("2"))).await())
+        assertThatThrownBy(() -> access.execute(open -> open.put("two", Buffer.buffer("2")))
+                        .await())
                 .hasMessageContaining("not allowed to write");
 
         faulty.faults((method, path) -> StoreFault.CUT);
-        assertThatThrownBy(() ->
-                        access.ask(open -> open.put("two", Buffer.buffer("2"))).await())
+        assertThatThrownBy(() -> access.execute(open -> open.put("two", Buffer.buffer("2")))
+                        .await())
                 .matches(StoreFailure::temporary);
 
-        assertThat(health.trouble().orElseThrow().sentence()).contains("not allowed to write");
+        assertThat(health.outage().orElseThrow().message()).contains("not allowed to write");
     }
 
     @Test
@@ -139,7 +139,7 @@ class StoreAccessTest {
         memory.listAs(key -> key.substring(1));
 
         assertThatThrownBy(() -> trial.run().await()).hasMessageContaining("not listed under that name");
-        Await.until("it is noted", () -> health.trouble().isPresent());
+        Await.until("it is noted", () -> health.outage().isPresent());
 
         memory.listAs(key -> key);
         Await.until("it is well", () -> trial.run().map(true).otherwise(false).await());
@@ -156,14 +156,14 @@ class StoreAccessTest {
     void aStoreThatLetsNobodyReadIsInTroubleUntilItDoes() {
         memory.forbid((method, key) -> method.equals("GET") && !key.isEmpty());
 
-        assertThatThrownBy(() -> access.ask(open -> open.read("one", 8, 2)).await())
+        assertThatThrownBy(() -> access.execute(open -> open.read("one", 8, 2)).await())
                 .matches(failure -> !StoreFailure.ofObject(failure))
                 .hasMessageContaining("not allowed to read");
-        access.ask(open -> open.put("two", Buffer.buffer("2"))).await();
-        assertThat(health.trouble()).as("writing alone is not enough").isPresent();
+        access.execute(open -> open.put("two", Buffer.buffer("2"))).await();
+        assertThat(health.outage()).as("writing alone is not enough").isPresent();
 
         memory.forbid((method, key) -> false);
-        access.ask(open -> open.put("two", Buffer.buffer("2"))).await();
-        Await.until("it is well", () -> health.trouble().isEmpty());
+        access.execute(open -> open.put("two", Buffer.buffer("2"))).await();
+        Await.until("it is well", () -> health.outage().isEmpty());
     }
 }

@@ -3,15 +3,17 @@ package io.millrace.feature.tiering.runtime;
 import static io.millrace.testkit.HostedNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.metadata.RemoteLogRange;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.BrokerConfig;
-import io.millrace.partition.HostedPartition;
-import io.millrace.partition.waiting.BlockingPool;
+import io.millrace.log.file.FileOpener;
+import io.millrace.log.file.OpenFiles;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordReader;
 import io.millrace.log.record.RecordSlice;
+import io.millrace.log.remote.ChunkFiles;
+import io.millrace.metadata.RemoteLogRange;
+import io.millrace.partition.HostedPartition;
 import io.millrace.partition.service.AppendReply;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
@@ -19,9 +21,7 @@ import io.millrace.partition.service.FetchIsolation;
 import io.millrace.partition.service.FetchedPartition;
 import io.millrace.partition.service.HostedFetchService;
 import io.millrace.partition.service.ReplicaSelector;
-import io.millrace.log.file.FileOpener;
-import io.millrace.log.file.OpenFiles;
-import io.millrace.log.remote.ChunkFiles;
+import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.FaultyStore;
 import io.millrace.testkit.MemoryStore;
@@ -104,7 +104,7 @@ class TieringClusterTest {
         }
         ReplicatedNode node = nodes.node(id);
         Tiering tiering = new Tiering(
-                new Tiering.Ports(
+                new Tiering.Dependencies(
                         node.vertx,
                         node.vertx.getOrCreateContext(),
                         id,
@@ -166,7 +166,7 @@ class TieringClusterTest {
         Await.until("files went", () -> leader.log().logStartOffset() > 200);
 
         assertThat(readFrom(0)).containsAllEntriesOf(acknowledged);
-        assertThat(leader.tier().map(RemoteLogRange::startOffset)).contains(0L);
+        assertThat(leader.remoteRange().map(RemoteLogRange::startOffset)).contains(0L);
     }
 
     @Test
@@ -181,7 +181,7 @@ class TieringClusterTest {
         assertThat(readFrom(first)).containsAllEntriesOf(acknowledged.tailMap(first));
         assertThat(await(Objects.requireNonNull(tierings.get(1))
                         .reads()
-                        .since(leader(), leader().tier().orElseThrow(), 1, first)))
+                        .offsetForTimestamp(leader(), leader().remoteRange().orElseThrow(), 1, first)))
                 .hasValueSatisfying(found -> assertThat(found.offset()).isEqualTo(first));
     }
 

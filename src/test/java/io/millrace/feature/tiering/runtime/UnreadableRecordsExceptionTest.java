@@ -3,23 +3,23 @@ package io.millrace.feature.tiering.runtime;
 import static io.millrace.testkit.HostedNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.metadata.RemoteLogRange;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.metrics.Exposition;
-import io.millrace.partition.HostedPartition;
-import io.millrace.partition.waiting.BlockingPool;
+import io.millrace.log.file.FileOpener;
+import io.millrace.log.file.OpenFiles;
 import io.millrace.log.record.RecordSlice;
+import io.millrace.log.remote.ChunkFiles;
+import io.millrace.metadata.RemoteLogRange;
+import io.millrace.partition.HostedPartition;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.FetchIsolation;
 import io.millrace.partition.service.FetchedPartition;
 import io.millrace.partition.service.HostedFetchService;
 import io.millrace.partition.service.ReplicaSelector;
-import io.millrace.log.file.FileOpener;
-import io.millrace.log.file.OpenFiles;
-import io.millrace.log.remote.ChunkFiles;
+import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.FaultyStore;
 import io.millrace.testkit.ManualClock;
@@ -82,7 +82,7 @@ class UnreadableRecordsExceptionTest {
         }
         ReplicatedNode node = nodes.node(1);
         tiering = new Tiering(
-                new Tiering.Ports(
+                new Tiering.Dependencies(
                         node.vertx,
                         node.vertx.getOrCreateContext(),
                         1,
@@ -156,8 +156,8 @@ class UnreadableRecordsExceptionTest {
 
     private void isRefused(long offset, String... words) {
         assertThat(read(offset)).isInstanceOfSatisfying(Outcome.Refused.class, refused -> {
-            assertThat(refused.refusal().reason()).isEqualTo(OperationError.Reason.RECORDS_UNREADABLE);
-            assertThat(refused.refusal().message()).contains(words);
+            assertThat(refused.error().reason()).isEqualTo(OperationError.Reason.RECORDS_UNREADABLE);
+            assertThat(refused.error().message()).contains(words);
         });
     }
 
@@ -169,8 +169,8 @@ class UnreadableRecordsExceptionTest {
 
     private void awaitWell() {
         clock.advanceMs(10_000);
-        tiering.reads().look();
-        Await.until("the alert ends", () -> !tiering.complaints(0).containsKey(ALERT));
+        tiering.reads().checkRecovery();
+        Await.until("the alert ends", () -> !tiering.alertMessages(0).containsKey(ALERT));
     }
 
     @Test
@@ -183,8 +183,8 @@ class UnreadableRecordsExceptionTest {
 
         isRefused(first + 1, keys.get(1), "resume at offset " + next);
         isRead(next);
-        assertThat(tiering.complaints(0)).containsOnlyKeys(ALERT);
-        assertThat(tiering.complaints(0).get(ALERT))
+        assertThat(tiering.alertMessages(0)).containsOnlyKeys(ALERT);
+        assertThat(tiering.alertMessages(0).get(ALERT))
                 .contains("from offset " + first + " to " + (next - 1), "--to " + next, keys.get(1));
         assertThat(failedReads()).isPositive();
 
@@ -204,7 +204,7 @@ class UnreadableRecordsExceptionTest {
 
         isRefused(0, keys.get(0), "truncated", "resume at offset " + baseOffset(keys.get(1)));
         isRefused(baseOffset(keys.get(2)), keys.get(2), "corrupt");
-        assertThat(tiering.health().trouble()).isEmpty();
+        assertThat(tiering.health().outage()).isEmpty();
 
         memory.put(keys.get(0), whole);
         memory.put(keys.get(2), sound);
@@ -214,18 +214,18 @@ class UnreadableRecordsExceptionTest {
 
     @Test
     void wakesReadersOnceHoweverOftenTheyHaveAsked() {
-        RemoteLogRange mark = hosted().tier().orElseThrow();
+        RemoteLogRange mark = hosted().remoteRange().orElseThrow();
         faulty.latencyMs(300);
-        int before = hosted().arrivals();
+        int before = hosted().remoteReadCount();
 
-        for (int asked = 0; asked < 1_000 && hosted().arrivals() == before; asked++) {
+        for (int asked = 0; asked < 1_000 && hosted().remoteReadCount() == before; asked++) {
             if (tiering.reads().read(hosted(), mark, 0, 1 << 20, true) instanceof TieredReads.Records records) {
                 records.slice().close();
             }
         }
         isRead(0);
 
-        assertThat(hosted().arrivals() - before).isLessThan(10);
+        assertThat(hosted().remoteReadCount() - before).isLessThan(10);
     }
 
     @Test
@@ -275,8 +275,9 @@ class UnreadableRecordsExceptionTest {
 
         open();
 
-        Await.until("the alert", () -> tiering.complaints(0).containsKey("remote_copies_missing"));
-        assertThat(tiering.complaints(0).get("remote_copies_missing")).contains("from offset " + onDisk, ".manifest");
+        Await.until("the alert", () -> tiering.alertMessages(0).containsKey("remote_copies_missing"));
+        assertThat(tiering.alertMessages(0).get("remote_copies_missing"))
+                .contains("from offset " + onDisk, ".manifest");
         assertThat(hosted().log().logStartOffset()).isEqualTo(onDisk);
         isRead(onDisk);
     }
@@ -284,7 +285,7 @@ class UnreadableRecordsExceptionTest {
     /** Has more segments copied whose files stay, since the store lets nobody look; returns where the files begin. */
     private long keepFiles() {
         Await.until("all is copied", () -> UploadBacklog.of(hosted(), 0).waitingSegments() == 0);
-        long copied = hosted().tier().orElseThrow().endOffset();
+        long copied = hosted().remoteRange().orElseThrow().endOffset();
         faulty.faults((method, path) -> method.equals("GET") && path.endsWith(".seg") && baseOffset(path) >= copied
                 ? StoreFault.BUSY
                 : StoreFault.NONE);
@@ -292,7 +293,7 @@ class UnreadableRecordsExceptionTest {
         Await.until(
                 "files wait",
                 () -> hosted().log().logStartOffset() == copied
-                        && hosted().storeHold().wantedEnd() > copied);
+                        && hosted().tieredHold().requestedEnd() > copied);
         return copied;
     }
 
@@ -302,11 +303,11 @@ class UnreadableRecordsExceptionTest {
         faulty.faults((method, path) -> path.endsWith(key) ? StoreFault.BROKEN : StoreFault.NONE);
 
         assertThat(read(0, 1_500)).isEqualTo(Outcome.done(0));
-        assertThat(tiering.complaints(0)).isEmpty();
+        assertThat(tiering.alertMessages(0)).isEmpty();
 
         clock.advanceMs(61_000);
         isRefused(0, key, "500");
-        assertThat(tiering.health().trouble()).isEmpty();
+        assertThat(tiering.health().outage()).isEmpty();
 
         faulty.faults((method, path) -> StoreFault.NONE);
         awaitWell();
@@ -328,9 +329,9 @@ class UnreadableRecordsExceptionTest {
         Await.until("all turns are taken", () -> hung.get() >= 8);
 
         assertThat(read(baseOffset(keys.get(11)), 20_000)).isNotEqualTo(Outcome.done(0));
-        assertThat(tiering.health().trouble()).isEmpty();
-        clock.advanceMs(StallTracker.PATIENCE_MS);
-        assertThat(tiering.complaints(0).get("remote_reads_held_up")).contains("at offset 0", "and 7 more");
+        assertThat(tiering.health().outage()).isEmpty();
+        clock.advanceMs(StallTracker.REPORT_AFTER_MS);
+        assertThat(tiering.alertMessages(0).get("remote_reads_held_up")).contains("at offset 0", "and 7 more");
     }
 
     @Test
@@ -341,16 +342,16 @@ class UnreadableRecordsExceptionTest {
 
         Await.until("the alert", () -> {
             clock.advanceMs(10_000);
-            return tiering.complaints(0).containsKey(alert);
+            return tiering.alertMessages(0).containsKey(alert);
         });
-        assertThat(tiering.complaints(0).get(alert))
+        assertThat(tiering.alertMessages(0).get(alert))
                 .contains(hosted().topicPartition().toString(), "403");
-        assertThat(tiering.standing().away(nodes.topicId).orElseThrow().sentence())
+        assertThat(tiering.uploadStatus().outage(nodes.topicId).orElseThrow().message())
                 .contains("403");
 
         memory.forbid((method, key) -> false);
-        Await.until("it ends", () -> tiering.complaints(0).isEmpty());
-        assertThat(tiering.standing().away(nodes.topicId)).isEmpty();
+        Await.until("it ends", () -> tiering.alertMessages(0).isEmpty());
+        assertThat(tiering.uploadStatus().outage(nodes.topicId)).isEmpty();
     }
 
     @Test
@@ -368,7 +369,7 @@ class UnreadableRecordsExceptionTest {
         List<String> keys = objects();
         memory.remove(keys.get(0));
         isRefused(0, keys.get(0));
-        assertThat(tiering.complaints(0)).containsKey(ALERT);
+        assertThat(tiering.alertMessages(0)).containsKey(ALERT);
 
         await(Tiering.deleteBefore(nodes.metadata(1), 1, hosted(), baseOffset(keys.get(1))));
 
@@ -381,17 +382,18 @@ class UnreadableRecordsExceptionTest {
         await(coldReads.drain());
         memory.keys().stream().filter(key -> key.endsWith(".manifest")).forEach(memory::remove);
         open();
-        long end = hosted().tier().orElseThrow().endOffset();
+        long end = hosted().remoteRange().orElseThrow().endOffset();
         write();
 
-        Await.until("the alert", () -> tiering.complaints(0).containsKey(ALERT));
-        assertThat(tiering.complaints(0).get(ALERT))
+        Await.until("the alert", () -> tiering.alertMessages(0).containsKey(ALERT));
+        assertThat(tiering.alertMessages(0).get(ALERT))
                 .contains(".manifest", "remote.store.prefix was changed", "Uploads are suspended", "offset " + end);
-        assertThat(hosted().tier().orElseThrow().endOffset()).isEqualTo(end);
+        assertThat(hosted().remoteRange().orElseThrow().endOffset()).isEqualTo(end);
 
         await(Tiering.deleteBefore(nodes.metadata(1), 1, hosted(), end));
 
-        Await.until("copying goes on", () -> hosted().tier().orElseThrow().endOffset() > end);
+        Await.until(
+                "copying goes on", () -> hosted().remoteRange().orElseThrow().endOffset() > end);
         awaitWell();
         isRead(end);
     }
@@ -402,14 +404,14 @@ class UnreadableRecordsExceptionTest {
         memory.forbid((method, key) -> method.equals("DELETE") && key.equals(keys.get(0)));
 
         await(Tiering.deleteBefore(nodes.metadata(1), 1, hosted(), baseOffset(keys.get(2))));
-        Await.until("the next list", () -> hosted().tier().orElseThrow().segments() < keys.size());
+        Await.until("the next list", () -> hosted().remoteRange().orElseThrow().segments() < keys.size());
         Await.until("others are gone", () -> {
             clock.advanceMs(1_000);
             return !objects().contains(keys.get(1));
         });
 
         assertThat(objects()).contains(keys.get(0));
-        assertThat(tiering.health().trouble()).isEmpty();
+        assertThat(tiering.health().outage()).isEmpty();
         memory.forbid((method, key) -> false);
         Await.until("it is gone too", () -> !objects().contains(keys.get(0)));
     }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.millrace.common.Secret;
 import io.millrace.common.SystemClock;
 import io.millrace.feature.tiering.s3.ObjectBody.Part;
-import io.millrace.feature.tiering.s3.ObjectStore.Listed;
+import io.millrace.feature.tiering.s3.ObjectStore.ListedObject;
 import io.millrace.testkit.FaultyStore;
 import io.millrace.testkit.ManualClock;
 import io.millrace.testkit.StoreFault;
@@ -102,7 +102,7 @@ class ObjectStoreIT {
         store.delete("list/00000").await();
 
         assertThat(first.objects()).hasSize(1_000);
-        assertThat(second.objects()).extracting(Listed::key).hasSize(5).endsWith("list/01004");
+        assertThat(second.objects()).extracting(ListedObject::key).hasSize(5).endsWith("list/01004");
         assertThat(second.next()).isEmpty();
         assertThatThrownBy(() -> store.read("list/00000", 10).await()).matches(StoreFailure::missing);
     }
@@ -151,7 +151,7 @@ class ObjectStoreIT {
                 PART_BYTES,
                 8,
                 4,
-                TransferThrottle.FREE,
+                TransferThrottle.UNLIMITED,
                 Optional.empty());
     }
 }

@@ -185,7 +185,7 @@ class ResponseCheckTest {
                         StoreSettings.PART_BYTES,
                         1,
                         attempts,
-                        TransferThrottle.FREE,
+                        TransferThrottle.UNLIMITED,
                         Optional.empty()),
                 SystemClock.INSTANCE);
     }

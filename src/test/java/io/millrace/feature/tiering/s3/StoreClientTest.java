@@ -210,7 +210,7 @@ class StoreClientTest {
                 StoreSettings.PART_BYTES,
                 1,
                 1,
-                TransferThrottle.FREE,
+                TransferThrottle.UNLIMITED,
                 Optional.empty());
         return new StoreClient(nodes, settings, SystemClock.INSTANCE, silenceMs);
     }

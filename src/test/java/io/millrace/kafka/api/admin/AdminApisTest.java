@@ -4,20 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
-import io.millrace.kafka.api.ApiTable;
-import io.millrace.kafka.api.access.AccessApis;
-import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.controller.CreateTopic;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.TopicConfig;
-import io.millrace.security.access.AclAuthorizer;
+import io.millrace.kafka.api.ApiTable;
+import io.millrace.kafka.api.access.AccessApis;
+import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.access.AccessService;
+import io.millrace.metadata.controller.CreateTopic;
 import io.millrace.metadata.service.QuotaService;
 import io.millrace.metadata.service.UserService;
-import io.millrace.partition.logdir.LogDirService.LogDirFacts;
-import io.millrace.partition.logdir.LogDirService.ReplicaFacts;
+import io.millrace.partition.logdir.LogDirService.LogDirDescription;
+import io.millrace.partition.logdir.LogDirService.ReplicaInfo;
 import io.millrace.partition.logdir.LoggerLevels;
+import io.millrace.security.access.AclAuthorizer;
 import io.millrace.testkit.FakeLogDirs;
 import io.millrace.testkit.FakeMetadata;
 import io.millrace.testkit.FakeRequestContext;
@@ -71,15 +71,15 @@ class AdminApisTest {
             new FakeMetadata(BrokerConfig.defaults().with("log.retention.hours", "2"));
     private final LoggerContext loggers = new LoggerContext();
     private final FakeLogDirs logDirs = new FakeLogDirs(
-            new LogDirFacts(
+            new LogDirDescription(
                     Path.of("/one"),
                     100,
                     50,
                     Optional.empty(),
                     List.of(
-                            new ReplicaFacts(new TopicPartition("t", 0), 10, 1, 0, false),
-                            new ReplicaFacts(new TopicPartition("t", 1), 11, 1, 0, false))),
-            new LogDirFacts(Path.of("/two"), 0, 0, Optional.of("no such device"), List.of()));
+                            new ReplicaInfo(new TopicPartition("t", 0), 10, 1, 0, false),
+                            new ReplicaInfo(new TopicPartition("t", 1), 11, 1, 0, false))),
+            new LogDirDescription(Path.of("/two"), 0, 0, Optional.of("no such device"), List.of()));
 
     @BeforeEach
     void createTopic() {
@@ -472,7 +472,7 @@ class AdminApisTest {
                 new LoggerLevels(loggers),
                 new UserService(metadata, metadata),
                 new QuotaService(metadata, metadata));
-        AccessApis.addTo(apis, new AccessService(metadata, metadata, AclAuthorizer.OFF));
+        AccessApis.addTo(apis, new AccessService(metadata, metadata, AclAuthorizer.DISABLED));
         return apis.build()
                 .find(key)
                 .orElseThrow()

@@ -2,9 +2,9 @@ package io.millrace.kafka.api.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.kafka.api.ApiTable;
 import io.millrace.metadata.controller.CreateTopic;
-import io.millrace.common.config.BrokerConfig;
 import io.millrace.testkit.ComposedApis;
 import io.millrace.testkit.FakeDataServices;
 import io.millrace.testkit.FakeMetadata;

@@ -3,8 +3,8 @@ package io.millrace.kafka.api.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.config.BrokerConfig;
-import io.millrace.security.login.ScramMechanism;
 import io.millrace.metadata.service.UserService;
+import io.millrace.security.login.ScramMechanism;
 import io.millrace.testkit.FakeMetadata;
 import io.millrace.testkit.FakeRequestContext;
 import java.util.List;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.millrace.security.audit.AuditLog;
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.security.audit.AuditLog;
 import io.millrace.testkit.FakeMetadata;
 import io.millrace.testkit.FakeRequestContext;
 import io.millrace.testkit.KafkaApis;
@@ -47,7 +47,7 @@ class RequestAuditTest {
 
     private List<JsonNode> events() throws IOException {
         List<JsonNode> events = new ArrayList<>();
-        for (byte[] line : trail.toFile().orElseThrow().next().lines()) {
+        for (byte[] line : trail.fileQueue().orElseThrow().peekBatch().lines()) {
             assertThat(new String(line, UTF_8)).doesNotContain("marked");
             events.add(new JsonMapper().readTree(line));
         }
@@ -59,11 +59,11 @@ class RequestAuditTest {
         Set<ApiKeys> served = EnumSet.copyOf(KafkaApis.servedByNodes().keySet());
         served.removeAll(OF_CONNECTIONS);
 
-        assertThat(served).isNotEmpty().allMatch(audit::knows);
+        assertThat(served).isNotEmpty().allMatch(audit::hasExtractor);
         for (ApiKeys key : served) {
             for (short version = key.oldestVersion(); version <= key.latestVersion(); version++) {
                 ApiMessage request = SampleRequests.of(key, version);
-                audit.read(new FakeRequestContext(version), key, request, key.messageType.newResponse());
+                audit.extractEvents(new FakeRequestContext(version), key, request, key.messageType.newResponse());
             }
         }
     }
@@ -94,7 +94,7 @@ class RequestAuditTest {
                         .setErrorCode(Errors.INVALID_CONFIG.code())
                         .setErrorMessage("Invalid value marked")));
 
-        audit.answered(new FakeRequestContext(0), ApiKeys.INCREMENTAL_ALTER_CONFIGS, request, answer);
+        audit.onResponse(new FakeRequestContext(0), ApiKeys.INCREMENTAL_ALTER_CONFIGS, request, answer);
 
         assertThat(events()).singleElement().satisfies(event -> {
             assertThat(event.at("/unmapped/detail").asText())
@@ -118,7 +118,7 @@ class RequestAuditTest {
                         new AlterUserScramCredentialsResponseData.AlterUserScramCredentialsResult().setUser("ann"),
                         new AlterUserScramCredentialsResponseData.AlterUserScramCredentialsResult().setUser("bob")));
 
-        audit.answered(new FakeRequestContext(0), ApiKeys.ALTER_USER_SCRAM_CREDENTIALS, request, answer);
+        audit.onResponse(new FakeRequestContext(0), ApiKeys.ALTER_USER_SCRAM_CREDENTIALS, request, answer);
 
         assertThat(events())
                 .extracting(event -> event.get("activity_name").asText() + " "
@@ -130,12 +130,12 @@ class RequestAuditTest {
     @Test
     void positionsThatAreSetFromOutsideAreAChange() throws IOException {
         OffsetCommitResponseData answer = new OffsetCommitResponseData();
-        audit.answered(
+        audit.onResponse(
                 new FakeRequestContext(0),
                 ApiKeys.OFFSET_COMMIT,
                 new OffsetCommitRequestData().setGroupId("g").setMemberId("m").setGenerationIdOrMemberEpoch(3),
                 answer);
-        audit.answered(
+        audit.onResponse(
                 new FakeRequestContext(0),
                 ApiKeys.OFFSET_COMMIT,
                 new OffsetCommitRequestData()
@@ -160,7 +160,7 @@ class RequestAuditTest {
                                     new ProduceResponseData.PartitionProduceResponse().setErrorCode(error.code()))));
         }
 
-        audit.answered(new FakeRequestContext(0), ApiKeys.PRODUCE, new ProduceRequestData(), answer);
+        audit.onResponse(new FakeRequestContext(0), ApiKeys.PRODUCE, new ProduceRequestData(), answer);
 
         assertThat(events())
                 .extracting(event -> event.at("/resources/0/name").asText())

@@ -2,15 +2,15 @@ package io.millrace.kafka.api.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.kafka.api.RequestContext;
-import io.millrace.kafka.api.TopicIds;
-import io.millrace.metadata.MetadataChange;
-import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.memory.HeapAccount;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.memory.HeapUse;
-import io.millrace.common.config.BrokerConfig;
+import io.millrace.kafka.api.RequestContext;
+import io.millrace.kafka.api.TopicIds;
 import io.millrace.kafka.protocol.ResponseEncoder;
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.testkit.FakeDataServices;
 import io.millrace.testkit.FakeMetadata;
 import io.millrace.testkit.FakeRequestContext;

@@ -2,8 +2,6 @@ package io.millrace.kafka.api.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.kafka.api.TopicIds;
-import io.millrace.metadata.controller.CreateTopic;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
@@ -14,13 +12,15 @@ import io.millrace.coordinator.group.command.ConsumerGroupDescribe;
 import io.millrace.coordinator.group.command.ConsumerGroupDescribe.DescribedMember;
 import io.millrace.coordinator.group.command.DeleteGroup;
 import io.millrace.coordinator.group.command.OffsetCommit;
-import io.millrace.coordinator.group.command.OffsetCommit.StoredPosition;
+import io.millrace.coordinator.group.command.OffsetCommit.PartitionResult;
 import io.millrace.coordinator.group.command.OffsetDelete;
 import io.millrace.coordinator.group.command.OffsetDelete.DeletedOffset;
 import io.millrace.coordinator.group.command.OffsetFetch;
-import io.millrace.coordinator.group.command.OffsetFetch.FetchedPosition;
+import io.millrace.coordinator.group.command.OffsetFetch.FetchedOffset;
 import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.coordinator.group.event.TopicPartitions;
+import io.millrace.kafka.api.TopicIds;
+import io.millrace.metadata.controller.CreateTopic;
 import io.millrace.testkit.FakeMetadata;
 import io.millrace.testkit.FakeRequestContext;
 import io.millrace.testkit.ScriptedGroups;
@@ -66,30 +66,30 @@ class GroupOffsetHandlersTest {
     @Test
     void commitsWhatExistsAndRefusesTheRest() {
         groups.answer(Outcome.done(
-                new OffsetCommit.Reply(List.of(new StoredPosition(new TopicPartition("t", 0), Optional.empty())))));
+                new OffsetCommit.Reply(List.of(new PartitionResult(new TopicPartition("t", 0), Optional.empty())))));
 
         OffsetCommitResponseData answer = commit(9, byName("t", 0, 1), byName("nonesuch", 0));
 
         assertThat(errors(answer))
                 .containsExactly(Errors.NONE, Errors.UNKNOWN_TOPIC_OR_PARTITION, Errors.UNKNOWN_TOPIC_OR_PARTITION);
         OffsetCommit command = (OffsetCommit) groups.commands().get(0);
-        assertThat(command.positions()).hasSize(1);
-        assertThat(command.positions().get(0).topicId()).isEqualTo(topicId);
-        assertThat(command.positions().get(0).metadata()).isEmpty();
+        assertThat(command.offsets()).hasSize(1);
+        assertThat(command.offsets().get(0).topicId()).isEqualTo(topicId);
+        assertThat(command.offsets().get(0).metadata()).isEmpty();
     }
 
     @Test
     void commitsByTopicId() {
         groups.answer(Outcome.done(
-                new OffsetCommit.Reply(List.of(new StoredPosition(new TopicPartition("t", 0), Optional.empty())))));
+                new OffsetCommit.Reply(List.of(new PartitionResult(new TopicPartition("t", 0), Optional.empty())))));
 
         OffsetCommitResponseData answer = commit(
                 10,
-                byName("", 0).setTopicId(TopicIds.wire(topicId)),
+                byName("", 0).setTopicId(TopicIds.toUuid(topicId)),
                 byName("", 0).setTopicId(new Uuid(9, 9)));
 
         assertThat(errors(answer)).containsExactly(Errors.NONE, Errors.UNKNOWN_TOPIC_ID);
-        assertThat(((OffsetCommit) groups.commands().get(0)).positions().get(0).partition())
+        assertThat(((OffsetCommit) groups.commands().get(0)).offsets().get(0).partition())
                 .isEqualTo(new TopicPartition("t", 0));
     }
 
@@ -100,7 +100,7 @@ class GroupOffsetHandlersTest {
         OffsetCommitRequestData request = new OffsetCommitRequestData()
                 .setGroupId("g")
                 .setMemberId(member)
-                .setTopics(List.of(byName("", 0).setTopicId(TopicIds.wire(topicId))));
+                .setTopics(List.of(byName("", 0).setTopicId(TopicIds.toUuid(topicId))));
 
         OffsetCommitResponseData answer = new OffsetCommitHandler(groups, metadata)
                 .handle(new FakeRequestContext(10).with(FakeRequestContext.NOTHING), request)
@@ -188,7 +188,7 @@ class GroupOffsetHandlersTest {
     void fetchesForManyGroupsByTopicId() {
         groups.answer(fetched(42)).answer(Outcome.refused(Reason.COORDINATOR_LOAD_IN_PROGRESS, "wait"));
         OffsetFetchRequestTopics known = new OffsetFetchRequestTopics()
-                .setTopicId(TopicIds.wire(topicId))
+                .setTopicId(TopicIds.toUuid(topicId))
                 .setPartitionIndexes(List.of(0));
         OffsetFetchRequestTopics unknown =
                 new OffsetFetchRequestTopics().setTopicId(new Uuid(9, 9)).setPartitionIndexes(List.of(3));
@@ -202,7 +202,7 @@ class GroupOffsetHandlersTest {
 
         OffsetFetchResponseGroup first = answer.groups().get(0);
         assertThat(first.topics()).hasSize(2);
-        assertThat(first.topics().get(0).topicId()).isEqualTo(TopicIds.wire(topicId));
+        assertThat(first.topics().get(0).topicId()).isEqualTo(TopicIds.toUuid(topicId));
         assertThat(first.topics().get(0).partitions().get(0).committedOffset()).isEqualTo(42);
         assertThat(Errors.forCode(first.topics().get(1).partitions().get(0).errorCode()))
                 .isEqualTo(Errors.UNKNOWN_TOPIC_ID);
@@ -281,7 +281,7 @@ class GroupOffsetHandlersTest {
 
     private static Outcome<OffsetFetch.Reply> fetched(long offset) {
         return Outcome.done(new OffsetFetch.Reply(
-                List.of(new FetchedPosition(new TopicPartition("t", 0), offset, 3, "note", Optional.empty()))));
+                List.of(new FetchedOffset(new TopicPartition("t", 0), offset, 3, "note", Optional.empty()))));
     }
 
     private static OffsetCommitRequestTopic byName(String topic, int... partitions) {

@@ -9,7 +9,7 @@ import io.millrace.coordinator.group.command.JoinGroup;
 import io.millrace.coordinator.group.command.JoinGroup.JoinedMember;
 import io.millrace.coordinator.group.command.LeaveGroup;
 import io.millrace.coordinator.group.command.LeaveGroup.LeavingMember;
-import io.millrace.coordinator.group.command.LeaveGroup.LeftMember;
+import io.millrace.coordinator.group.command.LeaveGroup.MemberResult;
 import io.millrace.coordinator.group.command.SyncGroup;
 import io.millrace.coordinator.group.event.OpaqueBytes;
 import io.millrace.testkit.FakeRequestContext;
@@ -134,8 +134,8 @@ class MembershipHandlersTest {
     void answersEachMemberWhoLeaves() {
         OperationError unknown = new OperationError(Reason.UNKNOWN_MEMBER_ID, "who?");
         groups.answer(Outcome.done(new LeaveGroup.Reply(List.of(
-                new LeftMember("m", Optional.empty(), Optional.empty()),
-                new LeftMember("", Optional.of("i"), Optional.of(unknown))))));
+                new MemberResult("m", Optional.empty(), Optional.empty()),
+                new MemberResult("", Optional.of("i"), Optional.of(unknown))))));
         LeaveGroupRequestData request = new LeaveGroupRequestData()
                 .setGroupId("g")
                 .setMembers(List.of(
@@ -154,7 +154,7 @@ class MembershipHandlersTest {
     void givesAnOldClientItsMembersErrorAsTheAnswers() {
         OperationError unknown = new OperationError(Reason.UNKNOWN_MEMBER_ID, "who?");
         groups.answer(Outcome.done(
-                new LeaveGroup.Reply(List.of(new LeftMember("m", Optional.empty(), Optional.of(unknown))))));
+                new LeaveGroup.Reply(List.of(new MemberResult("m", Optional.empty(), Optional.of(unknown))))));
 
         LeaveGroupResponseData answer =
                 leave(2, new LeaveGroupRequestData().setGroupId("g").setMemberId("m"));

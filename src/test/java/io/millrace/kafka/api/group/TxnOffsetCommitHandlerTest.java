@@ -2,8 +2,6 @@ package io.millrace.kafka.api.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.kafka.api.TopicIds;
-import io.millrace.metadata.controller.CreateTopic;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
@@ -11,8 +9,10 @@ import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.coordinator.group.command.OffsetCommit;
-import io.millrace.coordinator.group.command.OffsetCommit.StoredPosition;
+import io.millrace.coordinator.group.command.OffsetCommit.PartitionResult;
 import io.millrace.coordinator.group.command.OffsetTransaction;
+import io.millrace.kafka.api.TopicIds;
+import io.millrace.metadata.controller.CreateTopic;
 import io.millrace.testkit.FakeMetadata;
 import io.millrace.testkit.FakeRequestContext;
 import io.millrace.testkit.ScriptedGroups;
@@ -79,7 +79,7 @@ class TxnOffsetCommitHandlerTest {
 
     @Test
     void handsOverWhatExistsWithTheTransactionAndItsMember() {
-        groups.answer(Outcome.done(new OffsetCommit.Reply(List.of(new StoredPosition(FIRST, Optional.empty())))));
+        groups.answer(Outcome.done(new OffsetCommit.Reply(List.of(new PartitionResult(FIRST, Optional.empty())))));
 
         List<Errors> errors = commit(3, topic("t", 0, 1), topic("nonesuch", 0));
 
@@ -89,26 +89,28 @@ class TxnOffsetCommitHandlerTest {
         assertThat(command.transaction()).contains(new OffsetTransaction("pipe", 11, (short) 2, false));
         assertThat(command.memberId()).isEqualTo("m");
         assertThat(command.groupInstanceId()).contains("i");
-        assertThat(command.positions()).containsExactly(new OffsetCommit.Position(topicId, FIRST, 7, 3, "note"));
+        assertThat(command.offsets()).containsExactly(new OffsetCommit.PartitionOffset(topicId, FIRST, 7, 3, "note"));
     }
 
     @ParameterizedTest
     @CsvSource({"4,false", "5,true", "6,true"})
     void letsTheCommitAddTheGroupToTheTransactionSinceVersionFive(int version, boolean adds) {
-        commit(version, topic("t", 0).setTopicId(TopicIds.wire(topicId)));
+        commit(version, topic("t", 0).setTopicId(TopicIds.toUuid(topicId)));
 
-        assertThat(asked().transaction().orElseThrow().adds()).isEqualTo(adds);
+        assertThat(asked().transaction().orElseThrow().addsPartition()).isEqualTo(adds);
     }
 
     @Test
     void namesTopicsByIdSinceVersionSix() {
-        groups.answer(Outcome.done(new OffsetCommit.Reply(List.of(new StoredPosition(FIRST, Optional.empty())))));
+        groups.answer(Outcome.done(new OffsetCommit.Reply(List.of(new PartitionResult(FIRST, Optional.empty())))));
 
         List<Errors> errors = commit(
-                6, topic("", 0).setTopicId(TopicIds.wire(topicId)), topic("", 0).setTopicId(new Uuid(9, 9)));
+                6,
+                topic("", 0).setTopicId(TopicIds.toUuid(topicId)),
+                topic("", 0).setTopicId(new Uuid(9, 9)));
 
         assertThat(errors).containsExactly(Errors.NONE, Errors.UNKNOWN_TOPIC_ID);
-        assertThat(asked().positions().get(0).partition()).isEqualTo(FIRST);
+        assertThat(asked().offsets().get(0).partition()).isEqualTo(FIRST);
     }
 
     @Test
@@ -130,7 +132,7 @@ class TxnOffsetCommitHandlerTest {
     @Test
     void passesOnWhatTheGroupSaysOfOnePartition() {
         OperationError tooLarge = new OperationError(Reason.OFFSET_METADATA_TOO_LARGE, "too large");
-        groups.answer(Outcome.done(new OffsetCommit.Reply(List.of(new StoredPosition(FIRST, Optional.of(tooLarge))))));
+        groups.answer(Outcome.done(new OffsetCommit.Reply(List.of(new PartitionResult(FIRST, Optional.of(tooLarge))))));
 
         assertThat(commit(3, topic("t", 0))).containsExactly(Errors.OFFSET_METADATA_TOO_LARGE);
     }

@@ -2,14 +2,14 @@ package io.millrace.kafka.api.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat;
-import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.Hindrance;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.Reply;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.Status;
+import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.StatusCode;
 import io.millrace.coordinator.group.event.StreamsTopology.InternalTopic;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.security.access.Access;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
@@ -34,12 +34,12 @@ class StreamsGroupHeartbeatHandlerTest {
     /** Sees everything and may do nothing. */
     private static final Access ONLOOKER = new Access() {
         @Override
-        public int operationsOn(ResourceKind kind, String name) {
+        public int authorizedOperations(ResourceKind kind, String name) {
             return Operation.DESCRIBE.bit();
         }
 
         @Override
-        public boolean allowsSomewhere(Operation operation, ResourceKind kind) {
+        public boolean allowsByResourceType(Operation operation, ResourceKind kind) {
             return operation == Operation.DESCRIBE;
         }
     };
@@ -50,7 +50,7 @@ class StreamsGroupHeartbeatHandlerTest {
     private static Reply reply(List<InternalTopic> missing) {
         List<Status> statuses = missing.isEmpty()
                 ? List.of()
-                : List.of(new Status(Hindrance.MISSING_INTERNAL_TOPICS, "Internal topics are missing: shop-counts"));
+                : List.of(new Status(StatusCode.MISSING_INTERNAL_TOPICS, "Internal topics are missing: shop-counts"));
         return new Reply("m", 2, 5_000, 0, 0, statuses, Optional.empty(), 0, Optional.empty(), missing);
     }
 
@@ -68,9 +68,10 @@ class StreamsGroupHeartbeatHandlerTest {
 
     @Test
     void createsTheTopicsOfTheApplicationBeforeItsMemberIsLetIn() {
-        groups.answer(Outcome.done(Reply.missing("m", List.of(COUNTS)))).answer(Outcome.done(reply(List.of())));
+        groups.answer(Outcome.done(Reply.forMissingTopics("m", List.of(COUNTS))))
+                .answer(Outcome.done(reply(List.of())));
 
-        StreamsGroupHeartbeatResponseData answer = join(Access.EVERYTHING, "orders");
+        StreamsGroupHeartbeatResponseData answer = join(Access.ALLOW_ALL, "orders");
 
         TopicRegistration made = metadata.image().topic("shop-counts").orElseThrow();
         assertThat(made.partitions()).hasSize(4);
@@ -84,7 +85,8 @@ class StreamsGroupHeartbeatHandlerTest {
 
     @Test
     void saysWhichTopicsTheCallerMayNotCreate() {
-        groups.answer(Outcome.done(Reply.missing("m", List.of(COUNTS)))).answer(Outcome.done(reply(List.of(COUNTS))));
+        groups.answer(Outcome.done(Reply.forMissingTopics("m", List.of(COUNTS))))
+                .answer(Outcome.done(reply(List.of(COUNTS))));
 
         StreamsGroupHeartbeatResponseData answer = join(ONLOOKER, "orders");
 
@@ -99,9 +101,9 @@ class StreamsGroupHeartbeatHandlerTest {
 
     @Test
     void refusesTopologiesWithTopicsThatAreNoneOrNotToBeSeen() {
-        assertThat(join(Access.EVERYTHING, "__consumer_offsets").errorCode())
+        assertThat(join(Access.ALLOW_ALL, "__consumer_offsets").errorCode())
                 .isEqualTo(Errors.STREAMS_INVALID_TOPOLOGY.code());
-        assertThat(join(Access.EVERYTHING, "a b").errorCode()).isEqualTo(Errors.STREAMS_INVALID_TOPOLOGY.code());
+        assertThat(join(Access.ALLOW_ALL, "a b").errorCode()).isEqualTo(Errors.STREAMS_INVALID_TOPOLOGY.code());
         assertThat(join(FakeRequestContext.NOTHING, "orders").errorCode())
                 .isEqualTo(Errors.TOPIC_AUTHORIZATION_FAILED.code());
         assertThat(groups.commands()).isEmpty();

@@ -2,8 +2,8 @@ package io.millrace.kafka.api.token;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.kafka.api.ApiTable;
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.kafka.api.ApiTable;
 import io.millrace.testkit.ComposedApis;
 import io.millrace.testkit.FakeDataServices;
 import io.millrace.testkit.FakeMetadata;

@@ -2,14 +2,14 @@ package io.millrace.kafka.api.topic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.TopicId;
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.kafka.api.ApiTable;
 import io.millrace.kafka.api.AuthorizedOperations;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.BrokerRegistration.Endpoint;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.controller.CreateTopic;
-import io.millrace.common.TopicId;
-import io.millrace.common.config.BrokerConfig;
 import io.millrace.security.access.ResourceKind;
 import io.millrace.testkit.FakeMetadata;
 import io.millrace.testkit.FakeRequestContext;
@@ -69,7 +69,7 @@ class TopicApisTest {
             assertThat(partition.leaderId()).isEqualTo(1);
             assertThat(partition.isrNodes()).containsExactly(1);
         });
-        assertThat(topic.topicAuthorizedOperations()).isEqualTo(AuthorizedOperations.NOT_ASKED);
+        assertThat(topic.topicAuthorizedOperations()).isEqualTo(AuthorizedOperations.OMITTED);
     }
 
     @Test

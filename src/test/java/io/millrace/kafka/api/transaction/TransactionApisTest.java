@@ -2,11 +2,11 @@ package io.millrace.kafka.api.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.kafka.api.ApiHandler;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.transaction.AddPartitions;
 import io.millrace.coordinator.transaction.ProducerIdentity;
+import io.millrace.kafka.api.ApiHandler;
 import io.millrace.testkit.FakeDataServices;
 import io.millrace.testkit.FakeRequestContext;
 import io.millrace.testkit.ScriptedTransactions;

@@ -19,7 +19,7 @@ class ConnectionCapacityTest {
 
     private static int fill(ConnectionCapacity capacity, Kind kind) {
         int count = 0;
-        while (capacity.enter(kind, "client")) {
+        while (capacity.tryAcquire(kind, "client")) {
             count++;
         }
         return count;
@@ -34,7 +34,7 @@ class ConnectionCapacityTest {
         assertThat(count).isGreaterThan(10_000);
         assertThat(heap.usedBytes()).isLessThanOrEqualTo(heap.limitBytes());
         assertThat(capacity.rejections()).isOne();
-        capacity.leave(Kind.KAFKA);
+        capacity.release(Kind.KAFKA);
         assertThat(fill(capacity, Kind.KAFKA)).isOne();
     }
 

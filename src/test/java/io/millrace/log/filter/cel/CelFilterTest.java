@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.log.filter.FakeCandidate;
 import io.millrace.log.filter.FilterCompilation.Compiled;
-import io.millrace.log.filter.FilterCompilation.Faulty;
+import io.millrace.log.filter.FilterCompilation.Invalid;
 import io.millrace.log.filter.RecordFilter;
 import io.millrace.log.filter.RecordFilter.Verdict;
 import java.nio.ByteBuffer;
@@ -29,8 +29,8 @@ class CelFilterTest {
         return compiled(expression).test(ORDER);
     }
 
-    private static Faulty faulty(String expression) {
-        return (Faulty) CelFilters.compile(expression);
+    private static Invalid faulty(String expression) {
+        return (Invalid) CelFilters.compile(expression);
     }
 
     @Test
@@ -107,7 +107,7 @@ class CelFilterTest {
         assertThat(faulty("valu.price > 1").column()).isEqualTo(1);
         assertThat(faulty("valu.price > 1").message()).contains("'valu'");
         assertThat(faulty("true &&\n  foo"))
-                .extracting(Faulty::line, Faulty::column)
+                .extracting(Invalid::line, Invalid::column)
                 .containsExactly(2, 3);
         assertThat(faulty("value.price >").column()).isEqualTo(14);
         assertThat(faulty("value.price >").message()).isEqualTo("unexpected end of expression.");

@@ -2,6 +2,7 @@ package io.millrace.metadata.controller.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.TopicId;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
@@ -9,8 +10,7 @@ import io.millrace.metadata.MetadataChange.TopicCreated;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.placement.RebalanceProposal.Move;
-import io.millrace.metadata.controller.placement.RebalanceProposal.Place;
-import io.millrace.common.TopicId;
+import io.millrace.metadata.controller.placement.RebalanceProposal.PartitionName;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IntSummaryStatistics;
@@ -43,7 +43,7 @@ class RebalanceProposalTest {
         }
     }
 
-    private List<Place> topic(String name, List<List<Integer>> replicas) {
+    private List<PartitionName> topic(String name, List<List<Integer>> replicas) {
         List<PartitionRegistration> partitions = IntStream.range(0, replicas.size())
                 .mapToObj(number -> new PartitionRegistration(
                         number, replicas.get(number).get(0), 0, 0, replicas.get(number), replicas.get(number)))
@@ -51,11 +51,11 @@ class RebalanceProposalTest {
         cluster = cluster.apply(List.of(
                 new TopicCreated(new TopicRegistration(new TopicId(1, name.hashCode()), name, Map.of(), partitions))));
         return partitions.stream()
-                .map(partition -> new Place(name, partition.partition()))
+                .map(partition -> new PartitionName(name, partition.partition()))
                 .toList();
     }
 
-    private List<Move> propose(List<Place> places) {
+    private List<Move> propose(List<PartitionName> places) {
         return RebalanceProposal.of(
                         cluster.image(), places, RebalanceProposal.candidates(cluster.image()), Optional.empty())
                 .moves();
@@ -71,7 +71,7 @@ class RebalanceProposalTest {
     @Test
     void partitionsThatOneBrokerLeadsAreSharedByAll() {
         brokers(3);
-        List<Place> places = topic("orders", Collections.nCopies(18, List.of(0, 1, 2)));
+        List<PartitionName> places = topic("orders", Collections.nCopies(18, List.of(0, 1, 2)));
 
         List<Move> moves = propose(places);
 
@@ -82,7 +82,7 @@ class RebalanceProposalTest {
     @Test
     void topicsOfOnePartitionAreSharedAsWell() {
         brokers(3);
-        List<Place> places = new ArrayList<>();
+        List<PartitionName> places = new ArrayList<>();
         for (int number = 0; number < 18; number++) {
             places.addAll(topic("single-" + number, List.of(List.of(0))));
         }
@@ -94,7 +94,7 @@ class RebalanceProposalTest {
     @Test
     void whatIsEvenStaysWhereItIs() {
         brokers(4);
-        List<Place> places = topic("even", List.of(List.of(0, 1), List.of(1, 2), List.of(2, 3), List.of(3, 0)));
+        List<PartitionName> places = topic("even", List.of(List.of(0, 1), List.of(1, 2), List.of(2, 3), List.of(3, 0)));
 
         assertThat(propose(places)).allMatch(move -> move.from().equals(move.to()));
     }
@@ -132,7 +132,7 @@ class RebalanceProposalTest {
     @Test
     void copiesStayOnDifferentRacks() {
         brokers(6, "a", "b", "c");
-        List<Place> places = topic("racks", Collections.nCopies(12, List.of(0, 1, 2)));
+        List<PartitionName> places = topic("racks", Collections.nCopies(12, List.of(0, 1, 2)));
 
         List<Move> moves = propose(places);
 
@@ -145,7 +145,7 @@ class RebalanceProposalTest {
     @Test
     void replicasLeaveBrokersThatWereNotChosen() {
         brokers(3);
-        List<Place> places = topic("leaves", List.of(List.of(0, 1), List.of(1, 0)));
+        List<PartitionName> places = topic("leaves", List.of(List.of(0, 1), List.of(1, 0)));
 
         List<Move> moves = RebalanceProposal.of(cluster.image(), places, List.of(1, 2), Optional.of(2))
                 .moves();
@@ -156,13 +156,13 @@ class RebalanceProposalTest {
 
     private void away(int node) {
         BrokerRegistration broker = new BrokerRegistration(node, List.of(), Optional.empty());
-        cluster = cluster.apply(List.of(new BrokerRegistered(broker.in(BrokerRegistration.State.FENCED))));
+        cluster = cluster.apply(List.of(new BrokerRegistered(broker.withState(BrokerRegistration.State.FENCED))));
     }
 
     @Test
     void noCopyIsGivenUpBecauseABrokerIsAway() {
         brokers(3);
-        List<Place> places = topic("orders", Collections.nCopies(6, List.of(0, 1, 2)));
+        List<PartitionName> places = topic("orders", Collections.nCopies(6, List.of(0, 1, 2)));
         away(2);
 
         assertThat(propose(places))
@@ -173,7 +173,7 @@ class RebalanceProposalTest {
     @Test
     void anotherBrokerTakesTheCopiesOfOneThatIsAway() {
         brokers(4);
-        List<Place> places = topic("orders", Collections.nCopies(6, List.of(0, 1, 2)));
+        List<PartitionName> places = topic("orders", Collections.nCopies(6, List.of(0, 1, 2)));
         away(2);
 
         assertThat(propose(places)).allSatisfy(move -> assertThat(move.to()).containsExactlyInAnyOrder(0, 1, 3));
@@ -188,7 +188,7 @@ class RebalanceProposalTest {
                 List.of(new TopicCreated(new TopicRegistration(new TopicId(1, 7), "clicks", Map.of(), List.of(lost)))));
         away(2);
 
-        assertThat(propose(List.of(new Place("clicks", 0))))
+        assertThat(propose(List.of(new PartitionName("clicks", 0))))
                 .singleElement()
                 .satisfies(move -> assertThat(move.to()).containsExactly(2));
     }

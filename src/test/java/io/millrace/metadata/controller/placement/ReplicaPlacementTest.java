@@ -2,11 +2,11 @@ package io.millrace.metadata.controller.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.Outcome;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
 import io.millrace.metadata.PartitionRegistration;
-import io.millrace.common.Outcome;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

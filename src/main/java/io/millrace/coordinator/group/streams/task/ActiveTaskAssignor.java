@@ -1,6 +1,6 @@
 package io.millrace.coordinator.group.streams.task;
 
-import io.millrace.coordinator.group.streams.task.AssignmentState.Hand;
+import io.millrace.coordinator.group.streams.task.AssignmentState.MemberTasks;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,7 +17,7 @@ import java.util.Set;
  */
 final class ActiveTaskAssignor {
     /** Interleaves subtopologies, so that both the retained and the moved tasks are spread across them. */
-    private static final Comparator<TaskId> ACROSS_PARTS =
+    private static final Comparator<TaskId> ACROSS_SUBTOPOLOGIES =
             Comparator.comparingInt(TaskId::partition).thenComparing(TaskId::subtopology);
 
     private static final long NO_STATE = -1;
@@ -25,122 +25,124 @@ final class ActiveTaskAssignor {
     private final AssignmentState assignmentState;
     private final List<TaskId> tasks;
     /** The minimum number of tasks per member. */
-    private final int share;
+    private final int minQuota;
     /** How many more members may still get one extra task. */
     private int extras;
 
     /** The members that have each task's state, as a standby or left on disk. */
-    private final Map<TaskId, List<Hand>> copies = new HashMap<>();
+    private final Map<TaskId, List<MemberTasks>> stateHolders = new HashMap<>();
 
     ActiveTaskAssignor(AssignmentState assignmentState, List<TaskId> tasks) {
         this.assignmentState = assignmentState;
         this.tasks = tasks;
-        this.share = tasks.size() / assignmentState.hands().size();
-        this.extras = tasks.size() % assignmentState.hands().size();
-        for (Hand hand : assignmentState.hands()) {
-            note(hand, hand.runner.current().standby());
-            note(hand, hand.runner.current().warmup());
-            note(hand, hand.runner.states().keySet());
+        this.minQuota = tasks.size() / assignmentState.members().size();
+        this.extras = tasks.size() % assignmentState.members().size();
+        for (MemberTasks hand : assignmentState.members()) {
+            addStateHolder(hand, hand.assignee.current().standby());
+            addStateHolder(hand, hand.assignee.current().warmup());
+            addStateHolder(hand, hand.assignee.stateOffsets().keySet());
         }
     }
 
-    private void note(Hand hand, Set<TaskId> states) {
+    private void addStateHolder(MemberTasks hand, Set<TaskId> states) {
         states.forEach(task ->
-                copies.computeIfAbsent(task, unused -> new ArrayList<>(2)).add(hand));
+                stateHolders.computeIfAbsent(task, unused -> new ArrayList<>(2)).add(hand));
     }
 
     void assign() {
         Set<TaskId> open = new LinkedHashSet<>(tasks);
-        keep(open);
-        place(open, TaskAssignee.CAUGHT_UP);
-        place(open, 0);
-        place(open, NO_STATE);
-        new StateSwaps(copies, TaskAssignee.CAUGHT_UP).improve(assignmentState);
-        new StateSwaps(copies, 0).improve(assignmentState);
+        retainCurrent(open);
+        assignByState(open, TaskAssignee.CAUGHT_UP);
+        assignByState(open, 0);
+        assignByState(open, NO_STATE);
+        new StateSwaps(stateHolders, TaskAssignee.CAUGHT_UP).improve(assignmentState);
+        new StateSwaps(stateHolders, 0).improve(assignmentState);
     }
 
     /** The members with the most tasks are the first to keep an extra one. */
-    private void keep(Set<TaskId> open) {
-        Map<Hand, List<TaskId>> held = new HashMap<>();
+    private void retainCurrent(Set<TaskId> open) {
+        Map<MemberTasks, List<TaskId>> held = new HashMap<>();
         Set<TaskId> known = new HashSet<>();
-        for (Hand hand : assignmentState.hands()) {
+        for (MemberTasks hand : assignmentState.members()) {
             List<TaskId> own = new ArrayList<>();
-            for (TaskId task : hand.runner.current().active()) {
+            for (TaskId task : hand.assignee.current().active()) {
                 if (open.contains(task) && known.add(task)) {
                     own.add(task);
                 }
             }
-            own.sort(ACROSS_PARTS);
+            own.sort(ACROSS_SUBTOPOLOGIES);
             held.put(hand, own);
         }
-        List<Hand> fullestFirst = new ArrayList<>(assignmentState.hands());
+        List<MemberTasks> fullestFirst = new ArrayList<>(assignmentState.members());
         fullestFirst.sort((one, other) -> Integer.compare(sizeOf(held, other), sizeOf(held, one)));
-        for (Hand hand : fullestFirst) {
+        for (MemberTasks hand : fullestFirst) {
             List<TaskId> own = held.getOrDefault(hand, List.of());
-            int quota = share;
-            if (own.size() > share && extras > 0) {
+            int quota = minQuota;
+            if (own.size() > minQuota && extras > 0) {
                 quota++;
                 extras--;
             }
-            stayLonger(own, held).stream().limit(quota).forEach(task -> {
+            retentionOrder(own, held).stream().limit(quota).forEach(task -> {
                 hand.activate(task);
                 open.remove(task);
             });
         }
     }
 
-    private static int sizeOf(Map<Hand, List<TaskId>> held, Hand hand) {
+    private static int sizeOf(Map<MemberTasks, List<TaskId>> held, MemberTasks hand) {
         return held.getOrDefault(hand, List.of()).size();
     }
 
     /** If tasks must move, prefers those whose state is already on a member with spare capacity. */
-    private List<TaskId> stayLonger(List<TaskId> own, Map<Hand, List<TaskId>> held) {
-        if (own.size() <= share) {
+    private List<TaskId> retentionOrder(List<TaskId> own, Map<MemberTasks, List<TaskId>> held) {
+        if (own.size() <= minQuota) {
             return own;
         }
         List<TaskId> order = new ArrayList<>(own.size());
         List<TaskId> ready = new ArrayList<>();
         for (TaskId task : own) {
             boolean awaited =
-                    copies.getOrDefault(task, List.of()).stream().anyMatch(hand -> sizeOf(held, hand) < share);
+                    stateHolders.getOrDefault(task, List.of()).stream().anyMatch(hand -> sizeOf(held, hand) < minQuota);
             (awaited ? ready : order).add(task);
         }
         order.addAll(ready);
         return order;
     }
 
-    private boolean hasRoom(Hand hand) {
-        return hand.active.size() < share || (hand.active.size() == share && extras > 0);
+    private boolean hasCapacity(MemberTasks hand) {
+        return hand.active.size() < minQuota || (hand.active.size() == minQuota && extras > 0);
     }
 
     /**
      * Assigns open tasks to members whose state has at least the given offset. The most recent state wins, then the spread of
      * subtopologies, then the load.
      */
-    private void place(Set<TaskId> open, long minOffset) {
+    private void assignByState(Set<TaskId> open, long minOffset) {
         for (TaskId task : List.copyOf(open)) {
-            List<Hand> candidates =
-                    minOffset == NO_STATE ? assignmentState.hands() : copies.getOrDefault(task, List.of());
-            Hand best = null;
-            for (Hand hand : candidates) {
-                if (hasRoom(hand) && hand.offsetOf(task) >= minOffset && (best == null || isBetter(hand, best, task))) {
+            List<MemberTasks> candidates =
+                    minOffset == NO_STATE ? assignmentState.members() : stateHolders.getOrDefault(task, List.of());
+            MemberTasks best = null;
+            for (MemberTasks hand : candidates) {
+                if (hasCapacity(hand)
+                        && hand.offsetOf(task) >= minOffset
+                        && (best == null || isBetter(hand, best, task))) {
                     best = hand;
                 }
             }
             if (best != null) {
-                extras -= best.active.size() == share ? 1 : 0;
+                extras -= best.active.size() == minQuota ? 1 : 0;
                 best.activate(task);
                 open.remove(task);
             }
         }
     }
 
-    private static boolean isBetter(Hand hand, Hand best, TaskId task) {
+    private static boolean isBetter(MemberTasks hand, MemberTasks best, TaskId task) {
         int offsets = Long.compare(hand.offsetOf(task), best.offsetOf(task));
         if (offsets != 0) {
             return offsets > 0;
         }
-        int ofPart = Integer.compare(hand.activeOf(task.subtopology()), best.activeOf(task.subtopology()));
+        int ofPart = Integer.compare(hand.activeCount(task.subtopology()), best.activeCount(task.subtopology()));
         if (ofPart != 0) {
             return ofPart < 0;
         }

@@ -15,7 +15,7 @@ final class AssignmentState {
     /** The members of one process, which share a state directory. */
     static final class Instance {
         final Map<String, String> tags;
-        final List<Hand> hands = new ArrayList<>();
+        final List<MemberTasks> hands = new ArrayList<>();
         final Set<TaskId> tasks = new HashSet<>();
 
         Instance(Map<String, String> tags) {
@@ -27,9 +27,9 @@ final class AssignmentState {
             return (double) tasks.size() / hands.size();
         }
 
-        Hand idlest() {
-            Hand idlest = hands.get(0);
-            for (Hand hand : hands) {
+        MemberTasks leastLoaded() {
+            MemberTasks idlest = hands.get(0);
+            for (MemberTasks hand : hands) {
                 idlest = hand.count() < idlest.count() ? hand : idlest;
             }
             return idlest;
@@ -37,15 +37,15 @@ final class AssignmentState {
     }
 
     /** One member and the tasks assigned to it so far. */
-    static final class Hand {
-        final TaskAssignee runner;
+    static final class MemberTasks {
+        final TaskAssignee assignee;
         final Instance process;
         final Set<TaskId> active = new HashSet<>();
         final Set<TaskId> standby = new HashSet<>();
-        private final Map<String, Integer> activeByPart = new HashMap<>();
+        private final Map<String, Integer> activeBySubtopology = new HashMap<>();
 
-        Hand(TaskAssignee runner, Instance process) {
-            this.runner = runner;
+        MemberTasks(TaskAssignee assignee, Instance process) {
+            this.assignee = assignee;
             this.process = process;
         }
 
@@ -53,20 +53,20 @@ final class AssignmentState {
             return active.size() + standby.size();
         }
 
-        int activeOf(String part) {
-            return activeByPart.getOrDefault(part, 0);
+        int activeCount(String part) {
+            return activeBySubtopology.getOrDefault(part, 0);
         }
 
         void activate(TaskId task) {
             active.add(task);
             process.tasks.add(task);
-            activeByPart.merge(task.subtopology(), 1, Integer::sum);
+            activeBySubtopology.merge(task.subtopology(), 1, Integer::sum);
         }
 
         void deactivate(TaskId task) {
             active.remove(task);
             process.tasks.remove(task);
-            activeByPart.merge(task.subtopology(), -1, Integer::sum);
+            activeBySubtopology.merge(task.subtopology(), -1, Integer::sum);
         }
 
         /**
@@ -74,12 +74,12 @@ final class AssignmentState {
          * counts as caught up.
          */
         long offsetOf(TaskId task) {
-            boolean follows = runner.current().standby().contains(task)
-                    || runner.current().warmup().contains(task);
-            return follows ? TaskAssignee.CAUGHT_UP : runner.states().getOrDefault(task, -1L);
+            boolean follows = assignee.current().standby().contains(task)
+                    || assignee.current().warmup().contains(task);
+            return follows ? TaskAssignee.CAUGHT_UP : assignee.stateOffsets().getOrDefault(task, -1L);
         }
 
-        void follow(TaskId task) {
+        void addStandby(TaskId task) {
             standby.add(task);
             process.tasks.add(task);
         }
@@ -90,14 +90,14 @@ final class AssignmentState {
     }
 
     private final Map<String, Instance> processes = new LinkedHashMap<>();
-    private final List<Hand> hands = new ArrayList<>();
+    private final List<MemberTasks> members = new ArrayList<>();
 
     AssignmentState(Collection<TaskAssignee> runners) {
         for (TaskAssignee runner : runners) {
             Instance process = processes.computeIfAbsent(runner.processId(), unused -> new Instance(runner.tags()));
-            Hand hand = new Hand(runner, process);
+            MemberTasks hand = new MemberTasks(runner, process);
             process.hands.add(hand);
-            hands.add(hand);
+            members.add(hand);
         }
     }
 
@@ -105,13 +105,13 @@ final class AssignmentState {
         return processes.values();
     }
 
-    List<Hand> hands() {
-        return hands;
+    List<MemberTasks> members() {
+        return members;
     }
 
     Map<String, Tasks> tasks() {
         Map<String, Tasks> tasks = new LinkedHashMap<>();
-        hands.forEach(hand -> tasks.put(hand.runner.memberId(), hand.tasks()));
+        members.forEach(hand -> tasks.put(hand.assignee.memberId(), hand.tasks()));
         return tasks;
     }
 }

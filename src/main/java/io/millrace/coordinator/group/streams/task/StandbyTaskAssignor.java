@@ -1,7 +1,7 @@
 package io.millrace.coordinator.group.streams.task;
 
-import io.millrace.coordinator.group.streams.task.AssignmentState.Hand;
 import io.millrace.coordinator.group.streams.task.AssignmentState.Instance;
+import io.millrace.coordinator.group.streams.task.AssignmentState.MemberTasks;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,83 +17,91 @@ import org.jspecify.annotations.Nullable;
 final class StandbyTaskAssignor {
     private final AssignmentState assignmentState;
     private final List<String> tags;
-    private final int copies;
+    private final int standbyReplicas;
     /** The maximum number of tasks that a member may have and still keep a standby. */
     private final int quota;
 
     /** The members that have had each task's state, those with a standby first. */
-    private final Map<TaskId, List<Hand>> before = new HashMap<>();
+    private final Map<TaskId, List<MemberTasks>> previousHolders = new HashMap<>();
 
     StandbyTaskAssignor(AssignmentState assignmentState, List<TaskId> stateful, int wanted, List<String> tags) {
         this.assignmentState = assignmentState;
         this.tags = tags;
-        this.copies = Math.min(wanted, assignmentState.processes().size() - 1);
-        int active = assignmentState.hands().stream()
+        this.standbyReplicas = Math.min(wanted, assignmentState.processes().size() - 1);
+        int active = assignmentState.members().stream()
                 .mapToInt(hand -> hand.active.size())
                 .sum();
-        int all = active + stateful.size() * Math.max(0, copies);
-        int members = assignmentState.hands().size();
+        int all = active + stateful.size() * Math.max(0, standbyReplicas);
+        int members = assignmentState.members().size();
         this.quota = (all + members - 1) / members;
-        assignmentState.hands().forEach(hand -> note(hand, hand.runner.current().standby()));
-        assignmentState.hands().forEach(hand -> note(hand, hand.runner.current().active()));
-        assignmentState.hands().forEach(hand -> note(hand, hand.runner.states().keySet()));
+        assignmentState
+                .members()
+                .forEach(hand -> addPreviousHolder(hand, hand.assignee.current().standby()));
+        assignmentState
+                .members()
+                .forEach(hand -> addPreviousHolder(hand, hand.assignee.current().active()));
+        assignmentState
+                .members()
+                .forEach(hand ->
+                        addPreviousHolder(hand, hand.assignee.stateOffsets().keySet()));
     }
 
-    private void note(Hand hand, Iterable<TaskId> tasks) {
-        tasks.forEach(task ->
-                before.computeIfAbsent(task, unused -> new ArrayList<>(2)).add(hand));
+    private void addPreviousHolder(MemberTasks hand, Iterable<TaskId> tasks) {
+        tasks.forEach(task -> previousHolders
+                .computeIfAbsent(task, unused -> new ArrayList<>(2))
+                .add(hand));
     }
 
     void assign(List<TaskId> stateful) {
         Map<TaskId, List<Instance>> places = new HashMap<>();
         for (Instance process : assignmentState.processes()) {
-            process.tasks.forEach(task -> places.computeIfAbsent(task, unused -> new ArrayList<>(copies + 1))
+            process.tasks.forEach(task -> places.computeIfAbsent(task, unused -> new ArrayList<>(standbyReplicas + 1))
                     .add(process));
         }
         for (TaskId task : stateful) {
-            keep(task, places.getOrDefault(task, new ArrayList<>()));
+            retainCurrent(task, places.getOrDefault(task, new ArrayList<>()));
         }
         for (TaskId task : stateful) {
             List<Instance> taken = places.getOrDefault(task, new ArrayList<>());
-            while (taken.size() <= copies) {
-                follow(idlestOf(task, taken), task, taken);
+            while (taken.size() <= standbyReplicas) {
+                addStandby(leastLoadedFor(task, taken), task, taken);
             }
         }
     }
 
-    private void keep(TaskId task, List<Instance> taken) {
-        for (Hand hand : before.getOrDefault(task, List.of())) {
-            if (taken.size() <= copies
+    private void retainCurrent(TaskId task, List<Instance> taken) {
+        for (MemberTasks hand : previousHolders.getOrDefault(task, List.of())) {
+            if (taken.size() <= standbyReplicas
                     && hand.count() < quota
                     && !hand.process.tasks.contains(task)
-                    && news(hand.process, taken) == mostNews(task, taken)) {
-                follow(hand, task, taken);
+                    && distinctTags(hand.process, taken) == maxDistinctTags(task, taken)) {
+                addStandby(hand, task, taken);
             }
         }
     }
 
-    private static void follow(Hand hand, TaskId task, List<Instance> taken) {
-        hand.follow(task);
+    private static void addStandby(MemberTasks hand, TaskId task, List<Instance> taken) {
+        hand.addStandby(task);
         taken.add(hand.process);
     }
 
-    private Hand idlestOf(TaskId task, List<Instance> taken) {
-        int most = mostNews(task, taken);
+    private MemberTasks leastLoadedFor(TaskId task, List<Instance> taken) {
+        int most = maxDistinctTags(task, taken);
         @Nullable Instance best = null;
         for (Instance process : assignmentState.processes()) {
             if (!process.tasks.contains(task)
-                    && news(process, taken) == most
+                    && distinctTags(process, taken) == most
                     && (best == null || process.load() < best.load())) {
                 best = process;
             }
         }
-        return Objects.requireNonNull(best, "more task replicas than processes").idlest();
+        return Objects.requireNonNull(best, "more task replicas than processes").leastLoaded();
     }
 
-    private int mostNews(TaskId task, List<Instance> taken) {
+    private int maxDistinctTags(TaskId task, List<Instance> taken) {
         int most = 0;
         for (Instance process : tags.isEmpty() ? List.<Instance>of() : assignmentState.processes()) {
-            int news = news(process, taken);
+            int news = distinctTags(process, taken);
             if (news > most && !process.tasks.contains(task)) {
                 most = news;
             }
@@ -105,7 +113,7 @@ final class StandbyTaskAssignor {
     }
 
     /** Counts the tags in which a process differs from all processes that already have the task. */
-    private int news(Instance process, List<Instance> taken) {
+    private int distinctTags(Instance process, List<Instance> taken) {
         int news = 0;
         for (String tag : tags) {
             String value = process.tags.getOrDefault(tag, "");

@@ -1,6 +1,6 @@
 package io.millrace.coordinator.group.streams.task;
 
-import io.millrace.coordinator.group.streams.task.AssignmentState.Hand;
+import io.millrace.coordinator.group.streams.task.AssignmentState.MemberTasks;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -17,32 +17,33 @@ import java.util.TreeSet;
  * assignment computation.
  */
 final class StateSwaps {
-    private final Map<TaskId, List<Hand>> copies;
+    private final Map<TaskId, List<MemberTasks>> stateHolders;
     private final long minOffset;
 
     /**
      * Creates an optimizer for one threshold of state freshness.
      *
-     * @param copies the members that have any state for each task
+     * @param stateHolders the members that have any state for each task
      * @param minOffset state below this offset is ignored
      */
-    StateSwaps(Map<TaskId, List<Hand>> copies, long minOffset) {
-        this.copies = copies;
+    StateSwaps(Map<TaskId, List<MemberTasks>> stateHolders, long minOffset) {
+        this.stateHolders = stateHolders;
         this.minOffset = minOffset;
     }
 
-    private record Move(TaskId task, Hand from) {}
+    private record Move(TaskId task, MemberTasks from) {}
 
     void improve(AssignmentState assignmentState) {
-        for (Hand hand : assignmentState.hands()) {
+        for (MemberTasks hand : assignmentState.members()) {
             // Members from which a search found no way back are not searched again, which keeps this linear for each
             // member.
-            Map<String, Map<Hand, Move>> searched = new HashMap<>();
+            Map<String, Map<MemberTasks, Move>> searched = new HashMap<>();
             Deque<TaskId> open = new ArrayDeque<>(new TreeSet<>(hand.active));
             while (!open.isEmpty()) {
                 TaskId task = open.removeFirst();
-                if (!hasState(hand, task) && copies.containsKey(task)) {
-                    Map<Hand, Move> reached = searched.computeIfAbsent(task.subtopology(), unused -> new HashMap<>());
+                if (!hasState(hand, task) && stateHolders.containsKey(task)) {
+                    Map<MemberTasks, Move> reached =
+                            searched.computeIfAbsent(task.subtopology(), unused -> new HashMap<>());
                     rotate(task, hand, reached).ifPresent(received -> {
                         reached.clear();
                         open.addLast(received);
@@ -57,11 +58,11 @@ final class StateSwaps {
      *
      * @return that other task, which may have its state elsewhere too
      */
-    private Optional<TaskId> rotate(TaskId task, Hand start, Map<Hand, Move> reached) {
-        Deque<Hand> queue = new ArrayDeque<>();
+    private Optional<TaskId> rotate(TaskId task, MemberTasks start, Map<MemberTasks, Move> reached) {
+        Deque<MemberTasks> queue = new ArrayDeque<>();
         offer(new Move(task, start), reached, queue);
         while (!queue.isEmpty()) {
-            Hand hand = queue.removeFirst();
+            MemberTasks hand = queue.removeFirst();
             for (TaskId other : new TreeSet<>(hand.active)) {
                 if (other.subtopology().equals(task.subtopology())) {
                     if (hasState(start, other) || !hasState(hand, other)) {
@@ -75,17 +76,17 @@ final class StateSwaps {
         return Optional.empty();
     }
 
-    private void offer(Move move, Map<Hand, Move> reached, Deque<Hand> queue) {
-        for (Hand hand : copies.getOrDefault(move.task(), List.of())) {
+    private void offer(Move move, Map<MemberTasks, Move> reached, Deque<MemberTasks> queue) {
+        for (MemberTasks hand : stateHolders.getOrDefault(move.task(), List.of())) {
             if (hasState(hand, move.task()) && reached.putIfAbsent(hand, move) == null) {
                 queue.addLast(hand);
             }
         }
     }
 
-    private static void apply(Move last, Hand start, Map<Hand, Move> reached) {
+    private static void apply(Move last, MemberTasks start, Map<MemberTasks, Move> reached) {
         Move move = last;
-        Hand to = start;
+        MemberTasks to = start;
         while (true) {
             move.from().deactivate(move.task());
             to.activate(move.task());
@@ -97,8 +98,8 @@ final class StateSwaps {
         }
     }
 
-    private boolean hasState(Hand hand, TaskId task) {
+    private boolean hasState(MemberTasks hand, TaskId task) {
         // Only what is on disk counts: a standby that this assignment has just planned has no state yet.
-        return hand.runner.states().getOrDefault(task, -1L) >= minOffset;
+        return hand.assignee.stateOffsets().getOrDefault(task, -1L) >= minOffset;
     }
 }

@@ -18,7 +18,7 @@ public final class StreamsTaskAssignor {
     public static final String NAME = "sticky";
 
     /** The result is re-evaluated up to this many times, so that the next assignment does not change it again. */
-    private static final int MOST_ROUNDS = 5;
+    private static final int MAX_ROUNDS = 5;
 
     private StreamsTaskAssignor() {}
 
@@ -31,7 +31,7 @@ public final class StreamsTaskAssignor {
     public static Map<String, Tasks> assign(
             Collection<TaskAssignee> runners, TopologyTasks space, int standbys, List<String> tags) {
         Map<String, Tasks> made = runners.isEmpty() ? Map.of() : assignOnce(runners, space, standbys, tags);
-        for (int round = 1; round < MOST_ROUNDS; round++) {
+        for (int round = 1; round < MAX_ROUNDS; round++) {
             Map<String, Tasks> latest = made;
             List<TaskAssignee> having = runners.stream()
                     .map(runner -> runner.with(latest.getOrDefault(runner.memberId(), Tasks.NONE)))
@@ -59,8 +59,8 @@ public final class StreamsTaskAssignor {
         boolean stays = isComplete(runners, space, copies)
                 && spread(current, false) <= spread(made, false)
                 && spread(current, true) <= spread(made, true)
-                && withState(runners, current) >= withState(runners, made)
-                && variety(runners, current, tags) >= variety(runners, made, tags);
+                && countCaughtUp(runners, current) >= countCaughtUp(runners, made)
+                && tagDiversity(runners, current, tags) >= tagDiversity(runners, made, tags);
         return stays ? current : made;
     }
 
@@ -104,25 +104,25 @@ public final class StreamsTaskAssignor {
     }
 
     /** Counts the active tasks that are assigned to a process with caught-up state for them. */
-    private static long withState(Collection<TaskAssignee> runners, Map<String, Tasks> tasks) {
+    private static long countCaughtUp(Collection<TaskAssignee> runners, Map<String, Tasks> tasks) {
         return runners.stream()
                 .mapToLong(runner -> tasks.getOrDefault(runner.memberId(), Tasks.NONE).active().stream()
-                        .filter(task -> runner.states().getOrDefault(task, 0L) == TaskAssignee.CAUGHT_UP)
+                        .filter(task -> runner.stateOffsets().getOrDefault(task, 0L) == TaskAssignee.CAUGHT_UP)
                         .count())
                 .sum();
     }
 
-    private record Place(String tag, String value, TaskId task) {}
+    private record TaggedTask(String tag, String value, TaskId task) {}
 
     /** Counts the tag values across which the tasks are spread. */
-    private static int variety(Collection<TaskAssignee> runners, Map<String, Tasks> tasks, List<String> tags) {
-        Set<Place> places = new HashSet<>();
+    private static int tagDiversity(Collection<TaskAssignee> runners, Map<String, Tasks> tasks, List<String> tags) {
+        Set<TaggedTask> places = new HashSet<>();
         for (String tag : tags) {
             for (TaskAssignee runner : runners) {
                 String value = runner.tags().getOrDefault(tag, "");
                 Tasks own = tasks.getOrDefault(runner.memberId(), Tasks.NONE);
-                own.active().forEach(task -> places.add(new Place(tag, value, task)));
-                own.standby().forEach(task -> places.add(new Place(tag, value, task)));
+                own.active().forEach(task -> places.add(new TaggedTask(tag, value, task)));
+                own.standby().forEach(task -> places.add(new TaggedTask(tag, value, task)));
             }
         }
         return places.size();

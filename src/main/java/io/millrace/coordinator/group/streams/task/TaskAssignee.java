@@ -8,20 +8,20 @@ import java.util.Map;
  * @param processId identifies the members that share a disk and fail together
  * @param tags client tags, such as the zone
  * @param current its current tasks
- * @param states the tasks with state on its process's disk, each with the sum of its changelog offsets or {@link
+ * @param stateOffsets the tasks with state on its process's disk, each with the sum of its changelog offsets or {@link
  *     #CAUGHT_UP}
  */
 public record TaskAssignee(
-        String memberId, String processId, Map<String, String> tags, Tasks current, Map<TaskId, Long> states) {
+        String memberId, String processId, Map<String, String> tags, Tasks current, Map<TaskId, Long> stateOffsets) {
     /** The offset of state that its process keeps up to date, or kept up to date until it stopped. */
     public static final long CAUGHT_UP = Long.MAX_VALUE;
 
     public TaskAssignee {
         tags = Map.copyOf(tags);
-        states = Map.copyOf(states);
+        stateOffsets = Map.copyOf(stateOffsets);
     }
 
     TaskAssignee with(Tasks tasks) {
-        return new TaskAssignee(memberId, processId, tags, tasks, states);
+        return new TaskAssignee(memberId, processId, tags, tasks, stateOffsets);
     }
 }

@@ -7,11 +7,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** All tasks of an application, by subtopology. Immutable. */
-public record TopologyTasks(SortedMap<String, Part> parts) {
+public record TopologyTasks(SortedMap<String, SubtopologyTasks> subtopologies) {
     public static final TopologyTasks NONE = new TopologyTasks(new TreeMap<>());
 
     public TopologyTasks {
-        parts = Collections.unmodifiableSortedMap(new TreeMap<>(parts));
+        subtopologies = Collections.unmodifiableSortedMap(new TreeMap<>(subtopologies));
     }
 
     /**
@@ -19,22 +19,22 @@ public record TopologyTasks(SortedMap<String, Part> parts) {
      *
      * @param stateful whether its tasks have state that standbys can replicate
      */
-    public record Part(int taskCount, boolean stateful) {}
+    public record SubtopologyTasks(int taskCount, boolean stateful) {}
 
     /** Whether there is such a task. */
     public boolean has(TaskId task) {
-        Part part = parts.get(task.subtopology());
+        SubtopologyTasks part = subtopologies.get(task.subtopology());
         return part != null && task.partition() >= 0 && task.partition() < part.taskCount();
     }
 
     /** Whether any task is stateful. */
     public boolean hasState() {
-        return parts.values().stream().anyMatch(Part::stateful);
+        return subtopologies.values().stream().anyMatch(SubtopologyTasks::stateful);
     }
 
     /** Whether a task exists and is stateful. */
     public boolean isStateful(TaskId task) {
-        Part part = parts.get(task.subtopology());
+        SubtopologyTasks part = subtopologies.get(task.subtopology());
         return part != null && part.stateful();
     }
 
@@ -50,7 +50,7 @@ public record TopologyTasks(SortedMap<String, Part> parts) {
 
     private List<TaskId> collect(boolean statefulOnly) {
         List<TaskId> tasks = new ArrayList<>();
-        parts.forEach((id, part) -> {
+        subtopologies.forEach((id, part) -> {
             for (int partition = 0; partition < part.taskCount() && (part.stateful() || !statefulOnly); partition++) {
                 tasks.add(new TaskId(id, partition));
             }

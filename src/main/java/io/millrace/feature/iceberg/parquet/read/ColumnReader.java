@@ -37,7 +37,7 @@ public final class ColumnReader {
     /** Returns where the next value starts in {@link #values}; for booleans, the index of its bit. */
     private final IntSupplier positions;
 
-    private int left;
+    private int remaining;
     private int nextRepetition;
     private int nextPosition;
     private int repetition;
@@ -57,12 +57,12 @@ public final class ColumnReader {
         if (chunk.hasRemaining()) {
             throw new IOException("column " + leaf.id() + " has more than one data page in a row group");
         }
-        this.left = header.struct(DATA_HEADER).integer(VALUE_COUNT);
+        this.remaining = header.struct(DATA_HEADER).integer(VALUE_COUNT);
         this.repetitions = HybridDecoder.levels(page, leaf.repetition());
         this.definitions = HybridDecoder.levels(page, leaf.definition());
         this.values = dictionary == null ? ThriftReader.take(page, page.remaining()) : dictionary;
         this.positions = dictionary == null ? this::advance : dictionaryPositions(page);
-        this.nextRepetition = left > 0 ? repetitions.getAsInt() : 0;
+        this.nextRepetition = remaining > 0 ? repetitions.getAsInt() : 0;
     }
 
     private ByteBuffer page(ThriftReader.Fields header, ByteBuffer chunk) throws IOException {
@@ -101,11 +101,11 @@ public final class ColumnReader {
 
     /** Moves to the next entry; false at the end of the row group. */
     public boolean next() {
-        if (left == 0) {
+        if (remaining == 0) {
             return false;
         }
         repetition = nextRepetition;
-        nextRepetition = --left > 0 ? repetitions.getAsInt() : 0;
+        nextRepetition = --remaining > 0 ? repetitions.getAsInt() : 0;
         definition = definitions.getAsInt();
         if (definition == leaf.definition()) {
             position = positions.getAsInt();
@@ -127,7 +127,7 @@ public final class ColumnReader {
     }
 
     /** The current value of an integer column. */
-    public long number() {
+    public long longValue() {
         return leaf.type() == INT32 ? values.getInt(position) : values.getLong(position);
     }
 
@@ -142,12 +142,12 @@ public final class ColumnReader {
     /** Writes the current entry to the same column of another file, where it may have a wider type. */
     void copyTo(Leaf target) {
         if (definition < leaf.definition()) {
-            target.nothing(repetition, definition);
+            target.putNull(repetition, definition);
             return;
         }
         switch (leaf.type()) {
             case BOOLEAN -> target.put(repetition, (values.get(position / Byte.SIZE) >> (position % Byte.SIZE)) & 1L);
-            case INT32, INT64 -> target.put(repetition, number());
+            case INT32, INT64 -> target.put(repetition, longValue());
             case FLOAT -> target.put(repetition, (double) values.getFloat(position));
             case DOUBLE -> target.put(repetition, values.getDouble(position));
             default -> target.put(repetition, bytes());

@@ -27,16 +27,16 @@ public final class ParquetReader {
     private static final int CHUNK_SIZE = 7;
 
     private final DataFile file;
-    private final FileRangeReader parts;
+    private final FileRangeReader rangeReader;
     private final ThriftReader footer;
     private final StoredSchema schema;
     private int groupsLeft;
     private int groupRows;
     private List<ByteBuffer> chunks = List.of();
 
-    public ParquetReader(DataFile file, FileRangeReader parts) throws IOException {
+    public ParquetReader(DataFile file, FileRangeReader rangeReader) throws IOException {
         this.file = file;
-        this.parts = parts;
+        this.rangeReader = rangeReader;
         long footerEnd = file.sizeBytes() - TRAILER_BYTES;
         int footerBytes = read(footerEnd, TRAILER_BYTES).getInt();
         this.footer = new ThriftReader(read(footerEnd - footerBytes, footerBytes));
@@ -93,7 +93,8 @@ public final class ParquetReader {
         }
         ByteBuffer bytes = ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
         while (bytes.hasRemaining()) {
-            bytes.put(parts.read(file.name(), position + bytes.position(), Math.min(READ_BYTES, bytes.remaining())));
+            bytes.put(rangeReader.read(
+                    file.name(), position + bytes.position(), Math.min(READ_BYTES, bytes.remaining())));
         }
         return bytes.flip();
     }

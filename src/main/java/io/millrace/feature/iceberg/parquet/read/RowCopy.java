@@ -110,7 +110,7 @@ public final class RowCopy {
                 for (AddedField added : route.addedFields()) {
                     if (reader.repetition() <= added.struct().repetition()) {
                         added.leaf()
-                                .nothing(
+                                .putNull(
                                         reader.repetition(),
                                         Math.min(
                                                 reader.definition(),

@@ -47,15 +47,15 @@ public final class DeleteFiles {
 
     private final TableVersion table;
     private final String location;
-    private final FileRangeReader parts;
+    private final FileRangeReader rangeReader;
     private final DataFileFactory target;
     private final Map<String, List<TableFile>> byDataFile = new HashMap<>();
 
     /** @param location the prefix of the table's file paths */
-    public DeleteFiles(TableVersion table, String location, FileRangeReader parts, DataFileFactory target) {
+    public DeleteFiles(TableVersion table, String location, FileRangeReader rangeReader, DataFileFactory target) {
         this.table = table;
         this.location = location;
-        this.parts = parts;
+        this.rangeReader = rangeReader;
         this.target = target;
         table.currentFiles().stream()
                 .sorted(Comparator.comparingLong(file -> file.file().rowCount()))
@@ -73,15 +73,15 @@ public final class DeleteFiles {
 
     private static boolean isShared(TableFile file) {
         DataFile.ColumnMetrics paths = file.file().metrics().get(TableColumns.DELETED_PATH_ID);
-        return file.isDeletes() && (paths == null || !Objects.equals(paths.lowerBound(), paths.upperBound()));
+        return file.isDeleteFile() && (paths == null || !Objects.equals(paths.lowerBound(), paths.upperBound()));
     }
 
     TableVersion table() {
         return table;
     }
 
-    FileRangeReader parts() {
-        return parts;
+    FileRangeReader rangeReader() {
+        return rangeReader;
     }
 
     /** The positions of the deleted rows of a data file. */
@@ -95,13 +95,13 @@ public final class DeleteFiles {
 
     private void read(TableFile file, DataFile data, BitSet rows) throws IOException {
         byte[] path = path(data);
-        ParquetReader reader = new ParquetReader(file.file(), parts);
+        ParquetReader reader = new ParquetReader(file.file(), rangeReader);
         while (reader.nextGroup()) {
             ColumnReader paths = reader.column(TableColumns.DELETED_PATH_ID);
             ColumnReader positions = reader.column(POSITION_ID);
             while (paths.next() && positions.next()) {
                 if (Arrays.equals(paths.bytes(), path)) {
-                    rows.set(Math.toIntExact(positions.number()));
+                    rows.set(Math.toIntExact(positions.longValue()));
                 }
             }
         }
@@ -129,7 +129,7 @@ public final class DeleteFiles {
             }
             written.put(data.name(), write(data, positions));
         }
-        return new Deletes(table.newest(), written, replaced);
+        return new Deletes(table.lastSequence(), written, replaced);
     }
 
     /** Replaces all delete files by one per data file. The rows of the table stay the same. */
@@ -137,18 +137,18 @@ public final class DeleteFiles {
         Map<String, DataFile> written = new HashMap<>();
         Set<String> replaced = new HashSet<>();
         for (TableFile file : table.currentFiles()) {
-            if (file.isDeletes()) {
+            if (file.isDeleteFile()) {
                 replaced.add(file.file().name());
             } else if (byDataFile.containsKey(file.file().name())) {
                 written.put(file.file().name(), write(file.file(), deletedRows(file.file())));
             }
         }
-        return new Deletes(table.newest(), written, replaced);
+        return new Deletes(table.lastSequence(), written, replaced);
     }
 
     private DataFile write(DataFile data, BitSet positions) throws IOException {
         byte[] path = path(data);
-        ByteBuffer keys = KeyBlock.ofDeletedKeys(data, parts, positions);
+        ByteBuffer keys = KeyBlock.ofDeletedKeys(data, rangeReader, positions);
         try (ParquetFile file = new ParquetFile(COLUMNS, target.create())) {
             Leaf paths = file.leaf(TableColumns.DELETED_PATH_ID);
             Leaf rows = file.leaf(POSITION_ID);

@@ -32,14 +32,14 @@ public final class RowDeletes {
     public static Deletes of(List<DataFile> added, LatestRows rows, DeleteFiles deletes) throws IOException {
         List<DataFile> files = new ArrayList<>(added);
         KeyTable keys = rows.keys();
-        keys.forEach(slot -> keys.setOther(slot, LatestRows.NONE));
+        keys.forEach(slot -> keys.setOtherFilesState(slot, LatestRows.NONE));
         for (TableFile file : deletes.table().currentFilesInOrder()) {
             int number = files.size();
             files.add(file.file());
-            KeyBlock.read(file.file(), deletes.parts(), (row, high, low) -> {
+            KeyBlock.read(file.file(), deletes.rangeReader(), (row, high, low) -> {
                 int slot = (high | low) == 0 ? -1 : keys.find(high, low);
                 if (slot >= 0) {
-                    keys.setOther(slot, file.isDeletes() ? LatestRows.NONE : RowPositions.of(number, row));
+                    keys.setOtherFilesState(slot, file.isDeleteFile() ? LatestRows.NONE : RowPositions.of(number, row));
                 }
             });
         }
@@ -50,8 +50,8 @@ public final class RowDeletes {
             delete.accept(rows.obsolete().get(index));
         }
         keys.forEach(slot -> {
-            if (keys.other(slot) >= 0) {
-                delete.accept(keys.other(slot));
+            if (keys.otherFilesState(slot) >= 0) {
+                delete.accept(keys.otherFilesState(slot));
             }
         });
         Map<DataFile, BitSet> byFile = new LinkedHashMap<>();

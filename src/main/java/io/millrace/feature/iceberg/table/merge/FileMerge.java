@@ -7,9 +7,9 @@ import io.millrace.feature.iceberg.table.DataFile;
 import io.millrace.feature.iceberg.table.DataFileFactory;
 import io.millrace.feature.iceberg.table.FileRangeReader;
 import io.millrace.feature.iceberg.table.TableColumns;
+import io.millrace.feature.iceberg.table.latest.DeleteFiles;
 import io.millrace.feature.iceberg.table.metadata.Deletes;
 import io.millrace.feature.iceberg.table.metadata.TableFile;
-import io.millrace.feature.iceberg.table.latest.DeleteFiles;
 import io.millrace.feature.iceberg.table.rows.KeyBlock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -80,7 +80,7 @@ public final class FileMerge {
             if (merged.rowCount() != expectedRows) {
                 throw new IOException("the merged file has " + merged.rowCount() + " rows instead of " + expectedRows);
             }
-            return new FileMerge(copied, Optional.of(merged.finish(hasKeys ? keys.take() : ByteBuffer.allocate(0))));
+            return new FileMerge(copied, Optional.of(merged.finish(hasKeys ? keys.drain() : ByteBuffer.allocate(0))));
         }
     }
 

@@ -18,7 +18,7 @@ public final class MergePlan {
     private static final long MAX_BYTES = 128L << 20;
 
     /** The same in rows, for tables with one row per key, where the keys of a file must fit in memory. */
-    private static final long[] TIERS_ROWS = {3_000, 30_000, LatestRows.ENOUGH_KEYS};
+    private static final long[] TIERS_ROWS = {3_000, 30_000, LatestRows.MAX_KEYS};
 
     private static final int MIN_FILES = 8;
 
@@ -43,7 +43,7 @@ public final class MergePlan {
      */
     public static List<TableFile> of(TableVersion table, boolean isLatest, long retentionMs) {
         List<TableFile> files = table.currentFilesInOrder().stream()
-                .filter(file -> !file.isDeletes())
+                .filter(file -> !file.isDeleteFile())
                 .toList();
         if (!isLatest) {
             return neighbors(files, DataFile::sizeBytes, TIERS_BYTES, MAX_BYTES, retentionMs);
@@ -57,7 +57,7 @@ public final class MergePlan {
                 return List.of(file);
             }
         }
-        return neighbors(files, DataFile::rowCount, TIERS_ROWS, LatestRows.ENOUGH_KEYS, retentionMs);
+        return neighbors(files, DataFile::rowCount, TIERS_ROWS, LatestRows.MAX_KEYS, retentionMs);
     }
 
     private static List<TableFile> neighbors(

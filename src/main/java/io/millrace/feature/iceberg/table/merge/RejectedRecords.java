@@ -28,7 +28,7 @@ public final class RejectedRecords {
     private static final long MAX_GAP = 1_000;
 
     private final Iterator<TableFile> files;
-    private final FileRangeReader parts;
+    private final FileRangeReader rangeReader;
     private final Map<String, BitSet> found = new HashMap<>();
     private final Map<String, Long> missingReasons = new HashMap<>();
 
@@ -41,9 +41,9 @@ public final class RejectedRecords {
 
     private record Row(int position, String reason) {}
 
-    public RejectedRecords(List<TableFile> files, FileRangeReader parts) {
+    public RejectedRecords(List<TableFile> files, FileRangeReader rangeReader) {
         this.files = files.iterator();
-        this.parts = parts;
+        this.rangeReader = rangeReader;
     }
 
     /** Moves to the next row group; false when there is none. */
@@ -57,7 +57,7 @@ public final class RejectedRecords {
                 return false;
             }
             DataFile file = files.next().file();
-            open = new ParquetReader(file, parts);
+            open = new ParquetReader(file, rangeReader);
             foundInFile = new BitSet();
             found.put(file.name(), foundInFile);
             nextRow = 0;
@@ -67,8 +67,8 @@ public final class RejectedRecords {
         ColumnReader offsets = open.column(TableColumns.OFFSET_ID);
         ColumnReader reasons = open.column(TableColumns.REASON_ID);
         while (partitions.next() && offsets.next() && reasons.next()) {
-            pending.computeIfAbsent((int) partitions.number(), first -> new TreeMap<>())
-                    .put(offsets.number(), new Row(nextRow++, new String(reasons.bytes(), StandardCharsets.UTF_8)));
+            pending.computeIfAbsent((int) partitions.longValue(), first -> new TreeMap<>())
+                    .put(offsets.longValue(), new Row(nextRow++, new String(reasons.bytes(), StandardCharsets.UTF_8)));
         }
         return true;
     }

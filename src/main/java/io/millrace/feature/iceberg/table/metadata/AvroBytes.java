@@ -12,7 +12,7 @@ final class AvroBytes {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
     /** Writes an int or a long, which have the same encoding. */
-    AvroBytes number(long value) {
+    AvroBytes writeLong(long value) {
         long rest = (value << 1) ^ (value >> 63);
         while ((rest & ~0x7FL) != 0) {
             bytes.write((int) ((rest & 0x7F) | 0x80));
@@ -22,12 +22,12 @@ final class AvroBytes {
         return this;
     }
 
-    AvroBytes text(String value) {
+    AvroBytes writeString(String value) {
         return bytes(StandardCharsets.UTF_8.encode(value));
     }
 
     AvroBytes bytes(ByteBuffer value) {
-        number(value.remaining());
+        writeLong(value.remaining());
         return raw(value);
     }
 
@@ -40,25 +40,26 @@ final class AvroBytes {
     }
 
     /** Selects the null branch of a nullable union. */
-    AvroBytes none() {
-        return number(0);
+    AvroBytes nullBranch() {
+        return writeLong(0);
     }
 
     /** Selects the non-null branch of a nullable union. The value must follow. */
-    AvroBytes some() {
-        return number(1);
+    AvroBytes valueBranch() {
+        return writeLong(1);
     }
 
     <T> AvroBytes array(Collection<T> elements, BiConsumer<AvroBytes, T> write) {
         if (!elements.isEmpty()) {
-            number(elements.size());
+            writeLong(elements.size());
             elements.forEach(element -> write.accept(this, element));
         }
-        return number(0);
+        return writeLong(0);
     }
 
-    AvroBytes texts(Map<String, String> map) {
-        return array(map.entrySet(), (out, entry) -> out.text(entry.getKey()).text(entry.getValue()));
+    AvroBytes writeStringMap(Map<String, String> map) {
+        return array(
+                map.entrySet(), (out, entry) -> out.writeString(entry.getKey()).writeString(entry.getValue()));
     }
 
     int sizeBytes() {

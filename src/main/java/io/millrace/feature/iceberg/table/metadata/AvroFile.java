@@ -27,13 +27,13 @@ final class AvroFile {
         Map<String, String> all = new TreeMap<>(header);
         all.put("avro.schema", schema);
         all.put("avro.codec", "null"); // The codec is optional, but some readers fail without it.
-        AvroBytes file = new AvroBytes().raw(MAGIC).texts(all);
+        AvroBytes file = new AvroBytes().raw(MAGIC).writeStringMap(all);
         ByteBuffer marker = marker(all);
         file.raw(marker);
         if (!records.isEmpty()) {
             AvroBytes block = new AvroBytes();
             records.forEach(record -> write.accept(block, record));
-            file.number(records.size()).bytes(block.finish()).raw(marker);
+            file.writeLong(records.size()).bytes(block.finish()).raw(marker);
         }
         return file.finish();
     }

@@ -84,28 +84,28 @@ final class ManifestFile {
 
     private static void entry(AvroBytes out, TableVersion table, TableFile file, int status, String location) {
         long sequence = file.addedSequence();
-        out.number(status)
-                .some()
-                .number(table.snapshotId(sequence))
-                .some()
-                .number(sequence)
-                .some()
-                .number(sequence);
+        out.writeLong(status)
+                .valueBranch()
+                .writeLong(table.snapshotId(sequence))
+                .valueBranch()
+                .writeLong(sequence)
+                .valueBranch()
+                .writeLong(sequence);
         DataFile data = file.file();
-        out.number(file.isDeletes() ? POSITION_DELETES : DATA)
-                .text(TablePaths.ofData(location, data.name()))
-                .text("PARQUET")
-                .number(data.rowCount())
-                .number(data.sizeBytes());
+        out.writeLong(file.isDeleteFile() ? POSITION_DELETES : DATA)
+                .writeString(TablePaths.ofData(location, data.name()))
+                .writeString("PARQUET")
+                .writeLong(data.rowCount())
+                .writeLong(data.sizeBytes());
         counts(out, data, ColumnMetrics::sizeBytes);
         counts(out, data, ColumnMetrics::valueCount);
         counts(out, data, ColumnMetrics::nullCount);
         counts(out, data, ColumnMetrics::nanCount);
         bounds(out, data, ColumnMetrics::lowerBound);
         bounds(out, data, ColumnMetrics::upperBound);
-        out.none();
-        out.some().array(data.splitOffsets(), AvroBytes::number);
-        out.none().none();
+        out.nullBranch();
+        out.valueBranch().array(data.splitOffsets(), AvroBytes::writeLong);
+        out.nullBranch().nullBranch();
     }
 
     private static void counts(AvroBytes out, DataFile file, Function<ColumnMetrics, Long> count) {
@@ -113,7 +113,7 @@ final class ManifestFile {
                 out,
                 file,
                 metrics -> count.apply(metrics) >= 0,
-                (values, metrics) -> values.number(count.apply(metrics)));
+                (values, metrics) -> values.writeLong(count.apply(metrics)));
     }
 
     private static void bounds(AvroBytes out, DataFile file, Function<ColumnMetrics, ByteBuffer> bound) {
@@ -132,8 +132,8 @@ final class ManifestFile {
         Map<Integer, ColumnMetrics> known = file.metrics().entrySet().stream()
                 .filter(column -> isKnown.test(column.getValue()))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (one, other) -> one, TreeMap::new));
-        out.some().array(List.copyOf(known.entrySet()), (pairs, column) -> {
-            pairs.number(column.getKey());
+        out.valueBranch().array(List.copyOf(known.entrySet()), (pairs, column) -> {
+            pairs.writeLong(column.getKey());
             write.accept(pairs, column.getValue());
         });
     }

@@ -9,12 +9,12 @@ import java.util.function.IntSupplier;
  * Thread-safe because the map is concurrent.
  */
 public final class ManifestLengths {
-    private static final int REMEMBERED = 20_000;
+    private static final int CACHE_SIZE = 20_000;
 
     private final Map<String, Integer> lengths = new ConcurrentHashMap<>();
 
     long of(String manifest, IntSupplier measured) {
-        if (lengths.size() >= REMEMBERED) {
+        if (lengths.size() >= CACHE_SIZE) {
             lengths.clear();
         }
         return lengths.computeIfAbsent(manifest, unknown -> measured.getAsInt());

@@ -64,20 +64,20 @@ final class ManifestList {
     private static void entry(AvroBytes out, TableVersion table, Listed manifest, String location) {
         ManifestPart part = manifest.part();
         boolean isNew = part.isNew();
-        out.text(TablePaths.ofMetadata(location, part.name()))
-                .number(manifest.lengthBytes())
-                .number(0)
-                .number(part.isDeletes() ? 1 : 0)
-                .number(part.toSequence())
-                .number(manifest.firstSequence())
-                .number(table.snapshotId(part.toSequence()))
-                .number(isNew ? manifest.files() : 0)
-                .number(isNew ? 0 : manifest.files())
-                .number(0)
-                .number(isNew ? manifest.rows() : 0)
-                .number(isNew ? 0 : manifest.rows())
-                .number(0);
-        out.some().array(List.of(), (none, nothing) -> {});
-        out.none();
+        out.writeString(TablePaths.ofMetadata(location, part.name()))
+                .writeLong(manifest.lengthBytes())
+                .writeLong(0)
+                .writeLong(part.isDeletes() ? 1 : 0)
+                .writeLong(part.toSequence())
+                .writeLong(manifest.firstSequence())
+                .writeLong(table.snapshotId(part.toSequence()))
+                .writeLong(isNew ? manifest.files() : 0)
+                .writeLong(isNew ? 0 : manifest.files())
+                .writeLong(0)
+                .writeLong(isNew ? manifest.rows() : 0)
+                .writeLong(isNew ? 0 : manifest.rows())
+                .writeLong(0);
+        out.valueBranch().array(List.of(), (none, nothing) -> {});
+        out.nullBranch();
     }
 }

@@ -20,13 +20,13 @@ import java.util.regex.Pattern;
  */
 record ManifestPart(long fromSequence, long toSequence, int fileCount, boolean isNew, boolean isDeletes) {
     /** The numbers of commits that share a manifest, once all of them are in the past. */
-    private static final long[] SHARES = {1 << 15, 1 << 10, 1 << 5, 1};
+    private static final long[] COMMITS_PER_MANIFEST = {1 << 15, 1 << 10, 1 << 5, 1};
 
     private static final Pattern NAME =
             Pattern.compile("(new|old)-(deletes-)?(\\d{1,18})-(\\d{1,18})-(\\d{1,9})\\.avro");
 
     /** Orders the files that were removed last first. */
-    private static final Comparator<TableFile> BY_STAY =
+    private static final Comparator<TableFile> LAST_REMOVED_FIRST =
             Comparator.comparingLong(file -> file.isCurrent() ? Long.MIN_VALUE : -file.removedSequence());
 
     /** Returns the manifests of a snapshot, oldest files first. */
@@ -39,14 +39,14 @@ record ManifestPart(long fromSequence, long toSequence, int fileCount, boolean i
 
     private static void add(List<ManifestPart> parts, TableVersion table, long sequence, boolean isDeletes) {
         List<TableFile> files = table.files().stream()
-                .filter(file -> file.isDeletes() == isDeletes)
+                .filter(file -> file.isDeleteFile() == isDeletes)
                 .toList();
         int index = 0;
         while (index < files.size() && files.get(index).addedSequence() <= sequence) {
             ManifestPart range = range(files.get(index).addedSequence(), sequence);
             int left = 0;
             for (; index < files.size() && files.get(index).addedSequence() <= range.toSequence; index++) {
-                left += files.get(index).isIn(sequence) ? 1 : 0;
+                left += files.get(index).isInSnapshot(sequence) ? 1 : 0;
             }
             if (left > 0) {
                 parts.add(new ManifestPart(range.fromSequence, range.toSequence, left, range.isNew, isDeletes));
@@ -56,7 +56,7 @@ record ManifestPart(long fromSequence, long toSequence, int fileCount, boolean i
 
     /** Returns the largest range that contains the commit and ended before the snapshot. */
     private static ManifestPart range(long added, long sequence) {
-        for (long share : SHARES) {
+        for (long share : COMMITS_PER_MANIFEST) {
             long from = (added - 1) / share * share + 1;
             if (from + share - 1 < sequence) {
                 return new ManifestPart(from, from + share - 1, 0, false, false);
@@ -66,7 +66,7 @@ record ManifestPart(long fromSequence, long toSequence, int fileCount, boolean i
     }
 
     /** Parses a manifest file name. Returns empty for any other file. */
-    static Optional<ManifestPart> named(String name) {
+    static Optional<ManifestPart> parse(String name) {
         Matcher matcher = NAME.matcher(name);
         return matcher.matches()
                 ? Optional.of(new ManifestPart(
@@ -86,9 +86,9 @@ record ManifestPart(long fromSequence, long toSequence, int fileCount, boolean i
     /** Returns the files in commit order. There are fewer than {@code fileCount} once some have expired. */
     List<TableFile> files(TableVersion table) {
         return table.files().stream()
-                .filter(file -> file.isDeletes() == isDeletes)
+                .filter(file -> file.isDeleteFile() == isDeletes)
                 .filter(file -> file.addedSequence() >= fromSequence && file.addedSequence() <= toSequence)
-                .sorted(BY_STAY)
+                .sorted(LAST_REMOVED_FIRST)
                 .limit(fileCount)
                 .sorted(Comparator.comparingLong(TableFile::addedSequence)
                         .thenComparing(file -> file.file().name()))

@@ -27,22 +27,22 @@ public final class MetadataFiles {
 
     /** Returns the table metadata for a load request. */
     public ObjectNode current(TableVersion table) {
-        return TableMetadata.of(table, table.listed(), table.schemas().lastKey(), location);
+        return TableMetadata.of(table, table.listedSnapshots(), table.schemas().lastKey(), location);
     }
 
     /**
      * Returns the location of the current metadata file. For an empty table, the name has the schema ID in place of the
      * oldest snapshot.
      */
-    public String currentAddress(TableVersion table) {
-        List<TableSnapshot> listed = table.listed();
+    public String currentLocation(TableVersion table) {
+        List<TableSnapshot> listed = table.listedSnapshots();
         long newest = listed.isEmpty() ? 0 : listed.get(listed.size() - 1).sequence();
         long oldest =
                 listed.isEmpty() ? table.schemas().lastKey() : listed.get(0).sequence();
         return TablePaths.ofMetadata(location, oldest + "-" + newest + ".metadata.json");
     }
 
-    static String listName(long sequence) {
+    static String manifestListName(long sequence) {
         return "snap-" + sequence + ".avro";
     }
 
@@ -61,7 +61,7 @@ public final class MetadataFiles {
                     ? Optional.of(ManifestList.write(table, sequence, location, part -> length(table, part)))
                     : Optional.empty();
         }
-        return ManifestPart.named(name)
+        return ManifestPart.parse(name)
                 .filter(part -> part.fileCount() > 0 && part.files(table).size() == part.fileCount())
                 .map(part -> ManifestFile.write(table, part, location));
     }

@@ -36,7 +36,7 @@ public record TableFile(
     public static long liveRows(List<TableFile> files) {
         Map<String, Long> rows = new HashMap<>();
         files.stream()
-                .filter(file -> !file.isDeletes())
+                .filter(file -> !file.isDeleteFile())
                 .forEach(file -> rows.put(file.file().name(), file.file().rowCount()));
         files.forEach(file -> file.deletes()
                 .forEach((name, deleted) -> rows.computeIfPresent(name, (known, left) -> left - deleted)));
@@ -44,7 +44,7 @@ public record TableFile(
     }
 
     /** Returns whether the snapshot contains this file. */
-    public boolean isIn(long sequence) {
+    public boolean isInSnapshot(long sequence) {
         return addedSequence <= sequence && (removedSequence == 0 || removedSequence > sequence);
     }
 
@@ -57,7 +57,7 @@ public record TableFile(
     }
 
     /** Returns whether this is a delete file. */
-    public boolean isDeletes() {
+    public boolean isDeleteFile() {
         return !deletes.isEmpty();
     }
 }

@@ -76,7 +76,7 @@ final class TableMetadata {
         }
         json.put("sequence-number", sequence)
                 .put("timestamp-ms", snapshot.timestampMs())
-                .put("manifest-list", TablePaths.ofMetadata(location, MetadataFiles.listName(sequence)))
+                .put("manifest-list", TablePaths.ofMetadata(location, MetadataFiles.manifestListName(sequence)))
                 .put("schema-id", snapshot.schemaId());
         ObjectNode summary = json.putObject("summary")
                 .put("operation", snapshot.operation().name().toLowerCase(Locale.ROOT));

@@ -43,17 +43,17 @@ public record TableVersion(
     }
 
     /** Returns the newest snapshot, or empty if the table never had a row. */
-    public Optional<TableSnapshot> current() {
+    public Optional<TableSnapshot> currentSnapshot() {
         return snapshots.isEmpty() ? Optional.empty() : Optional.of(snapshots.get(snapshots.size() - 1));
     }
 
     /** Returns the sequence number of the newest snapshot, or 0 if there never was one. */
-    public long newest() {
-        return current().map(TableSnapshot::sequence).orElse(0L);
+    public long lastSequence() {
+        return currentSnapshot().map(TableSnapshot::sequence).orElse(0L);
     }
 
     /** Returns the snapshots that are listed in the table metadata. */
-    public List<TableSnapshot> listed() {
+    public List<TableSnapshot> listedSnapshots() {
         return snapshots.stream().filter(snapshot -> !snapshot.isExpired()).toList();
     }
 

@@ -1,8 +1,8 @@
 package io.millrace.feature.iceberg.table.rows;
 
 import io.millrace.feature.iceberg.parquet.Leaf;
-import io.millrace.feature.schemas.type.Cell;
 import io.millrace.feature.iceberg.table.Column;
+import io.millrace.feature.schemas.type.Cell;
 import java.util.List;
 
 /**
@@ -15,76 +15,76 @@ abstract class ColumnCell implements Cell {
     /** All leaves of the column, to which a null is written. */
     private final Leaf[] leaves;
 
-    private final int missing;
+    private final int nullLevel;
 
-    /** @param missing the definition level of a null in this column */
-    ColumnCell(Column column, List<Leaf> leaves, int missing) {
+    /** @param nullLevel the definition level of a null in this column */
+    ColumnCell(Column column, List<Leaf> leaves, int nullLevel) {
         this.column = column;
         this.leaves = leaves.toArray(Leaf[]::new);
-        this.missing = missing;
+        this.nullLevel = nullLevel;
     }
 
     @Override
-    public void nothing(int level) {
-        if (level == 0 && missing == 0) {
+    public void putNull(int level) {
+        if (level == 0 && nullLevel == 0) {
             return; // An unwritten top-level column is null by default.
         }
         for (Leaf leaf : leaves) {
-            leaf.nothing(level, missing);
+            leaf.putNull(level, nullLevel);
         }
     }
 
     @Override
     public void put(int level, boolean value) {
-        throw notOfThisKind();
+        throw unsupportedType();
     }
 
     @Override
     public void put(int level, long value) {
-        throw notOfThisKind();
+        throw unsupportedType();
     }
 
     @Override
     public void put(int level, double value) {
-        throw notOfThisKind();
+        throw unsupportedType();
     }
 
     @Override
     public void put(int level, byte[] value) {
-        throw notOfThisKind();
+        throw unsupportedType();
     }
 
     @Override
-    public void fields(int level) {
-        throw notOfThisKind();
+    public void beginStruct(int level) {
+        throw unsupportedType();
     }
 
     @Override
     public Cell field(int index) {
-        throw notOfThisKind();
+        throw unsupportedType();
     }
 
     @Override
-    public void empty(int level) {
-        throw notOfThisKind();
+    public void putEmpty(int level) {
+        throw unsupportedType();
     }
 
     @Override
     public Cell element() {
-        throw notOfThisKind();
+        throw unsupportedType();
     }
 
     @Override
     public Cell key() {
-        throw notOfThisKind();
+        throw unsupportedType();
     }
 
     @Override
     public int elementLevel() {
-        throw notOfThisKind();
+        throw unsupportedType();
     }
 
-    private IllegalStateException notOfThisKind() {
+    private IllegalStateException unsupportedType() {
         return new IllegalStateException(
                 "invalid value type for column " + column.name() + " of type " + column.type());
     }

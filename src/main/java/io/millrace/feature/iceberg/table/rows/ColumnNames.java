@@ -1,7 +1,7 @@
 package io.millrace.feature.iceberg.table.rows;
 
-import io.millrace.feature.schemas.type.Shape;
 import io.millrace.feature.iceberg.table.Column;
+import io.millrace.feature.schemas.type.Shape;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Locale;
@@ -26,7 +26,7 @@ final class ColumnNames {
     }
 
     /** Reserves a name. */
-    void keepFree(String name) {
+    void reserve(String name) {
         taken.add(lower(name));
     }
 
@@ -38,12 +38,12 @@ final class ColumnNames {
      * Returns an unused name for a field: its own name if possible, otherwise with a type suffix and, if needed, a
      * number.
      */
-    String take(String field, Shape shape) {
-        String plain = plain(field);
+    String allocate(String field, Shape shape) {
+        String plain = sanitize(field);
         if (taken.add(lower(plain))) {
             return plain;
         }
-        String typed = plain + "_" + typeWord(shape);
+        String typed = plain + "_" + typeSuffix(shape);
         String name = typed;
         for (int number = 2; !taken.add(lower(name)); number++) {
             name = typed + "_" + number;
@@ -53,7 +53,7 @@ final class ColumnNames {
 
     /** Returns a column's name after its field was renamed: the new name if it is unused, otherwise the old one. */
     String rename(String column, String field) {
-        String plain = plain(field);
+        String plain = sanitize(field);
         if (!taken.add(lower(plain))) {
             return column;
         }
@@ -62,21 +62,21 @@ final class ColumnNames {
     }
 
     /** Replaces dots, which Iceberg uses to join nested names, and characters that would break displayed output. */
-    private static String plain(String name) {
+    private static String sanitize(String name) {
         StringBuilder plain = new StringBuilder();
         name.codePoints()
                 .limit(MAX_CHARS)
-                .map(each -> each == '.' || Character.isISOControl(each) || isHalf(each) ? '_' : each)
+                .map(each -> each == '.' || Character.isISOControl(each) || isSurrogate(each) ? '_' : each)
                 .forEach(plain::appendCodePoint);
         return plain.isEmpty() ? "_" : plain.toString();
     }
 
-    private static boolean isHalf(int codePoint) {
+    private static boolean isSurrogate(int codePoint) {
         return codePoint >= Character.MIN_SURROGATE && codePoint <= Character.MAX_SURROGATE;
     }
 
-    private static String typeWord(Shape shape) {
-        if (shape instanceof Shape.Plain simple) {
+    private static String typeSuffix(Shape shape) {
+        if (shape instanceof Shape.Primitive simple) {
             return switch (simple) {
                 case TEXT -> "string";
                 case BYTES -> "binary";

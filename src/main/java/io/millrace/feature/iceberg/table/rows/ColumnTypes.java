@@ -1,9 +1,9 @@
 package io.millrace.feature.iceberg.table.rows;
 
-import io.millrace.feature.schemas.type.Shape;
 import io.millrace.feature.iceberg.table.ColumnType;
 import io.millrace.feature.iceberg.table.ColumnType.Decimal;
 import io.millrace.feature.iceberg.table.ColumnType.Plain;
+import io.millrace.feature.schemas.type.Shape;
 import java.util.Optional;
 
 /** Maps primitive shapes to column types and applies Iceberg's type promotion rules. Stateless. */
@@ -15,7 +15,7 @@ final class ColumnTypes {
         if (shape instanceof Shape.Decimal decimal) {
             return new Decimal(decimal.precision(), decimal.scale());
         }
-        return switch ((Shape.Plain) shape) {
+        return switch ((Shape.Primitive) shape) {
             case BOOLEAN -> Plain.BOOLEAN;
             case INT -> Plain.INT;
             case LONG -> Plain.LONG;
@@ -30,7 +30,7 @@ final class ColumnTypes {
     }
 
     /** Returns the type that holds both the column's existing values and the new ones, if there is one. */
-    static Optional<ColumnType> joined(ColumnType column, ColumnType value) {
+    static Optional<ColumnType> commonType(ColumnType column, ColumnType value) {
         if (column.equals(value) || isPromotion(value, column)) {
             return Optional.of(column);
         }

@@ -2,11 +2,11 @@ package io.millrace.feature.iceberg.table.rows;
 
 import io.millrace.feature.iceberg.parquet.Leaf;
 import io.millrace.feature.iceberg.parquet.ParquetFile;
-import io.millrace.feature.schemas.type.Cell;
 import io.millrace.feature.iceberg.table.Column;
 import io.millrace.feature.iceberg.table.ColumnType.ListOf;
 import io.millrace.feature.iceberg.table.ColumnType.MapOf;
 import io.millrace.feature.iceberg.table.ColumnType.Struct;
+import io.millrace.feature.schemas.type.Cell;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,16 +20,16 @@ final class FileCells {
     private static final Column ROW = Column.required(0, "row", new Struct(List.of()), "value");
 
     private final ParquetFile file;
-    private final Map<Integer, Spot> spots = new HashMap<>();
+    private final Map<Integer, ColumnLayout> layouts = new HashMap<>();
 
     /**
      * A column's levels and leaves in the file.
      *
-     * @param missing the definition level of a null
-     * @param present the definition level of a non-null value
+     * @param nullLevel the definition level of a null
+     * @param presentLevel the definition level of a non-null value
      * @param repetition the repetition level of the enclosing lists
      */
-    private record Spot(Column column, int missing, int present, int repetition, List<Leaf> leaves) {}
+    private record ColumnLayout(Column column, int nullLevel, int presentLevel, int repetition, List<Leaf> leaves) {}
 
     FileCells(List<Column> columns, ParquetFile file) {
         this.file = file;
@@ -49,29 +49,34 @@ final class FileCells {
         } else {
             leaves.add(file.leaf(column.id()));
         }
-        spots.put(column.id(), new Spot(column, missing, present, repetition, List.copyOf(leaves)));
+        layouts.put(column.id(), new ColumnLayout(column, missing, present, repetition, List.copyOf(leaves)));
         return leaves;
     }
 
     /** Returns the cell for a mapping. For a top-level record, the cell's fields are the table's columns. */
     Cell cell(ColumnMapping columnMapping) {
         Cell[] parts = columnMapping.parts().stream().map(this::cell).toArray(Cell[]::new);
-        Spot spot = spots.get(columnMapping.columnId());
+        ColumnLayout spot = layouts.get(columnMapping.columnId());
         if (spot == null) {
             return new StructCell(ROW, List.of(), 0, 0, parts, List.of());
         }
         Column column = spot.column();
         if (column.type() instanceof Struct struct) {
             return new StructCell(
-                    column, spot.leaves(), spot.missing(), spot.present(), parts, unfilled(struct, columnMapping));
+                    column,
+                    spot.leaves(),
+                    spot.nullLevel(),
+                    spot.presentLevel(),
+                    parts,
+                    unfilled(struct, columnMapping));
         }
         return parts.length == 0
-                ? new LeafCell(column, spot.leaves().get(0), spot.missing())
+                ? new LeafCell(column, spot.leaves().get(0), spot.nullLevel())
                 : new ListCell(
                         column,
                         spot.leaves(),
-                        spot.missing(),
-                        spot.present(),
+                        spot.nullLevel(),
+                        spot.presentLevel(),
                         spot.repetition() + 1,
                         parts[0],
                         parts[parts.length - 1]);
@@ -82,7 +87,7 @@ final class FileCells {
         columnMapping.parts().forEach(part -> filled.add(part.columnId()));
         List<Leaf> unfilled = new ArrayList<>();
         for (Column part : struct.columns()) {
-            Spot spot = spots.get(part.id());
+            ColumnLayout spot = layouts.get(part.id());
             if (spot != null && !filled.contains(part.id())) {
                 unfilled.addAll(spot.leaves());
             }

@@ -2,11 +2,6 @@ package io.millrace.feature.iceberg.table.rows;
 
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.feature.schemas.type.ParsedSchema;
-import io.millrace.feature.schemas.type.RowFormat;
-import io.millrace.feature.schemas.type.SchemaMismatchException;
-import io.millrace.feature.schemas.type.SchemaTag;
-import io.millrace.feature.schemas.type.WireFormat;
 import io.millrace.feature.iceberg.table.Column;
 import io.millrace.feature.iceberg.table.ColumnType;
 import io.millrace.feature.iceberg.table.ColumnType.ListOf;
@@ -14,6 +9,11 @@ import io.millrace.feature.iceberg.table.ColumnType.MapOf;
 import io.millrace.feature.iceberg.table.ColumnType.Plain;
 import io.millrace.feature.iceberg.table.ColumnType.Struct;
 import io.millrace.feature.iceberg.table.TableColumns;
+import io.millrace.feature.schemas.type.ParsedSchema;
+import io.millrace.feature.schemas.type.RowFormat;
+import io.millrace.feature.schemas.type.SchemaMismatchException;
+import io.millrace.feature.schemas.type.SchemaTag;
+import io.millrace.feature.schemas.type.WireFormat;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -30,17 +30,17 @@ public final class InitialColumns {
 
     /** Returns the expected schema, or the current one if the two are equivalent. */
     public static TableColumns expected(TableColumns now, Optional<ParsedSchema> key, Optional<ParsedSchema> value) {
-        List<Column> wanted = grown(TableColumns.FIRST, key, value).columns();
+        List<Column> wanted = evolve(TableColumns.INITIAL, key, value).columns();
         return withoutIds(wanted).equals(withoutIds(now.columns()))
                 ? now
-                : grown(new TableColumns(TableColumns.FIRST.columns(), now.lastColumnId()), key, value);
+                : evolve(new TableColumns(TableColumns.INITIAL.columns(), now.lastColumnId()), key, value);
     }
 
     /**
      * Returns the schema that the first records start from. The string key and value columns are dropped, because they
      * were a guess.
      */
-    public static TableColumns known(TableColumns expected) {
+    public static TableColumns startingColumns(TableColumns expected) {
         return new TableColumns(
                 expected.columns().stream().filter(column -> !isGuess(column)).toList(), expected.lastColumnId());
     }
@@ -49,7 +49,7 @@ public final class InitialColumns {
     public static TableColumns withKey(TableColumns first) {
         boolean hasKey =
                 first.columns().stream().anyMatch(column -> column.sources().contains("key"));
-        return hasKey ? first : grown(PayloadTranslator.keys(NONE), first, Optional.empty());
+        return hasKey ? first : evolve(PayloadTranslator.keys(NONE), first, Optional.empty());
     }
 
     private static boolean isGuess(Column column) {
@@ -57,17 +57,17 @@ public final class InitialColumns {
                 && (column.sources().equals(List.of("key")) || column.sources().equals(List.of("value")));
     }
 
-    private static TableColumns grown(TableColumns first, Optional<ParsedSchema> key, Optional<ParsedSchema> value) {
-        return grown(PayloadTranslator.values(NONE), grown(PayloadTranslator.keys(NONE), first, key), value);
+    private static TableColumns evolve(TableColumns first, Optional<ParsedSchema> key, Optional<ParsedSchema> value) {
+        return evolve(PayloadTranslator.values(NONE), evolve(PayloadTranslator.keys(NONE), first, key), value);
     }
 
     /** A schema that cannot be mapped to columns is ignored here and reported with the first record. */
-    private static TableColumns grown(PayloadTranslator side, TableColumns table, Optional<ParsedSchema> schema) {
+    private static TableColumns evolve(PayloadTranslator side, TableColumns table, Optional<ParsedSchema> schema) {
         try {
             RowFormat format = schema.isEmpty()
                     ? PlainRows.TEXT
-                    : schema.get().rows(WireFormat.whole(new SchemaTag.Id(0), ByteBuffer.allocate(0)));
-            return side.grow(table, format);
+                    : schema.get().rowFormat(WireFormat.unprefixed(new SchemaTag.Id(0), ByteBuffer.allocate(0)));
+            return side.evolve(table, format);
         } catch (SchemaMismatchException unfit) {
             return table;
         }

@@ -12,13 +12,13 @@ import java.util.BitSet;
  * count and a magic number. It maps keys to rows without a separate index. Not thread-safe.
  */
 public final class KeyBlock {
-    private static final int MARK = 0x4d4b4559;
+    private static final int MAGIC = 0x4d4b4559;
     private static final int TRAILER_BYTES = 2 * Integer.BYTES;
     private static final int HASH_BYTES = 2 * Long.BYTES;
     /** The footer length and the Parquet magic at the end of the file. */
     private static final int PARQUET_BYTES = 8;
 
-    private static final int PIECE_BYTES = 256 << 10;
+    private static final int CHUNK_BYTES = 256 << 10;
 
     private long[] hashes = new long[32];
     private int size;
@@ -38,12 +38,12 @@ public final class KeyBlock {
     }
 
     /** Returns the serialized block and clears it. */
-    public ByteBuffer take() {
+    public ByteBuffer drain() {
         ByteBuffer bytes = ByteBuffer.allocate(size * Long.BYTES + TRAILER_BYTES);
         for (int index = 0; index < size; index++) {
             bytes.putLong(hashes[index]);
         }
-        bytes.putInt(size / 2).putInt(MARK);
+        bytes.putInt(size / 2).putInt(MAGIC);
         size = 0;
         return bytes.flip();
     }
@@ -56,18 +56,18 @@ public final class KeyBlock {
                 return;
             }
             boolean isDeleted = deleted.get(Math.toIntExact(row));
-            int slot = isDeleted ? keys.findOrAdd(high, low, LatestRows.GONE) : keys.find(high, low);
+            int slot = isDeleted ? keys.findOrAdd(high, low, LatestRows.DELETED) : keys.find(high, low);
             if (slot >= 0) {
-                keys.setOwn(slot, isDeleted ? LatestRows.GONE : row);
+                keys.setCurrentRow(slot, isDeleted ? LatestRows.DELETED : row);
             }
         });
         KeyBlock block = new KeyBlock();
         keys.forEach(slot -> {
-            if (keys.own(slot) == LatestRows.GONE) {
+            if (keys.currentRow(slot) == LatestRows.DELETED) {
                 block.add(keys.high(slot), keys.low(slot));
             }
         });
-        return block.take();
+        return block.drain();
     }
 
     /** Reads a byte range of one file. */
@@ -80,20 +80,20 @@ public final class KeyBlock {
     public static void read(DataFile data, FileRangeReader parts, Sink sink) throws IOException {
         Source file = (position, length) -> parts.read(data.name(), position, length);
         long fileBytes = data.sizeBytes();
-        int tailBytes = (int) Math.min(PIECE_BYTES, fileBytes);
+        int tailBytes = (int) Math.min(CHUNK_BYTES, fileBytes);
         ByteBuffer tail = file.read(fileBytes - tailBytes, tailBytes);
         int footerBytes = Integer.reverseBytes(tail.getInt(tail.limit() - PARQUET_BYTES));
         long end = fileBytes - PARQUET_BYTES - footerBytes;
-        ByteBuffer trailer = part(file, tail, fileBytes, end - TRAILER_BYTES, TRAILER_BYTES);
+        ByteBuffer trailer = readRange(file, tail, fileBytes, end - TRAILER_BYTES, TRAILER_BYTES);
         int count = trailer.getInt();
-        if (trailer.getInt() != MARK) {
+        if (trailer.getInt() != MAGIC) {
             throw new IOException("it has no key list");
         }
         long start = end - TRAILER_BYTES - (long) count * HASH_BYTES;
-        int atOnce = PIECE_BYTES / HASH_BYTES;
+        int atOnce = CHUNK_BYTES / HASH_BYTES;
         for (int row = 0; row < count; row += atOnce) {
             int rows = Math.min(atOnce, count - row);
-            ByteBuffer piece = part(file, tail, fileBytes, start + (long) row * HASH_BYTES, rows * HASH_BYTES);
+            ByteBuffer piece = readRange(file, tail, fileBytes, start + (long) row * HASH_BYTES, rows * HASH_BYTES);
             for (int index = 0; index < rows; index++) {
                 sink.accept(row + index, piece.getLong(), piece.getLong());
             }
@@ -101,7 +101,7 @@ public final class KeyBlock {
     }
 
     /** Reads a byte range, from the already loaded tail of the file if possible. */
-    private static ByteBuffer part(Source file, ByteBuffer tail, long fileBytes, long position, int length)
+    private static ByteBuffer readRange(Source file, ByteBuffer tail, long fileBytes, long position, int length)
             throws IOException {
         long tailStart = fileBytes - tail.limit();
         return position >= tailStart ? tail.slice((int) (position - tailStart), length) : file.read(position, length);

@@ -8,9 +8,9 @@ import java.util.function.IntConsumer;
  */
 public final class KeyTable {
     private static final int LONGS = 4;
-    private static final int FIRST_KEYS = 1 << 8;
+    private static final int INITIAL_CAPACITY = 1 << 8;
 
-    private long[] slots = new long[LONGS * FIRST_KEYS];
+    private long[] slots = new long[LONGS * INITIAL_CAPACITY];
     private int count;
 
     public int count() {
@@ -19,19 +19,19 @@ public final class KeyTable {
 
     /** Returns the key's slot, or -1 if it is absent. The slot is valid until the next key is added. */
     public int find(long high, long low) {
-        int slot = place(slots, high, low);
+        int slot = probe(slots, high, low);
         return isFree(slots, slot) ? -1 : slot;
     }
 
     /** Returns the key's slot. An absent key is added with both values set to {@code number}. */
     int findOrAdd(long high, long low, long number) {
-        int slot = place(slots, high, low);
+        int slot = probe(slots, high, low);
         if (!isFree(slots, slot)) {
             return slot;
         }
         if (LONGS * (count + 1L) * 4 > slots.length * 3L) {
             grow();
-            slot = place(slots, high, low);
+            slot = probe(slots, high, low);
         }
         count++;
         slots[slot] = high;
@@ -46,7 +46,7 @@ public final class KeyTable {
         return slots[slot] == 0 && slots[slot + 1] == 0;
     }
 
-    private static int place(long[] slots, long high, long low) {
+    private static int probe(long[] slots, long high, long low) {
         int mask = slots.length / LONGS - 1;
         int place = (int) low & mask;
         while (true) {
@@ -62,7 +62,7 @@ public final class KeyTable {
         long[] larger = new long[Math.multiplyExact(slots.length, 2)];
         for (int slot = 0; slot < slots.length; slot += LONGS) {
             if (!isFree(slots, slot)) {
-                System.arraycopy(slots, slot, larger, place(larger, slots[slot], slots[slot + 1]), LONGS);
+                System.arraycopy(slots, slot, larger, probe(larger, slots[slot], slots[slot + 1]), LONGS);
             }
         }
         slots = larger;
@@ -85,20 +85,20 @@ public final class KeyTable {
     }
 
     /** Returns the key's last row among the current records, or one of the sentinel values of {@link LatestRows}. */
-    public long own(int slot) {
+    public long currentRow(int slot) {
         return slots[slot + 2];
     }
 
-    void setOwn(int slot, long number) {
+    void setCurrentRow(int slot, long number) {
         slots[slot + 2] = number;
     }
 
     /** Returns the key's state according to the other files. */
-    public long other(int slot) {
+    public long otherFilesState(int slot) {
         return slots[slot + 3];
     }
 
-    public void setOther(int slot, long number) {
+    public void setOtherFilesState(int slot, long number) {
         slots[slot + 3] = number;
     }
 }

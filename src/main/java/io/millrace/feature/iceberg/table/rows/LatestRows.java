@@ -14,10 +14,10 @@ public final class LatestRows {
     public static final long NONE = -1;
 
     /** The key's row was deleted. */
-    public static final long GONE = -2;
+    public static final long DELETED = -2;
 
     /** The number of keys held in memory for one commit, at 32 bytes each. */
-    public static final int ENOUGH_KEYS = 300_000;
+    public static final int MAX_KEYS = 300_000;
 
     private final MessageDigest digest;
     private final ByteBuffer hash = ByteBuffer.allocate(32);
@@ -41,38 +41,38 @@ public final class LatestRows {
     }
 
     /** Records a new row. A row without a key never replaces another one. */
-    void row(int partition, @Nullable ByteBuffer key, int file, long row) {
+    void addRow(int partition, @Nullable ByteBuffer key, int file, long addRow) {
         if (key == null) {
             block.add(0, 0);
             return;
         }
         int slot = slot(partition, key);
-        replace(slot, RowPositions.of(file, row));
+        replace(slot, RowPositions.of(file, addRow));
         block.add(keys.high(slot), keys.low(slot));
     }
 
     /** Records that the key has no row, because of a tombstone or a rejected record. */
-    void gone(int partition, @Nullable ByteBuffer key) {
+    void markDeleted(int partition, @Nullable ByteBuffer key) {
         if (key != null) {
             int slot = slot(partition, key);
-            replace(slot, keys.own(slot) == NONE ? NONE : GONE);
+            replace(slot, keys.currentRow(slot) == NONE ? NONE : DELETED);
         }
     }
 
     private void replace(int slot, long place) {
-        if (keys.own(slot) >= 0) {
-            obsolete.add(keys.own(slot));
+        if (keys.currentRow(slot) >= 0) {
+            obsolete.add(keys.currentRow(slot));
         }
-        keys.setOwn(slot, place);
+        keys.setCurrentRow(slot, place);
     }
 
     /** Returns the {@link KeyBlock} of the file being finished. */
     ByteBuffer takeBlock() {
-        return block.take();
+        return block.drain();
     }
 
     boolean isFull() {
-        return keys.count() >= ENOUGH_KEYS;
+        return keys.count() >= MAX_KEYS;
     }
 
     public KeyTable keys() {

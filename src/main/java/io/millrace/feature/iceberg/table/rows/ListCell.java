@@ -1,8 +1,8 @@
 package io.millrace.feature.iceberg.table.rows;
 
 import io.millrace.feature.iceberg.parquet.Leaf;
-import io.millrace.feature.schemas.type.Cell;
 import io.millrace.feature.iceberg.table.Column;
+import io.millrace.feature.schemas.type.Cell;
 import java.util.List;
 
 /** The cell of a list or map column. */
@@ -27,9 +27,9 @@ final class ListCell extends ColumnCell {
     }
 
     @Override
-    public void empty(int level) {
+    public void putEmpty(int level) {
         for (Leaf leaf : leaves) {
-            leaf.nothing(level, present);
+            leaf.putNull(level, present);
         }
     }
 

@@ -4,7 +4,10 @@ import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.Outcome;
 import io.millrace.common.Outcome.Done;
 import io.millrace.common.Outcome.Refused;
-import io.millrace.log.record.RecordHeader;
+import io.millrace.feature.iceberg.table.Column;
+import io.millrace.feature.iceberg.table.ColumnType.Plain;
+import io.millrace.feature.iceberg.table.SourceSchemas;
+import io.millrace.feature.iceberg.table.TableColumns;
 import io.millrace.feature.schemas.type.FramedPayload;
 import io.millrace.feature.schemas.type.JsonForm;
 import io.millrace.feature.schemas.type.ParsedSchema;
@@ -13,10 +16,7 @@ import io.millrace.feature.schemas.type.SchemaMismatchException;
 import io.millrace.feature.schemas.type.SchemaTag;
 import io.millrace.feature.schemas.type.Shape;
 import io.millrace.feature.schemas.type.WireFormat;
-import io.millrace.feature.iceberg.table.Column;
-import io.millrace.feature.iceberg.table.ColumnType.Plain;
-import io.millrace.feature.iceberg.table.SourceSchemas;
-import io.millrace.feature.iceberg.table.TableColumns;
+import io.millrace.log.record.RecordHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -45,10 +45,10 @@ final class PayloadTranslator {
     private final String columnName;
     private final RowSchemas registry;
     private final Map<SchemaTag, Outcome<ParsedSchema>> schemas = new HashMap<>();
-    private final Map<RowFormat, ColumnMapping> placements = new HashMap<>();
-    private final Map<RowFormat, SchemaMismatchException> misfits = new HashMap<>();
+    private final Map<RowFormat, ColumnMapping> mappings = new HashMap<>();
+    private final Map<RowFormat, SchemaMismatchException> mismatches = new HashMap<>();
     private final Set<SchemaTag> used = new HashSet<>();
-    private final Optional<Outcome<SchemaTag>> unnamed;
+    private final Optional<Outcome<SchemaTag>> defaultSchema;
     private @Nullable PlainRows textFormat;
 
     private PayloadTranslator(String name, String header, String columnName, RowSchemas registry) {
@@ -56,7 +56,7 @@ final class PayloadTranslator {
         this.header = header;
         this.columnName = columnName;
         this.registry = registry;
-        this.unnamed = registry.unnamed(header.equals(WireFormat.KEY_HEADER));
+        this.defaultSchema = registry.defaultSchema(header.equals(WireFormat.KEY_HEADER));
     }
 
     static PayloadTranslator keys(RowSchemas registry) {
@@ -81,16 +81,18 @@ final class PayloadTranslator {
                             && done.value().decode(framed.get(), JsonForm.PLAIN) instanceof Done<String>);
             if (!isNumber) {
                 if (schema instanceof Refused<ParsedSchema> refused) {
-                    throw new SchemaMismatchException(refused.refusal().message());
+                    throw new SchemaMismatchException(refused.error().message());
                 }
                 if (used.size() <= SourceSchemas.MAX) {
                     used.add(framed.get().tag());
                 }
-                return new Payload(((Done<ParsedSchema>) schema).value().rows(framed.get()), framed.get());
+                return new Payload(((Done<ParsedSchema>) schema).value().rowFormat(framed.get()), framed.get());
             }
         }
-        if (framed.isEmpty() && unnamed.isPresent() && unnamed.get() instanceof Refused<SchemaTag> refused) {
-            throw new SchemaMismatchException(refused.refusal().message());
+        if (framed.isEmpty()
+                && defaultSchema.isPresent()
+                && defaultSchema.get() instanceof Refused<SchemaTag> refused) {
+            throw new SchemaMismatchException(refused.error().message());
         }
         return new Payload(plainFormat(payload, table), PlainRows.framed(payload));
     }
@@ -104,8 +106,9 @@ final class PayloadTranslator {
         return WireFormat.read(payload, tag)
                 .filter(framed ->
                         !(framed.tag() instanceof SchemaTag.Id named) || (named.id() > 0 && named.id() < MAX_SCHEMA_ID))
-                .or(() -> unnamed.filter(found -> found instanceof Done<SchemaTag>)
-                        .map(found -> WireFormat.whole(((Done<SchemaTag>) found).value(), payload)));
+                .or(() -> defaultSchema
+                        .filter(found -> found instanceof Done<SchemaTag>)
+                        .map(found -> WireFormat.unprefixed(((Done<SchemaTag>) found).value(), payload)));
     }
 
     private Outcome<ParsedSchema> schema(SchemaTag tag) throws IOException {
@@ -158,38 +161,38 @@ final class PayloadTranslator {
 
     /** Removes the columns that an empty table took from a registered subject. Payloads without a schema would leave them null. */
     TableColumns withoutExpectedColumns(TableColumns table) {
-        if (!placements.isEmpty()) {
+        if (!mappings.isEmpty()) {
             return table;
         }
         boolean isKey = header.equals(WireFormat.KEY_HEADER);
         return new TableColumns(
                 table.columns().stream()
-                        .filter(column -> TableColumns.FIRST.columns().contains(column)
+                        .filter(column -> TableColumns.INITIAL.columns().contains(column)
                                 || column.sources().contains("key") != isKey)
                         .toList(),
                 table.lastColumnId());
     }
 
     /** Returns the schema with the columns that the format needs. Each format is mapped only once. */
-    TableColumns grow(TableColumns table, RowFormat format) throws SchemaMismatchException {
-        if (placements.containsKey(format)) {
+    TableColumns evolve(TableColumns table, RowFormat format) throws SchemaMismatchException {
+        if (mappings.containsKey(format)) {
             return table;
         }
-        SchemaMismatchException known = misfits.get(format);
+        SchemaMismatchException known = mismatches.get(format);
         if (known != null) {
             throw known;
         }
         try {
-            SchemaEvolution.Grown grown = grown(table, format.shape());
-            placements.put(format, grown.placement());
+            SchemaEvolution.Evolved grown = evolveForShape(table, format.shape());
+            mappings.put(format, grown.mapping());
             return grown.table();
         } catch (SchemaMismatchException misfit) {
-            misfits.put(format, misfit);
+            mismatches.put(format, misfit);
             throw misfit;
         }
     }
 
-    private SchemaEvolution.Grown grown(TableColumns table, Shape shape) throws SchemaMismatchException {
+    private SchemaEvolution.Evolved evolveForShape(TableColumns table, Shape shape) throws SchemaMismatchException {
         boolean isKey = header.equals(WireFormat.KEY_HEADER);
         return shape instanceof Shape.Fields fields && !isKey
                 ? SchemaEvolution.withFields(table, fields)
@@ -198,11 +201,11 @@ final class PayloadTranslator {
                         name,
                         columnName,
                         shape,
-                        isKey ? keyPlace(table) : table.columns().size());
+                        isKey ? keyColumnIndex(table) : table.columns().size());
     }
 
     /** The key column goes before the headers column, where users expect it. */
-    private static int keyPlace(TableColumns table) {
+    private static int keyColumnIndex(TableColumns table) {
         int place = 0;
         while (!table.columns().get(place).name().equals(TableColumns.HEADERS)) {
             place++;
@@ -210,16 +213,16 @@ final class PayloadTranslator {
         return place;
     }
 
-    /** Writes a payload to the columns that {@link #grow} mapped it to. */
+    /** Writes a payload to the columns that {@link #evolve} mapped it to. */
     void read(Payload payload, RowFile file) throws SchemaMismatchException {
-        ColumnMapping columnMapping = Objects.requireNonNull(placements.get(payload.format()));
+        ColumnMapping columnMapping = Objects.requireNonNull(mappings.get(payload.format()));
         payload.format().read(payload.framed(), file.cell(columnMapping));
     }
 
     /** Returns the rejection reason of a record. */
-    String reason(Optional<FramedPayload> framed, SchemaMismatchException misfit) {
+    String rejectionReason(Optional<FramedPayload> framed, SchemaMismatchException misfit) {
         String schema = framed.map(each -> " with schema " + each.tag()).orElse("");
         return "The " + name + schema + " cannot be converted to table columns: "
-                + EmbeddedMessage.ended(String.valueOf(misfit.getMessage()));
+                + EmbeddedMessage.asSentence(String.valueOf(misfit.getMessage()));
     }
 }

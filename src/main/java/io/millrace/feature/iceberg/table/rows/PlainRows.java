@@ -9,14 +9,14 @@ import java.nio.ByteBuffer;
 
 /** The row formats of keys and values without a schema. */
 enum PlainRows implements RowFormat {
-    TEXT(Shape.Plain.TEXT),
-    BYTES(Shape.Plain.BYTES);
+    TEXT(Shape.Primitive.TEXT),
+    BYTES(Shape.Primitive.BYTES);
 
     private static final SchemaTag NO_SCHEMA = new SchemaTag.Id(0);
 
-    private final Shape.Plain shape;
+    private final Shape.Primitive shape;
 
-    PlainRows(Shape.Plain shape) {
+    PlainRows(Shape.Primitive shape) {
         this.shape = shape;
     }
 

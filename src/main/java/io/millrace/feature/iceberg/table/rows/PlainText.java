@@ -7,14 +7,14 @@ import java.nio.charset.StandardCharsets;
 /** Detects whether schemaless bytes are text. Stateless. */
 final class PlainText {
     private static final byte ESCAPE = 0x1b;
-    private static final String IN_TEXTS = "\t\n\r\f" + (char) ESCAPE;
+    private static final String ALLOWED_CONTROL_CHARS = "\t\n\r\f" + (char) ESCAPE;
 
     private PlainText() {}
 
     /** Returns whether the bytes are UTF-8 with no control characters other than those common in text. */
     static boolean isText(byte[] bytes) {
         for (byte each : bytes) {
-            if (each >= 0 && each < ' ' && IN_TEXTS.indexOf(each) < 0) {
+            if (each >= 0 && each < ' ' && ALLOWED_CONTROL_CHARS.indexOf(each) < 0) {
                 return false;
             }
         }

@@ -1,8 +1,8 @@
 package io.millrace.feature.iceberg.table.rows;
 
-import io.millrace.log.record.RecordHeader;
 import io.millrace.feature.iceberg.table.DataFile;
 import io.millrace.feature.iceberg.table.TableColumns;
+import io.millrace.log.record.RecordHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collections;
@@ -52,7 +52,7 @@ public interface RangeTranslation extends AutoCloseable {
     boolean isFull();
 
     /** Returns the last row of each key, or empty for append-only tables. Complete once the translation is finished. */
-    Optional<LatestRows> latest();
+    Optional<LatestRows> latestRows();
 
     /** Completes the files. */
     Translated finish() throws IOException;
@@ -85,7 +85,7 @@ public interface RangeTranslation extends AutoCloseable {
         }
 
         /** Returns this result with a schema that has more columns. */
-        public Translated with(TableColumns more) {
+        public Translated withColumns(TableColumns more) {
             return new Translated(more, files, rejected, reasons, schemas);
         }
     }

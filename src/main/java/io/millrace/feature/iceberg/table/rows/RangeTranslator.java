@@ -1,14 +1,14 @@
 package io.millrace.feature.iceberg.table.rows;
 
-import io.millrace.log.record.RecordHeader;
-import io.millrace.feature.schemas.type.FramedPayload;
-import io.millrace.feature.schemas.type.SchemaMismatchException;
 import io.millrace.feature.iceberg.table.DataFile;
 import io.millrace.feature.iceberg.table.DataFileFactory;
 import io.millrace.feature.iceberg.table.RejectionReasons;
 import io.millrace.feature.iceberg.table.SourceSchemas;
 import io.millrace.feature.iceberg.table.TableColumns;
 import io.millrace.feature.iceberg.table.rows.RangeTranslation.Translated;
+import io.millrace.feature.schemas.type.FramedPayload;
+import io.millrace.feature.schemas.type.SchemaMismatchException;
+import io.millrace.log.record.RecordHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Translates one record at a time: first adds the columns that it needs, then writes its row. */
 public final class RangeTranslator implements RangeTranslation {
-    private static final String TOO_FAR_AWAY =
+    private static final String TIMESTAMP_OUT_OF_RANGE =
             "The record timestamp is out of range for the table: it is more than 292,000 years from 1970,"
                     + " which overflows a 64-bit microsecond column.";
 
@@ -31,7 +31,7 @@ public final class RangeTranslator implements RangeTranslation {
     private final List<DataFile> finished = new ArrayList<>();
     private final Map<String, Long> reasons = new LinkedHashMap<>();
     private long finishedBytes;
-    private final @Nullable LatestRows latest;
+    private final @Nullable LatestRows latestRows;
     private boolean hasOnlyExpectedColumns;
     private TableColumns table;
     private @Nullable RowFile rows;
@@ -51,7 +51,7 @@ public final class RangeTranslator implements RangeTranslation {
             DataFileFactory rejectedFiles,
             RowSchemas schemas,
             boolean isLatest) {
-        this.latest = isLatest ? new LatestRows() : null;
+        this.latestRows = isLatest ? new LatestRows() : null;
         this.table = table;
         this.files = files;
         this.rejectedFiles = rejectedFiles;
@@ -67,7 +67,7 @@ public final class RangeTranslator implements RangeTranslation {
 
     @Override
     public void beginEmptyTable() {
-        table = InitialColumns.known(table);
+        table = InitialColumns.startingColumns(table);
         hasOnlyExpectedColumns = true;
     }
 
@@ -80,12 +80,12 @@ public final class RangeTranslator implements RangeTranslation {
             @Nullable ByteBuffer value,
             List<RecordHeader> headers)
             throws IOException {
-        if (latest != null && value == null) {
-            latest.gone(partition, key);
+        if (latestRows != null && value == null) {
+            latestRows.markDeleted(partition, key);
             return;
         }
-        if (!RecordTimestamps.fits(timestampMs)) {
-            reject(partition, offset, timestampMs, key, value, headers, TOO_FAR_AWAY);
+        if (!RecordTimestamps.isInRange(timestampMs)) {
+            reject(partition, offset, timestampMs, key, value, headers, TIMESTAMP_OUT_OF_RANGE);
             return;
         }
         PayloadTranslator side = keys;
@@ -103,14 +103,14 @@ public final class RangeTranslator implements RangeTranslation {
                 keys.read(keyPayload, file);
             }
             file.endRow();
-            if (latest != null) {
-                latest.row(partition, key, finished.size(), file.rowCount() - 1);
+            if (latestRows != null) {
+                latestRows.addRow(partition, key, finished.size(), file.rowCount() - 1);
             }
         } catch (SchemaMismatchException misfit) {
             if (rows != null) {
-                rows.abandonRow();
+                rows.rollbackRow();
             }
-            String reason = side.reason(framed(side, side == keys ? key : value, headers), misfit);
+            String reason = side.rejectionReason(framed(side, side == keys ? key : value, headers), misfit);
             reject(partition, offset, timestampMs, key, value, headers, reason);
         }
     }
@@ -134,8 +134,8 @@ public final class RangeTranslator implements RangeTranslation {
             List<RecordHeader> headers,
             String reason)
             throws IOException {
-        if (latest != null) {
-            latest.gone(partition, key);
+        if (latestRows != null) {
+            latestRows.markDeleted(partition, key);
         }
         RejectionReasons.count(reasons, reason, 1);
         rejectedFile()
@@ -156,14 +156,14 @@ public final class RangeTranslator implements RangeTranslation {
         if (hasOnlyExpectedColumns && rows == null && payload.format() instanceof PlainRows) {
             table = side.withoutExpectedColumns(table);
         }
-        table = side.grow(table, payload.format());
+        table = side.evolve(table, payload.format());
         return payload;
     }
 
     /** A file has a single schema, so new columns start a new file. */
     private RowFile fileOf(TableColumns columns) throws IOException {
         RowFile open = rows;
-        if (open != null && !open.isFull() && open.takes(columns)) {
+        if (open != null && !open.isFull() && open.accepts(columns)) {
             return open;
         }
         finishRows();
@@ -175,7 +175,7 @@ public final class RangeTranslator implements RangeTranslation {
     private void finishRows() throws IOException {
         RowFile open = rows;
         if (open != null) {
-            DataFile file = open.finish(latest == null ? ByteBuffer.allocate(0) : latest.takeBlock());
+            DataFile file = open.finish(latestRows == null ? ByteBuffer.allocate(0) : latestRows.takeBlock());
             rows = null;
             if (file.rowCount() > 0) {
                 finished.add(file);
@@ -200,12 +200,12 @@ public final class RangeTranslator implements RangeTranslation {
 
     @Override
     public boolean isFull() {
-        return latest != null && latest.isFull();
+        return latestRows != null && latestRows.isFull();
     }
 
     @Override
-    public Optional<LatestRows> latest() {
-        return Optional.ofNullable(latest);
+    public Optional<LatestRows> latestRows() {
+        return Optional.ofNullable(latestRows);
     }
 
     @Override

@@ -2,10 +2,10 @@ package io.millrace.feature.iceberg.table.rows;
 
 import io.millrace.feature.iceberg.parquet.Leaf;
 import io.millrace.feature.iceberg.parquet.ParquetFile;
-import io.millrace.feature.schemas.type.FramedPayload;
 import io.millrace.feature.iceberg.table.DataFile;
 import io.millrace.feature.iceberg.table.DataFileFactory.NewFile;
 import io.millrace.feature.iceberg.table.TableColumns;
+import io.millrace.feature.schemas.type.FramedPayload;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

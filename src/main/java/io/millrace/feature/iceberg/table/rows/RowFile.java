@@ -2,8 +2,6 @@ package io.millrace.feature.iceberg.table.rows;
 
 import io.millrace.feature.iceberg.parquet.Leaf;
 import io.millrace.feature.iceberg.parquet.ParquetFile;
-import io.millrace.log.record.RecordHeader;
-import io.millrace.feature.schemas.type.Cell;
 import io.millrace.feature.iceberg.table.Column;
 import io.millrace.feature.iceberg.table.ColumnType;
 import io.millrace.feature.iceberg.table.ColumnType.ListOf;
@@ -12,6 +10,8 @@ import io.millrace.feature.iceberg.table.ColumnType.Struct;
 import io.millrace.feature.iceberg.table.DataFile;
 import io.millrace.feature.iceberg.table.DataFileFactory.NewFile;
 import io.millrace.feature.iceberg.table.TableColumns;
+import io.millrace.feature.schemas.type.Cell;
+import io.millrace.log.record.RecordHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +29,7 @@ final class RowFile implements AutoCloseable {
     private TableColumns columns;
     private final ParquetFile file;
     private final FileCells cells;
-    private final Map<ColumnMapping, Cell> known = new HashMap<>();
+    private final Map<ColumnMapping, Cell> cellCache = new HashMap<>();
     private final Leaf partitions;
     private final Leaf offsets;
     private final Leaf timestamps;
@@ -52,29 +52,29 @@ final class RowFile implements AutoCloseable {
      * match.
      */
     @SuppressWarnings("ReferenceEquality") // Most records do not change the schema.
-    boolean takes(TableColumns wanted) {
+    boolean accepts(TableColumns wanted) {
         if (columns == wanted) {
             return true;
         }
-        if (!nameless(columns.columns()).equals(nameless(wanted.columns()))) {
+        if (!withoutNames(columns.columns()).equals(withoutNames(wanted.columns()))) {
             return false;
         }
         columns = wanted;
         return true;
     }
 
-    private static List<Column> nameless(List<Column> columns) {
-        return columns.stream().map(RowFile::nameless).toList();
+    private static List<Column> withoutNames(List<Column> columns) {
+        return columns.stream().map(RowFile::withoutNames).toList();
     }
 
-    private static Column nameless(Column column) {
+    private static Column withoutNames(Column column) {
         ColumnType type = column.type();
         if (type instanceof Struct struct) {
-            type = new Struct(nameless(struct.columns()));
+            type = new Struct(withoutNames(struct.columns()));
         } else if (type instanceof ListOf list) {
-            type = new ListOf(nameless(list.element()));
+            type = new ListOf(withoutNames(list.element()));
         } else if (type instanceof MapOf map) {
-            type = new MapOf(nameless(map.key()), nameless(map.value()));
+            type = new MapOf(withoutNames(map.key()), withoutNames(map.value()));
         }
         return new Column(column.id(), "", type, column.required(), List.of());
     }
@@ -88,7 +88,7 @@ final class RowFile implements AutoCloseable {
         for (RecordHeader header : headers) {
             headerKeys.put(level, header.key().getBytes(StandardCharsets.UTF_8));
             if (header.value() == null) {
-                headerValues.nothing(level, HEADER_LEVEL);
+                headerValues.putNull(level, HEADER_LEVEL);
             } else {
                 headerValues.put(level, PlainRows.bytes(header.value()));
             }
@@ -98,10 +98,10 @@ final class RowFile implements AutoCloseable {
 
     /** Returns the cell that receives the row's key or value. */
     Cell cell(ColumnMapping columnMapping) {
-        Cell cell = known.get(columnMapping);
+        Cell cell = cellCache.get(columnMapping);
         if (cell == null) {
             cell = cells.cell(columnMapping);
-            known.put(columnMapping, cell);
+            cellCache.put(columnMapping, cell);
         }
         return cell;
     }
@@ -110,8 +110,8 @@ final class RowFile implements AutoCloseable {
         file.endRow();
     }
 
-    void abandonRow() {
-        file.abandonRow();
+    void rollbackRow() {
+        file.rollbackRow();
     }
 
     boolean isFull() {

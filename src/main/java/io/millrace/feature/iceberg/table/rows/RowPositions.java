@@ -10,7 +10,7 @@ public final class RowPositions {
     private static final int ROW_BITS = 40;
     private static final long ROW_MASK = (1L << ROW_BITS) - 1;
 
-    private long[] places = new long[16];
+    private long[] positions = new long[16];
     private int count;
 
     public static long of(int file, long row) {
@@ -26,10 +26,10 @@ public final class RowPositions {
     }
 
     public void add(long place) {
-        if (count == places.length) {
-            places = Arrays.copyOf(places, 2 * count);
+        if (count == positions.length) {
+            positions = Arrays.copyOf(positions, 2 * count);
         }
-        places[count++] = place;
+        positions[count++] = place;
     }
 
     public int count() {
@@ -37,6 +37,6 @@ public final class RowPositions {
     }
 
     public long get(int index) {
-        return places[index];
+        return positions[index];
     }
 }

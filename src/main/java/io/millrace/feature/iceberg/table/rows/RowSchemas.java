@@ -21,7 +21,7 @@ public interface RowSchemas {
      * Returns the schema for keys or values that carry no schema ID. The result is empty if they are plain text or
      * bytes, and an error if the topic's configured schema does not exist.
      */
-    default Optional<Outcome<SchemaTag>> unnamed(boolean isKey) {
+    default Optional<Outcome<SchemaTag>> defaultSchema(boolean isKey) {
         return Optional.empty();
     }
 }

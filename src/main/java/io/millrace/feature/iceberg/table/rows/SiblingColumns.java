@@ -1,8 +1,8 @@
 package io.millrace.feature.iceberg.table.rows;
 
-import io.millrace.feature.schemas.type.Shape;
 import io.millrace.feature.iceberg.table.Column;
 import io.millrace.feature.iceberg.table.TableColumns;
+import io.millrace.feature.schemas.type.Shape;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,25 +19,27 @@ final class SiblingColumns {
     private static final String NUMBER = "number ";
 
     private final List<Column> columns;
-    private final Map<String, List<Integer>> places = new HashMap<>();
-    private final Set<Integer> filled = new HashSet<>();
+    private final Map<String, List<Integer>> indexesBySource = new HashMap<>();
+    private final Set<Integer> assigned = new HashSet<>();
     private final ColumnNames names;
 
     SiblingColumns(List<Column> present) {
         this.columns = new ArrayList<>(present);
         this.names = new ColumnNames(present);
-        if (present.containsAll(TableColumns.FIRST.columns())) {
-            names.keepFree(TableColumns.KEY); // At the top level, the key column may be added later.
+        if (present.containsAll(TableColumns.INITIAL.columns())) {
+            names.reserve(TableColumns.KEY); // At the top level, the key column may be added later.
         }
         for (int place = 0; place < present.size(); place++) {
             for (String source : present.get(place).sources()) {
-                places.computeIfAbsent(source, key -> new ArrayList<>(1)).add(place);
+                indexesBySource
+                        .computeIfAbsent(source, key -> new ArrayList<>(1))
+                        .add(place);
             }
         }
     }
 
     /** The ways in which a column can match a field, strongest first. */
-    enum Bond {
+    enum MatchKind {
         NUMBER,
         PRESENT_NAME,
         EARLIER_NAME,
@@ -45,13 +47,16 @@ final class SiblingColumns {
     }
 
     /** Returns the indexes of the columns that may match a field. Multiple candidates differ in type. */
-    List<Integer> candidates(Shape.Field field, Bond bond) {
+    List<Integer> candidates(Shape.Field field, MatchKind bond) {
         List<Integer> found = new ArrayList<>();
         for (String source : sources(field, bond)) {
-            for (int place : places.getOrDefault(source, List.of())) {
+            for (int place : indexesBySource.getOrDefault(source, List.of())) {
                 Column column = columns.get(place);
-                boolean isNamed = bond != Bond.PRESENT_NAME || column.name().equals(field.name());
-                if (isNamed && !filled.contains(place) && (bond == Bond.NUMBER || !belongsToOther(column, field))) {
+                boolean isNamed =
+                        bond != MatchKind.PRESENT_NAME || column.name().equals(field.name());
+                if (isNamed
+                        && !assigned.contains(place)
+                        && (bond == MatchKind.NUMBER || !belongsToOther(column, field))) {
                     found.add(place);
                 }
             }
@@ -59,7 +64,7 @@ final class SiblingColumns {
         return found;
     }
 
-    private static List<String> sources(Shape.Field field, Bond bond) {
+    private static List<String> sources(Shape.Field field, MatchKind bond) {
         return switch (bond) {
             case NUMBER -> field.number().isEmpty() ? List.of() : List.of(NUMBER + field.number());
             case PRESENT_NAME, EARLIER_NAME -> List.of(Column.field(field.name()));
@@ -83,9 +88,9 @@ final class SiblingColumns {
     }
 
     /** Assigns a column to a field, and renames the column if the field's name is new. */
-    void fill(int place, Column column, Shape.Field field) {
+    void assign(int place, Column column, Shape.Field field) {
         Set<String> sources = new LinkedHashSet<>(column.sources());
-        sources.addAll(sources(field, Bond.NUMBER));
+        sources.addAll(sources(field, MatchKind.NUMBER));
         String name = column.name();
         if (!sources.contains(Column.field(field.name()))) {
             name = names.rename(name, field.name());
@@ -94,16 +99,16 @@ final class SiblingColumns {
             }
         }
         columns.set(place, new Column(column.id(), name, column.type(), column.required(), List.copyOf(sources)));
-        filled.add(place);
+        assigned.add(place);
     }
 
     /** Reserves the name of a new column for an unmatched field. */
     String nameOf(Shape.Field field) {
-        return names.take(field.name(), field.shape());
+        return names.allocate(field.name(), field.shape());
     }
 
     static List<String> sourcesOf(Shape.Field field) {
-        List<String> sources = new ArrayList<>(sources(field, Bond.NUMBER));
+        List<String> sources = new ArrayList<>(sources(field, MatchKind.NUMBER));
         sources.add(Column.field(field.name()));
         return sources;
     }

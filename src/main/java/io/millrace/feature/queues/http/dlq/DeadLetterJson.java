@@ -1,10 +1,10 @@
 package io.millrace.feature.queues.http.dlq;
 
 import io.millrace.feature.queues.dlq.DeadLetterHeaders;
-import io.millrace.log.filter.PayloadFormat;
-import io.millrace.log.filter.Payloads;
 import io.millrace.http.decoding.DecodedPayload;
 import io.millrace.http.decoding.DecodedRecord;
+import io.millrace.log.filter.PayloadFormat;
+import io.millrace.log.filter.Payloads;
 import io.millrace.log.record.RecordHeader;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -23,9 +23,9 @@ final class DeadLetterJson {
     private DeadLetterJson() {}
 
     static JsonObject of(DeadLetterRecord deadLetterRecord, DecodedRecord shown, String state) {
-        DeadLetterHeaders.Letter says = deadLetterRecord.says();
+        DeadLetterHeaders.Parsed says = deadLetterRecord.parsedHeaders();
         JsonArray headers = new JsonArray();
-        says.own().stream().limit(MAX_HEADERS).forEach(header -> headers.add(header(header)));
+        says.originalHeaders().stream().limit(MAX_HEADERS).forEach(header -> headers.add(header(header)));
         return new JsonObject()
                 .put("partition", deadLetterRecord.partition())
                 .put("offset", deadLetterRecord.offset())

@@ -1,6 +1,5 @@
 package io.millrace.feature.queues.http.dlq;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
@@ -10,10 +9,11 @@ import io.millrace.feature.queues.coordinator.ShareKey;
 import io.millrace.feature.queues.coordinator.ShareLimits;
 import io.millrace.feature.queues.coordinator.SharePartition;
 import io.millrace.feature.queues.coordinator.ShareState;
+import io.millrace.feature.queues.partition.ShareStateStore;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
-import io.millrace.feature.queues.partition.ShareStateStore;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import java.util.HashSet;
 import java.util.List;
@@ -46,7 +46,7 @@ final class DeadLetterLedger {
     }
 
     /** Returns a partition's stored state. Without any, all records are unresolved. */
-    Future<ResolvedDeadLetters> look(TopicRegistration topic, int partition) {
+    Future<ResolvedDeadLetters> load(TopicRegistration topic, int partition) {
         return read(topic, partition).map(ResolvedDeadLetters::new);
     }
 
@@ -54,21 +54,21 @@ final class DeadLetterLedger {
         return states.send(new ShareCommand.Read(key(topic, partition), ShareCommand.ANY_EPOCH))
                 .map(outcome -> {
                     boolean unknown = outcome instanceof Outcome.Refused<ShareState> refused
-                            && refused.refusal().reason() == Reason.INVALID_REQUEST;
+                            && refused.error().reason() == Reason.INVALID_REQUEST;
                     return unknown ? new ShareState(0, -1, ShareState.UNSET, 0, List.of()) : Problems.valueOf(outcome);
                 });
     }
 
     /** Marks records as permanently resolved. */
-    Future<Void> settle(TopicRegistration topic, int partition, List<Long> offsets, long logStart, boolean redriven) {
+    Future<Void> resolve(TopicRegistration topic, int partition, List<Long> offsets, long logStart, boolean redriven) {
         Future<Void> next = last.transform(before -> begin(topic))
                 .compose(ready -> read(topic, partition))
-                .compose(state -> settle(topic, partition, state, offsets, logStart, redriven));
+                .compose(state -> resolve(topic, partition, state, offsets, logStart, redriven));
         last = next;
         return next;
     }
 
-    private Future<Void> settle(
+    private Future<Void> resolve(
             TopicRegistration topic,
             int partition,
             ShareState state,
@@ -76,7 +76,7 @@ final class DeadLetterLedger {
             long logStart,
             boolean redriven) {
         SharePartition letters = new SharePartition(LIMITS, Math.max(0, state.startOffset()), state.runs());
-        letters.logStartsAt(logStart);
+        letters.advanceToLogStart(logStart);
         for (long offset : offsets) {
             if (letters.isFull()) {
                 throw new RequestRejectedException(
@@ -85,14 +85,14 @@ final class DeadLetterLedger {
                                 + " has too many unresolved DLQ records between resolved ones. Redrive or discard the"
                                 + " oldest records first.");
             }
-            letters.settle(offset, redriven);
+            letters.complete(offset, redriven);
         }
         return states.send(new ShareCommand.Write(
                         key(topic, partition),
                         ShareCommand.ANY_EPOCH,
                         ShareCommand.ANY_EPOCH,
                         letters.startOffset(),
-                        letters.settledCount(),
+                        letters.completedCount(),
                         letters.takeChanges()))
                 .map(outcome -> {
                     Problems.valueOf(outcome);

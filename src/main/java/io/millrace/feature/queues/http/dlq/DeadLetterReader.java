@@ -1,8 +1,9 @@
 package io.millrace.feature.queues.http.dlq;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.Clock;
 import io.millrace.feature.queues.dlq.DeadLetterHeaders;
+import io.millrace.feature.schemas.service.SchemaLookup;
+import io.millrace.feature.schemas.type.JsonForm;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.Problems;
 import io.millrace.http.access.SubjectAccess;
@@ -11,13 +12,12 @@ import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.decoding.PayloadDecoder;
 import io.millrace.http.records.FetchedRecordExtractor;
-import io.millrace.feature.schemas.type.JsonForm;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.FetchIsolation;
 import io.millrace.partition.service.OffsetService.OffsetQuery;
 import io.millrace.partition.service.PartitionRef;
-import io.millrace.feature.schemas.service.SchemaLookup;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -37,7 +37,7 @@ final class DeadLetterReader {
     /** The size of one read, unless a single record is larger. Decompressed records can take much more memory. */
     private static final int CHUNK_BYTES = 1 << 20;
 
-    private static final long MAX_REST_MS = 20;
+    private static final long MAX_PAUSE_MS = 20;
 
     private final RoutedReads reads;
     private final RoutedOffsets offsets;
@@ -66,7 +66,7 @@ final class DeadLetterReader {
      *
      * @param next the next offset to read; unchanged at the end of the partition
      */
-    record Chunk(List<DeadLetterRecord> letters, long next) {}
+    record Chunk(List<DeadLetterRecord> deadLetters, long next) {}
 
     /** The offset range of a partition. Immutable. */
     record Span(long first, long end) {}
@@ -91,14 +91,14 @@ final class DeadLetterReader {
     }
 
     /** Creates a schema decoder for displaying or filtering records. Each reader needs its own. */
-    PayloadDecoder decoding(CallerPermissions callerPermissions) {
-        return new PayloadDecoder(SubjectAccess.seen(schemas, callerPermissions), JsonForm.PLAIN);
+    PayloadDecoder newDecoder(CallerPermissions callerPermissions) {
+        return new PayloadDecoder(SubjectAccess.visibleSchemas(schemas, callerPermissions), JsonForm.PLAIN);
     }
 
     /** Reads the next chunk from an offset, skipping records that are not DLQ records. */
     Future<Chunk> read(TopicRegistration topic, int partition, long from) {
         return batches(topic, partition, from)
-                .compose(found -> aside(() -> {
+                .compose(found -> runThrottled(() -> {
                     List<DeadLetterRecord> letters = new ArrayList<>();
                     long[] bytes = {0};
                     FetchedRecordExtractor unpacking = new FetchedRecordExtractor(topic.name(), partition, from, found);
@@ -123,10 +123,10 @@ final class DeadLetterReader {
      * Runs a task on the worker and then pauses for as long as it took, so that a long scan does not monopolize the
      * CPU.
      */
-    <T> Future<T> aside(Callable<T> work) {
+    <T> Future<T> runThrottled(Callable<T> work) {
         long beganNanos = clock.nowNanos();
         return workers.executeBlocking(work, false).compose(done -> {
-            long restMs = Math.min(MAX_REST_MS, (clock.nowNanos() - beganNanos) / 1_000_000);
+            long restMs = Math.min(MAX_PAUSE_MS, (clock.nowNanos() - beganNanos) / 1_000_000);
             return restMs == 0
                     ? Future.succeededFuture(done)
                     : vertx.timer(restMs, TimeUnit.MILLISECONDS).map(done);

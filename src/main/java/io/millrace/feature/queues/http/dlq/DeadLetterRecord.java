@@ -1,8 +1,8 @@
 package io.millrace.feature.queues.http.dlq;
 
 import io.millrace.feature.queues.dlq.DeadLetterHeaders;
-import io.millrace.log.filter.CandidateRecord;
 import io.millrace.http.records.OutgoingRecord;
+import io.millrace.log.filter.CandidateRecord;
 import io.millrace.log.record.RecordHeader;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A DLQ record with its parsed headers. Immutable by convention: the buffers' positions and contents are never changed.
  */
-record DeadLetterRecord(OutgoingRecord record, DeadLetterHeaders.Letter says) implements CandidateRecord {
+record DeadLetterRecord(OutgoingRecord record, DeadLetterHeaders.Parsed parsedHeaders) implements CandidateRecord {
     @Override
     public int partition() {
         return record.partition();
@@ -44,6 +44,8 @@ record DeadLetterRecord(OutgoingRecord record, DeadLetterHeaders.Letter says) im
 
     /** Returns whether this holds only the location of the original record. */
     boolean isPointer() {
-        return key() == null && value() == null && says.own().isEmpty();
+        return key() == null
+                && value() == null
+                && parsedHeaders.originalHeaders().isEmpty();
     }
 }

@@ -11,8 +11,7 @@ import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
-import io.millrace.metadata.TopicRegistration;
-import io.millrace.log.filter.RecordFilter;
+import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.ScanCaller;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
@@ -23,7 +22,8 @@ import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
-import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.Asker;
+import io.millrace.log.filter.RecordFilter;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.service.CoordinatorLookup;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -49,7 +49,7 @@ final class DeadLetterResource {
     private static final long MAX_COUNTED = 100_000;
 
     private static final JsonObject RECORDS =
-            listOf(object().needs("partition", number()).needs("offset", number()));
+            listOf(object().withRequired("partition", number()).withRequired("offset", number()));
     private static final BodySchema CHOICE = object().with(RecordsAlias.STANDARD, RECORDS)
             .with(RecordsAlias.EARLIER, RECORDS)
             .with("filter", text())
@@ -92,14 +92,14 @@ final class DeadLetterResource {
 
     void addTo(RouteTable.Builder routes) {
         String topic = "/admin/dead-letters/{topic}";
-        ApiHandler left = owned("letters-left", deadLetterScanRequests::left);
+        ApiHandler left = owned("letters-left", deadLetterScanRequests::onDisconnect);
         routes.post(
                         topic + "/redrive",
                         onTopic(ALTER).and(onCluster(ALTER)),
                         RecordsAlias.selecting(owned("letter-redrive", deadLetterScanRequests.waiting(this::redrive))),
                         "dry_run")
-                .undelivered(left)
-                .takes(CHOICE.with("to", oneOf("auto", "group", "source", "topic"))
+                .onUndelivered(left)
+                .body(CHOICE.with("to", oneOf("auto", "group", "source", "topic"))
                         .with("topic", text())
                         .with("rate", number()))
                 .get(topic + "/redrive", onTopic(DESCRIBE), owned("letter-redrive-state", this::state))
@@ -109,8 +109,8 @@ final class DeadLetterResource {
                         onTopic(ALTER),
                         RecordsAlias.selecting(owned("letter-discard", deadLetterScanRequests.waiting(this::discard))),
                         "dry_run")
-                .undelivered(left)
-                .takes(CHOICE);
+                .onUndelivered(left)
+                .body(CHOICE);
     }
 
     private ApiHandler owned(String name, ApiHandler handler) {
@@ -123,42 +123,44 @@ final class DeadLetterResource {
                 request -> tasks.onOwner(() -> handler.handle(request)));
     }
 
-    private Future<ApiReply> redrive(ApiRequest request, Asker asker) {
+    private Future<ApiReply> redrive(ApiRequest request, ScanCaller asker) {
         TopicRegistration topic = topics.find(request.pathParameter("topic"));
         JsonFields body = request.json();
         DeadLetterSelection choice = DeadLetterSelection.read(body);
         RedriveDestination to = RedriveDestination.read(body);
         int rate = body.number("rate", 1, MAX_RATE).orElse((long) DEFAULT_RATE).intValue();
-        body.end();
+        body.rejectUnknownFields();
         if (to.kind() == RedriveDestination.Kind.TOPIC) {
-            topics.requireThere(to.topic());
+            topics.requireExisting(to.topic());
         }
         return vertx.executeBlocking(choice::compiled).compose(filter -> {
-            if (request.querySwitch("dry_run")) {
-                return plan(walk(topic, choice, filter, asker), to).map(ApiReply::json);
+            if (request.queryFlag("dry_run")) {
+                return plan(newScan(topic, choice, filter, asker), to).map(ApiReply::json);
             }
             return choice.isChosen()
-                    ? now(topic, choice, filter, to).map(ApiReply::json)
+                    ? redriveNow(topic, choice, filter, to).map(ApiReply::json)
                     : tasks.begin(topic, RedriveTask.begin(choice, to, rate, clock.getAsLong()))
                             .map(task -> new ApiReply(
                                     202, ApiReply.JSON, task.toJson().toBuffer()));
         });
     }
 
-    private DeadLetterScan walk(TopicRegistration topic, DeadLetterSelection choice, RecordFilter filter, Asker asker) {
+    private DeadLetterScan newScan(
+            TopicRegistration topic, DeadLetterSelection choice, RecordFilter filter, ScanCaller asker) {
         return new DeadLetterScan(reads, ledger, topic, choice, filter, clock.getAsLong(), asker);
     }
 
-    private Future<JsonObject> now(
+    private Future<JsonObject> redriveNow(
             TopicRegistration topic, DeadLetterSelection choice, RecordFilter filter, RedriveDestination to) {
         List<String> failures = new ArrayList<>();
         long[] redriven = {0};
-        return walk(topic, choice, filter, Asker.patient())
-                .walk(found -> tasks.once(topic, found, found.letters(), to).map(tally -> {
-                    redriven[0] += tally.redriven().size();
-                    failures.addAll(tally.failures());
-                    return true;
-                }))
+        return newScan(topic, choice, filter, ScanCaller.withoutDeadline())
+                .run(found -> tasks.redriveAndResolve(topic, found, found.deadLetters(), to)
+                        .map(tally -> {
+                            redriven[0] += tally.redriven().size();
+                            failures.addAll(tally.failures());
+                            return true;
+                        }))
                 .map(done -> {
                     if (redriven[0] == 0) {
                         throw new RequestRejectedException(
@@ -176,21 +178,24 @@ final class DeadLetterResource {
     }
 
     /** Returns the record count per destination, and the groups that consume there. */
-    private Future<JsonObject> plan(DeadLetterScan walk, RedriveDestination to) {
+    private Future<JsonObject> plan(DeadLetterScan newScan, RedriveDestination to) {
         Map<String, Long> groups = new TreeMap<>();
         Map<String, Long> copies = new TreeMap<>();
         long[] count = {0};
-        return walk.walk(found -> {
-                    for (DeadLetterRecord deadLetterRecord : found.letters()) {
+        return newScan.run(found -> {
+                    for (DeadLetterRecord deadLetterRecord : found.deadLetters()) {
                         count[0]++;
                         if (Redrive.isInPlace(deadLetterRecord, to)) {
-                            groups.merge(deadLetterRecord.says().groupId(), 1L, Long::sum);
+                            groups.merge(deadLetterRecord.parsedHeaders().groupId(), 1L, Long::sum);
                         } else {
                             boolean elsewhere = to.kind() == RedriveDestination.Kind.TOPIC;
                             copies.merge(
                                     elsewhere
                                             ? to.topic()
-                                            : deadLetterRecord.says().source().topic(),
+                                            : deadLetterRecord
+                                                    .parsedHeaders()
+                                                    .source()
+                                                    .topic(),
                                     1L,
                                     Long::sum);
                         }
@@ -236,22 +241,22 @@ final class DeadLetterResource {
      * Discards a bounded number of records. If {@code complete} is false, the client repeats the request, which skips
      * those already resolved.
      */
-    private Future<ApiReply> discard(ApiRequest request, Asker asker) {
+    private Future<ApiReply> discard(ApiRequest request, ScanCaller asker) {
         TopicRegistration topic = topics.find(request.pathParameter("topic"));
-        boolean dryRun = request.querySwitch("dry_run");
+        boolean dryRun = request.queryFlag("dry_run");
         JsonFields body = request.json();
         DeadLetterSelection choice = DeadLetterSelection.read(body);
-        body.end();
+        body.rejectUnknownFields();
         long[] count = {0};
         return vertx.executeBlocking(choice::compiled)
-                .compose(filter -> walk(topic, choice, filter, asker).walk(found -> {
-                    count[0] += found.letters().size();
-                    List<Long> offsets = found.letters().stream()
+                .compose(filter -> newScan(topic, choice, filter, asker).run(found -> {
+                    count[0] += found.deadLetters().size();
+                    List<Long> offsets = found.deadLetters().stream()
                             .map(DeadLetterRecord::offset)
                             .toList();
                     return (dryRun
                                     ? Future.<Void>succeededFuture()
-                                    : ledger.settle(topic, found.partition(), offsets, found.logStart(), false))
+                                    : ledger.resolve(topic, found.partition(), offsets, found.logStart(), false))
                             .map(true);
                 }))
                 .map(complete -> ApiReply.json(new JsonObject()

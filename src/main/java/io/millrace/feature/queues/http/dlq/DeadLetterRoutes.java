@@ -1,9 +1,11 @@
 package io.millrace.feature.queues.http.dlq;
 
-import io.millrace.metadata.ClusterView;
 import io.millrace.common.Clock;
+import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.feature.queues.dlq.DeadLetterTopics;
 import io.millrace.feature.queues.dlq.DeadLetterWriter;
+import io.millrace.feature.queues.partition.ShareStateStore;
+import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
@@ -12,10 +14,8 @@ import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.cluster.RoutedShares;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.records.RecordProducer;
-import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.service.CoordinatorLookup;
-import io.millrace.feature.schemas.service.SchemaLookup;
-import io.millrace.feature.queues.partition.ShareStateStore;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 
@@ -32,14 +32,14 @@ public final class DeadLetterRoutes {
      * @param schemas used to decode the keys and values of DLQ records
      * @param groups rejects commits if the broker's HTTP API is read-only
      */
-    public record Ports(
+    public record Dependencies(
             Vertx vertx,
             Clock clock,
             WorkerExecutor workers,
             HttpMemory memory,
             ClusterView cluster,
             DeadLetterTopics topics,
-            DeadLetterWriter letters,
+            DeadLetterWriter deadLetterWriter,
             GroupService groups,
             ShareStateStore states,
             CoordinatorLookup coordinators,
@@ -51,7 +51,7 @@ public final class DeadLetterRoutes {
             ForwardedRequests forwarded,
             ScatterGather nodes) {}
 
-    public DeadLetterRoutes(Ports ports) {
+    public DeadLetterRoutes(Dependencies ports) {
         DeadLetterTopicLookup topics = new DeadLetterTopicLookup(ports.cluster(), ports.topics(), ports.nodes());
         DeadLetterReader reads = new DeadLetterReader(
                 ports.reads(), ports.offsets(), ports.schemas(), ports.vertx(), ports.clock(), ports.workers());
@@ -75,7 +75,7 @@ public final class DeadLetterRoutes {
         this.ofGroups = new GroupDeadLetterResource(
                 topics,
                 ports.topics(),
-                ports.letters(),
+                ports.deadLetterWriter(),
                 reads,
                 ports.groups(),
                 ports.forwarded(),

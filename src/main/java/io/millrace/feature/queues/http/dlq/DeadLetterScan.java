@@ -1,11 +1,11 @@
 package io.millrace.feature.queues.http.dlq;
 
-import io.millrace.metadata.TopicRegistration;
-import io.millrace.log.filter.RecordFilter;
+import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.ScanCaller;
 import io.millrace.http.AsyncLoop;
 import io.millrace.http.decoding.DecodedRecord;
 import io.millrace.http.decoding.PayloadDecoder;
-import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.Asker;
+import io.millrace.log.filter.RecordFilter;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,12 +20,12 @@ final class DeadLetterScan {
     private final DeadLetterReader reads;
     private final DeadLetterLedger ledger;
     private final TopicRegistration topic;
-    private final DeadLetterSelection choice;
+    private final DeadLetterSelection selection;
     private final long untilMs;
     private final RecordFilter filter;
-    private final Asker asker;
+    private final ScanCaller caller;
     private final PayloadDecoder payloads;
-    private boolean settledToo;
+    private boolean includeResolved;
     private long left;
     private int partition;
     private long offset;
@@ -35,7 +35,7 @@ final class DeadLetterScan {
     private boolean complete;
 
     /** A partition's offset range and resolved records. */
-    private record Bounds(DeadLetterReader.Span span, ResolvedDeadLetters settled) {}
+    private record Bounds(DeadLetterReader.Span span, ResolvedDeadLetters resolved) {}
 
     /**
      * Creates a scan that starts at the first record.
@@ -46,19 +46,19 @@ final class DeadLetterScan {
             DeadLetterReader reads,
             DeadLetterLedger ledger,
             TopicRegistration topic,
-            DeadLetterSelection choice,
+            DeadLetterSelection selection,
             RecordFilter filter,
             long untilMs,
-            Asker asker) {
+            ScanCaller caller) {
         this.reads = reads;
         this.ledger = ledger;
         this.topic = topic;
-        this.choice = choice;
+        this.selection = selection;
         this.filter = filter;
         this.untilMs = untilMs;
-        this.asker = asker;
-        this.payloads = reads.decoding(asker.rights());
-        this.left = choice.max();
+        this.caller = caller;
+        this.payloads = reads.newDecoder(caller.permissions());
+        this.left = selection.max();
     }
 
     /** Sets the starting partition and offset. */
@@ -69,22 +69,22 @@ final class DeadLetterScan {
     }
 
     /** Includes resolved records. */
-    DeadLetterScan withSettled() {
-        settledToo = true;
+    DeadLetterScan withResolved() {
+        includeResolved = true;
         return this;
     }
 
     /** The selected records of one partition, and its log start offset. */
-    record Found(int partition, long logStart, ResolvedDeadLetters settled, List<DeadLetterRecord> letters) {}
+    record Page(int partition, long logStart, ResolvedDeadLetters resolved, List<DeadLetterRecord> deadLetters) {}
 
     /** The selected records of a chunk, and the offset after the last record examined. */
-    private record Meant(List<DeadLetterRecord> letters, long next) {}
+    private record Matches(List<DeadLetterRecord> deadLetters, long next) {}
 
     /**
      * Delivers records until none are left, the limit is reached, {@code take} returns false, or the caller stops
      * waiting. Returns true if none are left.
      */
-    Future<Boolean> walk(Function<Found, Future<Boolean>> take) {
+    Future<Boolean> run(Function<Page, Future<Boolean>> take) {
         return AsyncLoop.whileTrue(() -> step(take)).map(over -> complete);
     }
 
@@ -97,14 +97,14 @@ final class DeadLetterScan {
         return offset;
     }
 
-    private Future<Boolean> step(Function<Found, Future<Boolean>> take) {
+    private Future<Boolean> step(Function<Page, Future<Boolean>> take) {
         complete = partition >= topic.partitions().size();
-        if (complete || left <= 0 || asker.isOver()) {
+        if (complete || left <= 0 || caller.isExpired()) {
             return Future.succeededFuture(false);
         }
-        offset = choice.nextIn(partition, offset);
+        offset = selection.nextIn(partition, offset);
         if (bounds == null && offset < Long.MAX_VALUE) {
-            return Future.all(reads.span(topic, partition), ledger.look(topic, partition))
+            return Future.all(reads.span(topic, partition), ledger.load(topic, partition))
                     .map(found -> enter(new Bounds(found.resultAt(0), found.resultAt(1))));
         }
         if (bounds == null || offset >= bounds.span().end()) {
@@ -118,45 +118,47 @@ final class DeadLetterScan {
 
     private boolean enter(Bounds found) {
         bounds = found;
-        long open = settledToo ? 0 : found.settled().startOffset();
+        long open = includeResolved ? 0 : found.resolved().startOffset();
         offset = Math.max(offset, Math.max(found.span().first(), open));
         return true;
     }
 
-    private Future<Boolean> part(Bounds known, Function<Found, Future<Boolean>> take) {
+    private Future<Boolean> part(Bounds known, Function<Page, Future<Boolean>> take) {
         long from = offset;
         return reads.read(topic, partition, from)
-                .compose(chunk -> meant(chunk, known.settled()))
+                .compose(chunk -> findMatches(chunk, known.resolved()))
                 .compose(meant -> {
-                    left -= meant.letters().size();
+                    left -= meant.deadLetters().size();
                     offset = meant.next() > from
                             ? meant.next()
                             : known.span().end(); // Otherwise there is nothing to read.
-                    return meant.letters().isEmpty()
+                    return meant.deadLetters().isEmpty()
                             ? Future.succeededFuture(true)
-                            : take.apply(new Found(partition, known.span().first(), known.settled(), meant.letters()));
+                            : take.apply(
+                                    new Page(partition, known.span().first(), known.resolved(), meant.deadLetters()));
                 });
     }
 
     /** Payloads are decoded only if there is a filter. */
-    private Future<Meant> meant(DeadLetterReader.Chunk chunk, ResolvedDeadLetters settled) {
-        return choice.filter().isEmpty()
+    private Future<Matches> findMatches(DeadLetterReader.Chunk chunk, ResolvedDeadLetters settled) {
+        return selection.filter().isEmpty()
                 ? Future.succeededFuture(choose(chunk, settled))
-                : payloads.fetchFor(chunk.letters()).compose(done -> reads.aside(() -> choose(chunk, settled)));
+                : payloads.fetchFor(chunk.deadLetters())
+                        .compose(done -> reads.runThrottled(() -> choose(chunk, settled)));
     }
 
-    private Meant choose(DeadLetterReader.Chunk chunk, ResolvedDeadLetters settled) {
+    private Matches choose(DeadLetterReader.Chunk chunk, ResolvedDeadLetters settled) {
         List<DeadLetterRecord> letters = new ArrayList<>();
-        for (DeadLetterRecord deadLetterRecord : chunk.letters()) {
+        for (DeadLetterRecord deadLetterRecord : chunk.deadLetters()) {
             if (letters.size() >= left) {
-                return new Meant(letters, deadLetterRecord.offset());
+                return new Matches(letters, deadLetterRecord.offset());
             }
             if (deadLetterRecord.timestampMs() <= untilMs
-                    && (settledToo || settled.isOpen(deadLetterRecord.offset()))
-                    && choice.wants(deadLetterRecord, new DecodedRecord(deadLetterRecord, payloads), filter)) {
+                    && (includeResolved || settled.isOpen(deadLetterRecord.offset()))
+                    && selection.matches(deadLetterRecord, new DecodedRecord(deadLetterRecord, payloads), filter)) {
                 letters.add(deadLetterRecord);
             }
         }
-        return new Meant(letters, chunk.next());
+        return new Matches(letters, chunk.next());
     }
 }

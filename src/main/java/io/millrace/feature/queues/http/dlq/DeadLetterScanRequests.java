@@ -17,17 +17,17 @@ import java.util.function.LongSupplier;
  */
 final class DeadLetterScanRequests {
     /** Memory for two chunks of a topic and their decoded records. */
-    private static final int LOOK_BYTES = 4 << 20;
+    private static final int SCAN_BYTES = 4 << 20;
     /**
      * The scan timeout, after which the result is marked incomplete. Shorter than the timeout of forwarded requests.
      */
-    private static final long PATIENCE_MS = 20_000;
+    private static final long TIMEOUT_MS = 20_000;
 
     private final HttpMemory memory;
     /** Monotonic time in milliseconds. */
     private final LongSupplier clock;
 
-    private final Map<String, Asker> present = new ConcurrentHashMap<>();
+    private final Map<String, ScanCaller> present = new ConcurrentHashMap<>();
 
     DeadLetterScanRequests(HttpMemory memory, LongSupplier clock) {
         this.memory = memory;
@@ -35,40 +35,40 @@ final class DeadLetterScanRequests {
     }
 
     /** A caller that waits for a scan to finish. Thread-safe. */
-    static final class Asker {
+    static final class ScanCaller {
         private final LongSupplier clock;
         private final long untilMs;
         private final CallerPermissions callerPermissions;
         private volatile boolean gone;
 
-        private Asker(LongSupplier clock, long untilMs, CallerPermissions callerPermissions) {
+        private ScanCaller(LongSupplier clock, long untilMs, CallerPermissions callerPermissions) {
             this.callerPermissions = callerPermissions;
             this.clock = clock;
             this.untilMs = untilMs;
         }
 
         /** Returns a caller without a deadline, for background tasks. */
-        static Asker patient() {
-            return new Asker(() -> 0, 1, CallerPermissions.OF_NODE);
+        static ScanCaller withoutDeadline() {
+            return new ScanCaller(() -> 0, 1, CallerPermissions.INTERNAL);
         }
 
         /** Returns the permissions with which records are decoded for display and filtering. */
-        CallerPermissions rights() {
+        CallerPermissions permissions() {
             return callerPermissions;
         }
 
         /** Returns whether the caller has disconnected or its deadline has passed. */
-        boolean isOver() {
+        boolean isExpired() {
             return gone || clock.getAsLong() >= untilMs;
         }
     }
 
     /** Wraps a handler so that it is given the waiting caller. */
-    ApiHandler waiting(BiFunction<ApiRequest, Asker, Future<ApiReply>> handler) {
+    ApiHandler waiting(BiFunction<ApiRequest, ScanCaller, Future<ApiReply>> handler) {
         return request -> {
-            Asker asker = new Asker(clock, clock.getAsLong() + PATIENCE_MS, request.rights());
-            String exchange = request.header(ApiRequest.EXCHANGE);
-            return memory.during(LOOK_BYTES, () -> {
+            ScanCaller asker = new ScanCaller(clock, clock.getAsLong() + TIMEOUT_MS, request.permissions());
+            String exchange = request.header(ApiRequest.REQUEST_ID_HEADER);
+            return memory.withReservation(SCAN_BYTES, () -> {
                 present.put(exchange, asker);
                 return handler.apply(request, asker).onComplete(done -> present.remove(exchange, asker));
             });
@@ -76,8 +76,8 @@ final class DeadLetterScanRequests {
     }
 
     /** Cancels the scan of a request whose client has disconnected. */
-    Future<ApiReply> left(ApiRequest request) {
-        Asker asker = present.get(request.header(ApiRequest.EXCHANGE));
+    Future<ApiReply> onDisconnect(ApiRequest request) {
+        ScanCaller asker = present.get(request.header(ApiRequest.REQUEST_ID_HEADER));
         if (asker != null) {
             asker.gone = true;
         }

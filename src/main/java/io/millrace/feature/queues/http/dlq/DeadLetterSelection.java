@@ -1,13 +1,13 @@
 package io.millrace.feature.queues.http.dlq;
 
-import io.millrace.log.filter.FilterCompilation;
-import io.millrace.log.filter.RecordFilter;
-import io.millrace.log.filter.RecordFilter.Verdict;
-import io.millrace.log.filter.cel.CelFilters;
 import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.decoding.DecodedRecord;
+import io.millrace.log.filter.FilterCompilation;
+import io.millrace.log.filter.RecordFilter;
+import io.millrace.log.filter.RecordFilter.Verdict;
+import io.millrace.log.filter.cel.CelFilters;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,12 +18,12 @@ import java.util.TreeSet;
  *
  * @param chosen offsets by partition; empty to select all records that match the filter
  * @param filter a CEL expression, or empty for none
- * @param again whether to include records that were already redriven {@link #TOO_OFTEN} times
+ * @param again whether to include records that were already redriven {@link #MAX_REDRIVES} times
  * @param max the maximum number of records
  */
 record DeadLetterSelection(Map<Integer, TreeSet<Long>> chosen, String filter, boolean again, long max) {
     /** A record that has returned to the DLQ this many times is likely to return again. */
-    static final int TOO_OFTEN = 3;
+    static final int MAX_REDRIVES = 3;
 
     private static final int MAX_CHOSEN = 1_000;
     /** A redrive task is stored as offset commit metadata, which is limited to 4,096 characters. */
@@ -43,7 +43,7 @@ record DeadLetterSelection(Map<Integer, TreeSet<Long>> chosen, String filter, bo
                             (int) letter.requiredNumber("partition", 0, Integer.MAX_VALUE),
                             partition -> new TreeSet<>())
                     .add(letter.requiredNumber("offset", 0, Long.MAX_VALUE));
-            letter.end();
+            letter.rejectUnknownFields();
         }
         String filter = body.text("filter").orElse("").strip();
         boolean all = body.flag("all").orElse(false);
@@ -91,7 +91,7 @@ record DeadLetterSelection(Map<Integer, TreeSet<Long>> chosen, String filter, bo
             return RecordFilter.allOf(List.of());
         }
         FilterCompilation compilation = CelFilters.compile(filter);
-        if (compilation instanceof FilterCompilation.Faulty faulty) {
+        if (compilation instanceof FilterCompilation.Invalid faulty) {
             throw new RequestRejectedException(
                     ProblemCode.BAD_FILTER,
                     "Invalid filter at line " + faulty.line() + ", column " + faulty.column() + ": "
@@ -101,11 +101,12 @@ record DeadLetterSelection(Map<Integer, TreeSet<Long>> chosen, String filter, bo
     }
 
     /** Returns whether an unresolved record is selected. The filter sees the record as it is displayed. */
-    boolean wants(DeadLetterRecord deadLetterRecord, DecodedRecord shown, RecordFilter compiled) {
+    boolean matches(DeadLetterRecord deadLetterRecord, DecodedRecord shown, RecordFilter compiled) {
         if (isChosen()) {
             TreeSet<Long> offsets = chosen.get(deadLetterRecord.partition());
             return offsets != null && offsets.contains(deadLetterRecord.offset());
         }
-        return (again || deadLetterRecord.says().redrives() < TOO_OFTEN) && compiled.test(shown) == Verdict.ACCEPTED;
+        return (again || deadLetterRecord.parsedHeaders().redrives() < MAX_REDRIVES)
+                && compiled.test(shown) == Verdict.ACCEPTED;
     }
 }

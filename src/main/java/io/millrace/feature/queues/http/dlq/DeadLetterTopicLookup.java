@@ -1,12 +1,12 @@
 package io.millrace.feature.queues.http.dlq;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.feature.queues.dlq.DeadLetterTopics;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -34,14 +34,14 @@ final class DeadLetterTopicLookup {
     /** Returns all DLQ topics, sorted by name. */
     List<TopicRegistration> all() {
         return cluster.image().topicsById().values().stream()
-                .filter(topics::takesLetters)
+                .filter(topics::isDlqEnabled)
                 .sorted(Comparator.comparing(TopicRegistration::name))
                 .toList();
     }
 
     TopicRegistration find(String name) {
-        TopicRegistration topic = requireThere(name);
-        if (!topics.takesLetters(topic)) {
+        TopicRegistration topic = requireExisting(name);
+        if (!topics.isDlqEnabled(topic)) {
             throw new RequestRejectedException(
                     ProblemCode.ILLEGAL_STATE,
                     "Topic " + name + " is not a DLQ topic: errors.deadletterqueue.group.enable is false.");
@@ -49,7 +49,7 @@ final class DeadLetterTopicLookup {
         return topic;
     }
 
-    TopicRegistration requireThere(String name) {
+    TopicRegistration requireExisting(String name) {
         return cluster.image()
                 .topic(name)
                 .orElseThrow(() -> new RequestRejectedException(
@@ -73,9 +73,9 @@ final class DeadLetterTopicLookup {
         for (String name : names) {
             ApiRequest request =
                     new ApiRequest(HttpMethod.GET, "/", Map.of("topic", name), Map.of(), Map.of(), Buffer.buffer());
-            all = all.compose(before -> nodes.ask("topic-groups", request)).map(answers -> {
+            all = all.compose(before -> nodes.query("topic-groups", request)).map(answers -> {
                 JsonArray groups = new JsonArray();
-                answers.found().forEach(group -> groups.add(group.getString("group_id")));
+                answers.results().forEach(group -> groups.add(group.getString("group_id")));
                 readers.put(name, groups);
                 return null;
             });

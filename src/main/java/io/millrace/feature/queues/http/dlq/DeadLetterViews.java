@@ -5,8 +5,7 @@ import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.Operation.READ;
 
-import io.millrace.metadata.TopicRegistration;
-import io.millrace.log.filter.RecordFilter;
+import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.ScanCaller;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.CallerPermissions;
@@ -16,7 +15,8 @@ import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.decoding.DecodedRecord;
 import io.millrace.http.decoding.PayloadDecoder;
-import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.Asker;
+import io.millrace.log.filter.RecordFilter;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -65,18 +65,18 @@ final class DeadLetterViews {
                         "/admin/dead-letters/{topic}",
                         onTopic(READ),
                         RecordsAlias.counting(deadLetterScanRequests.waiting(this::describe)))
-                .undelivered(deadLetterScanRequests::left);
+                .onUndelivered(deadLetterScanRequests::onDisconnect);
         for (String field : List.of(RecordsAlias.STANDARD, RecordsAlias.EARLIER)) {
             routes.get(
                             "/admin/dead-letters/{topic}/" + field,
                             onTopic(READ),
-                            deadLetterScanRequests.waiting((request, asker) -> letters(request, asker, field)),
+                            deadLetterScanRequests.waiting((request, asker) -> listRecords(request, asker, field)),
                             "filter",
                             "state",
                             "partition",
                             "offset",
                             "limit")
-                    .undelivered(deadLetterScanRequests::left);
+                    .onUndelivered(deadLetterScanRequests::onDisconnect);
         }
     }
 
@@ -92,7 +92,7 @@ final class DeadLetterViews {
 
     private Future<JsonObject> summary(TopicRegistration topic) {
         List<Future<Long>> open = IntStream.range(0, topic.partitions().size())
-                .mapToObj(partition -> Future.all(reads.span(topic, partition), ledger.look(topic, partition))
+                .mapToObj(partition -> Future.all(reads.span(topic, partition), ledger.load(topic, partition))
                         .map(found -> {
                             DeadLetterReader.Span span = found.resultAt(0);
                             ResolvedDeadLetters settled = found.resultAt(1);
@@ -110,7 +110,7 @@ final class DeadLetterViews {
     }
 
     /** A single scan of the unresolved records yields both the oldest record and the failure reasons. */
-    private Future<ApiReply> describe(ApiRequest request, Asker asker) {
+    private Future<ApiReply> describe(ApiRequest request, ScanCaller asker) {
         TopicRegistration topic = topics.find(request.pathParameter("topic"));
         Map<List<String>, Integer> reasons = new TreeMap<>(Comparator.comparing(List::toString));
         long[] oldestMs = {Long.MAX_VALUE};
@@ -119,15 +119,15 @@ final class DeadLetterViews {
         return summary(topic)
                 .compose(summary -> new DeadLetterScan(
                                 reads, ledger, topic, all, RecordFilter.allOf(List.of()), Long.MAX_VALUE, asker)
-                        .walk(found -> {
-                            for (DeadLetterRecord deadLetterRecord : found.letters()) {
+                        .run(found -> {
+                            for (DeadLetterRecord deadLetterRecord : found.deadLetters()) {
                                 counted[0]++;
                                 oldestMs[0] = Math.min(oldestMs[0], deadLetterRecord.timestampMs());
                                 reasons.merge(
                                         List.of(
-                                                deadLetterRecord.says().groupId(),
-                                                deadLetterRecord.says().reason(),
-                                                deadLetterRecord.says().error()),
+                                                deadLetterRecord.parsedHeaders().groupId(),
+                                                deadLetterRecord.parsedHeaders().reason(),
+                                                deadLetterRecord.parsedHeaders().error()),
                                         1,
                                         Integer::sum);
                             }
@@ -147,7 +147,7 @@ final class DeadLetterViews {
                         }));
     }
 
-    private Future<ApiReply> letters(ApiRequest request, Asker asker, String field) {
+    private Future<ApiReply> listRecords(ApiRequest request, ScanCaller asker, String field) {
         TopicRegistration topic = topics.find(request.pathParameter("topic"));
         int limit = (int) request.queryNumber("limit", DEFAULT_LIMIT, 1, MAX_LIMIT);
         int partition =
@@ -167,8 +167,8 @@ final class DeadLetterViews {
         return vertx.executeBlocking(choice::compiled).compose(compiled -> {
             DeadLetterScan walk = new DeadLetterScan(reads, ledger, topic, page, compiled, Long.MAX_VALUE, asker)
                     .from(partition, offset);
-            return (state.equals("open") ? walk : walk.withSettled())
-                    .walk(part -> show(part, found, asker.rights()))
+            return (state.equals("open") ? walk : walk.withResolved())
+                    .run(part -> show(part, found, asker.permissions()))
                     .map(complete -> ApiReply.json(new JsonObject()
                             .put("topic", topic.name())
                             .put(field, new JsonArray(found))
@@ -183,12 +183,12 @@ final class DeadLetterViews {
     }
 
     private Future<Boolean> show(
-            DeadLetterScan.Found part, List<JsonObject> found, CallerPermissions callerPermissions) {
-        PayloadDecoder payloads = reads.decoding(callerPermissions);
-        return payloads.fetchFor(part.letters())
-                .compose(done -> reads.aside(() -> {
-                    for (DeadLetterRecord deadLetterRecord : part.letters()) {
-                        String state = part.settled().stateOf(deadLetterRecord.offset());
+            DeadLetterScan.Page part, List<JsonObject> found, CallerPermissions callerPermissions) {
+        PayloadDecoder payloads = reads.newDecoder(callerPermissions);
+        return payloads.fetchFor(part.deadLetters())
+                .compose(done -> reads.runThrottled(() -> {
+                    for (DeadLetterRecord deadLetterRecord : part.deadLetters()) {
+                        String state = part.resolved().stateOf(deadLetterRecord.offset());
                         found.add(DeadLetterJson.of(
                                 deadLetterRecord, new DecodedRecord(deadLetterRecord, payloads), state));
                     }

@@ -8,11 +8,11 @@ import static io.millrace.http.BodySchema.text;
 import static io.millrace.http.RequiredPermissions.onGroup;
 import static io.millrace.security.access.Operation.READ;
 
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.config.DeadLetterConfig;
 import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.coordinator.group.command.SkipRecords;
+import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.feature.queues.dlq.DeadLetterMetadata;
 import io.millrace.feature.queues.dlq.DeadLetterReason;
 import io.millrace.feature.queues.dlq.DeadLetterTopics;
@@ -29,9 +29,9 @@ import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.InMemoryFetchResult;
 import io.millrace.http.records.FetchedRecordExtractor;
-import io.millrace.security.access.Operation;
-import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.service.CoordinatorLookup;
+import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -50,8 +50,8 @@ final class GroupDeadLetterResource {
     private static final int MAX_RECORDS = 1_000;
 
     private final DeadLetterTopicLookup topics;
-    private final DeadLetterTopics places;
-    private final DeadLetterWriter letters;
+    private final DeadLetterTopics deadLetterTopics;
+    private final DeadLetterWriter deadLetterWriter;
     private final DeadLetterReader reads;
     private final GroupService groups;
     private final ForwardedRequests forwarded;
@@ -59,15 +59,15 @@ final class GroupDeadLetterResource {
 
     GroupDeadLetterResource(
             DeadLetterTopicLookup topics,
-            DeadLetterTopics places,
-            DeadLetterWriter letters,
+            DeadLetterTopics deadLetterTopics,
+            DeadLetterWriter deadLetterWriter,
             DeadLetterReader reads,
             GroupService groups,
             ForwardedRequests forwarded,
             CoordinatorLookup coordinators) {
         this.topics = topics;
-        this.places = places;
-        this.letters = letters;
+        this.deadLetterTopics = deadLetterTopics;
+        this.deadLetterWriter = deadLetterWriter;
         this.reads = reads;
         this.groups = groups;
         this.forwarded = forwarded;
@@ -87,18 +87,18 @@ final class GroupDeadLetterResource {
                                 TIMEOUT_MS,
                                 this::write)),
                         "dry_run")
-                .takes(object().needs("topic", text())
-                        .needs("partition", number())
-                        .needs("offsets", listOf(number()))
+                .body(object().withRequired("topic", text())
+                        .withRequired("partition", number())
+                        .withRequired("offsets", listOf(number()))
                         .with("error", text())
                         .with("member", text())
                         .with("advance", flag()));
     }
 
     /** The records to send to the DLQ. Immutable by convention. */
-    private record Wish(
+    private record WriteRequest(
             String groupId, TopicRegistration topic, int partition, TreeSet<Long> offsets, boolean advance) {
-        TopicPartition place() {
+        TopicPartition topicPartition() {
             return new TopicPartition(topic.name(), partition);
         }
     }
@@ -107,28 +107,28 @@ final class GroupDeadLetterResource {
         String groupId = request.pathParameter("group");
         JsonFields body = request.json();
         String name = body.requiredText("topic");
-        request.rights().require(RoutePermission.onTopic(Operation.READ, name));
-        TopicRegistration topic = topics.requireThere(name);
+        request.permissions().require(RoutePermission.onTopic(Operation.READ, name));
+        TopicRegistration topic = topics.requireExisting(name);
         int partition =
                 (int) body.requiredNumber("partition", 0, topic.partitions().size() - 1L);
         TreeSet<Long> offsets = new TreeSet<>(body.longs("offsets"));
         String error = body.text("error").orElse("");
         String member = body.text("member").orElse("");
         boolean advance = body.flag("advance").orElse(false);
-        body.end();
+        body.rejectUnknownFields();
         if (offsets.isEmpty() || offsets.size() > MAX_RECORDS || offsets.first() < 0) {
             throw new RequestRejectedException(
                     ProblemCode.UNPROCESSABLE, "Specify 1 to " + MAX_RECORDS + " non-negative offsets.");
         }
-        DeadLetterConfig config = places.configOf(groupId);
-        if (!config.wanted()) {
+        DeadLetterConfig config = deadLetterTopics.configOf(groupId);
+        if (!config.isEnabled()) {
             throw new RequestRejectedException(
                     ProblemCode.ILLEGAL_STATE,
                     "Group " + groupId
                             + " has no DLQ topic. Set errors.deadletterqueue.topic.name with kafka-configs --entity-type"
                             + " groups.");
         }
-        boolean dryRun = request.querySwitch("dry_run");
+        boolean dryRun = request.queryFlag("dry_run");
         return reads.span(topic, partition).compose(span -> {
             TreeSet<Long> there = new TreeSet<>(offsets.subSet(span.first(), span.end()));
             if (there.isEmpty()) {
@@ -137,19 +137,19 @@ final class GroupDeadLetterResource {
                         "None of the offsets is in the log: " + topic.name() + "-" + partition + " has offsets "
                                 + span.first() + " to " + (span.end() - 1) + ".");
             }
-            Wish wish = new Wish(groupId, topic, partition, there, advance);
+            WriteRequest wish = new WriteRequest(groupId, topic, partition, there, advance);
             DeadLetterMetadata deadLetterMetadata =
-                    new DeadLetterMetadata(groupId, wish.place(), DeadLetterReason.NACK, 0, member, error, 0);
+                    new DeadLetterMetadata(groupId, wish.topicPartition(), DeadLetterReason.NACK, 0, member, error, 0);
             return write(wish, offsets, dryRun ? Optional.empty() : Optional.of(deadLetterMetadata), config);
         });
     }
 
     private Future<ApiReply> write(
-            Wish wish, Set<Long> asked, Optional<DeadLetterMetadata> obituary, DeadLetterConfig config) {
+            WriteRequest wish, Set<Long> asked, Optional<DeadLetterMetadata> obituary, DeadLetterConfig config) {
         boolean dryRun = obituary.isEmpty();
         TreeSet<Long> found = new TreeSet<>();
         return committed(wish) // Done first, because it fails for a share group.
-                .compose(now -> copy(wish, obituary, config, found).compose(done -> position(wish, now, dryRun)))
+                .compose(now -> copy(wish, obituary, config, found).compose(done -> advanceOffset(wish, now, dryRun)))
                 .map(position -> {
                     TreeSet<Long> missing = new TreeSet<>(asked);
                     missing.removeAll(found);
@@ -165,12 +165,12 @@ final class GroupDeadLetterResource {
 
     /** Writes the DLQ records, one read at a time. Without failure metadata, it only checks which records exist. */
     private Future<Void> copy(
-            Wish wish, Optional<DeadLetterMetadata> obituary, DeadLetterConfig config, Set<Long> found) {
+            WriteRequest wish, Optional<DeadLetterMetadata> obituary, DeadLetterConfig config, Set<Long> found) {
         Long[] next = {wish.offsets().first()};
         return AsyncLoop.whileTrue(() -> {
             long from = next[0];
             return reads.batches(wish.topic(), wish.partition(), from).compose(read -> {
-                FetchedRecordExtractor unpacking = unpack(wish, from, read);
+                FetchedRecordExtractor unpacking = extract(wish, from, read);
                 TreeSet<Long> here = new TreeSet<>();
                 unpacking.forEach(record -> {
                     if (wish.offsets().contains(record.offset())) {
@@ -181,7 +181,8 @@ final class GroupDeadLetterResource {
                 found.addAll(here);
                 Future<Integer> written = obituary.isEmpty() || here.isEmpty()
                         ? Future.succeededFuture(0)
-                        : letters.write(obituary.get(), config, read.batches(), here::contains)
+                        : deadLetterWriter
+                                .write(obituary.get(), config, read.batches(), here::contains)
                                 .map(Problems::valueOf);
                 next[0] = wish.offsets().ceiling(unpacking.nextOffset());
                 return written.map(count -> next[0] != null && unpacking.nextOffset() > from);
@@ -189,28 +190,28 @@ final class GroupDeadLetterResource {
         });
     }
 
-    private static FetchedRecordExtractor unpack(Wish wish, long from, InMemoryFetchResult read) {
+    private static FetchedRecordExtractor extract(WriteRequest wish, long from, InMemoryFetchResult read) {
         return new FetchedRecordExtractor(wish.topic().name(), wish.partition(), from, read);
     }
 
-    private Future<Long> committed(Wish wish) {
-        OffsetFetch fetch =
-                new OffsetFetch(wish.groupId(), Optional.empty(), -1, false, Optional.of(List.of(wish.place())));
+    private Future<Long> committed(WriteRequest wish) {
+        OffsetFetch fetch = new OffsetFetch(
+                wish.groupId(), Optional.empty(), -1, false, Optional.of(List.of(wish.topicPartition())));
         return groups.submit(wish.groupId(), fetch)
-                .map(outcome -> Problems.valueOf(outcome).positions().get(0).offset());
+                .map(outcome -> Problems.valueOf(outcome).offsets().get(0).offset());
     }
 
     /**
      * Returns the old and new committed offsets. The offset advances past dead-lettered records but never skips any
      * other record.
      */
-    private Future<JsonObject> position(Wish wish, long now, boolean dryRun) {
+    private Future<JsonObject> advanceOffset(WriteRequest wish, long now, boolean dryRun) {
         JsonObject position = new JsonObject().put("before", now < 0 ? null : now);
         if (!wish.advance()) {
             return Future.succeededFuture(position.put("after", now < 0 ? null : now));
         }
-        return behind(wish, now < 0 ? wish.offsets().first() : now).compose(next -> {
-            SkipRecords skip = new SkipRecords(wish.groupId(), wish.topic().id(), wish.place(), next);
+        return offsetAfter(wish, now < 0 ? wish.offsets().first() : now).compose(next -> {
+            SkipRecords skip = new SkipRecords(wish.groupId(), wish.topic().id(), wish.topicPartition(), next);
             return (dryRun || next <= now
                             ? Future.<Void>succeededFuture()
                             : groups.submit(wish.groupId(), skip)
@@ -220,13 +221,13 @@ final class GroupDeadLetterResource {
         });
     }
 
-    private Future<Long> behind(Wish wish, long first) {
+    private Future<Long> offsetAfter(WriteRequest wish, long first) {
         long[] next = {first};
         return AsyncLoop.whileTrue(() -> {
                     long from = next[0];
                     return reads.batches(wish.topic(), wish.partition(), from).map(read -> {
                         boolean[] stopped = {false};
-                        FetchedRecordExtractor unpacking = unpack(wish, from, read);
+                        FetchedRecordExtractor unpacking = extract(wish, from, read);
                         unpacking.forEach(record -> {
                             stopped[0] = !wish.offsets().contains(record.offset());
                             next[0] = stopped[0] ? next[0] : record.offset() + 1;

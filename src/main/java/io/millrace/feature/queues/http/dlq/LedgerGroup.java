@@ -1,9 +1,8 @@
 package io.millrace.feature.queues.http.dlq;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.coordinator.group.command.AlterSharedTopics;
 import io.millrace.coordinator.group.event.ShareGroupEvent.SharedTopic;
+import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
@@ -11,7 +10,8 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.ForwardedRequests;
-import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.service.CoordinatorLookup;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;

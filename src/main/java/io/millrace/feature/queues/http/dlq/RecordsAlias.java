@@ -49,7 +49,7 @@ final class RecordsAlias {
                 request.query(),
                 request.headers(),
                 body.toBuffer(),
-                request.rights());
+                request.permissions());
     }
 
     private static void addCounts(Object value) {

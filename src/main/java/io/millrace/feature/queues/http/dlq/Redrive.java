@@ -1,16 +1,15 @@
 package io.millrace.feature.queues.http.dlq;
 
-import io.millrace.common.PartitionId;
-
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.Outcome;
+import io.millrace.common.PartitionId;
 import io.millrace.common.TopicPartition;
 import io.millrace.feature.queues.dlq.DeadLetterReason;
 import io.millrace.http.cluster.RoutedShares;
 import io.millrace.http.records.IncomingRecord;
 import io.millrace.http.records.RecordProducer;
-import io.millrace.http.records.RecordProducer.Placed;
+import io.millrace.http.records.RecordProducer.RecordLocation;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -34,25 +33,25 @@ final class Redrive {
     }
 
     /** The result of redriving some records. Immutable. */
-    record Tally(List<DeadLetterRecord> redriven, List<String> failures) {}
+    record Result(List<DeadLetterRecord> redriven, List<String> failures) {}
 
     /** Returns whether a record is redelivered in place to a share group. */
     static boolean isInPlace(DeadLetterRecord deadLetterRecord, RedriveDestination to) {
-        boolean shared = !deadLetterRecord.says().reason().equals(DeadLetterReason.NACK.label());
+        boolean shared = !deadLetterRecord.parsedHeaders().reason().equals(DeadLetterReason.NACK.label());
         return to.kind() == RedriveDestination.Kind.GROUP || (to.kind() == RedriveDestination.Kind.AUTO && shared);
     }
 
     /** Groups records by share group, source partition and redrive count. */
     private record Batch(String groupId, TopicPartition source, int redrives) {}
 
-    Future<Tally> redrive(List<DeadLetterRecord> letters, RedriveDestination to) {
+    Future<Result> redrive(List<DeadLetterRecord> letters, RedriveDestination to) {
         List<DeadLetterRecord> redriven = new ArrayList<>();
         List<String> failures = new ArrayList<>();
         List<DeadLetterRecord> copied = new ArrayList<>();
         Map<Batch, List<DeadLetterRecord>> inPlace = new LinkedHashMap<>();
         for (DeadLetterRecord deadLetterRecord : letters) {
             if (isInPlace(deadLetterRecord, to)) {
-                var says = deadLetterRecord.says();
+                var says = deadLetterRecord.parsedHeaders();
                 inPlace.computeIfAbsent(
                                 new Batch(says.groupId(), says.source(), says.redrives()), b -> new ArrayList<>())
                         .add(deadLetterRecord);
@@ -61,14 +60,14 @@ final class Redrive {
             }
         }
         List<Future<?>> reopened = new ArrayList<>();
-        inPlace.forEach((batch, some) -> reopened.add(reopen(batch, some, redriven, failures, copied)));
+        inPlace.forEach((batch, some) -> reopened.add(redriveInPlace(batch, some, redriven, failures, copied)));
         return Future.join(reopened)
                 .transform(done -> copy(copied, to, redriven, failures))
-                .map(done -> new Tally(redriven, failures));
+                .map(done -> new Result(redriven, failures));
     }
 
     /** A record that retention has deleted is restored from its DLQ copy. */
-    private Future<Void> reopen(
+    private Future<Void> redriveInPlace(
             Batch batch,
             List<DeadLetterRecord> letters,
             List<DeadLetterRecord> redriven,
@@ -79,21 +78,22 @@ final class Redrive {
             failures.add("Topic " + batch.source().topic() + " no longer exists.");
             return Future.succeededFuture();
         }
-        PartitionId place =
-                new PartitionId(topic.get().id(), batch.source().partition());
+        PartitionId place = new PartitionId(topic.get().id(), batch.source().partition());
         List<Long> offsets = letters.stream()
-                .map(deadLetterRecord -> deadLetterRecord.says().offset())
+                .map(deadLetterRecord -> deadLetterRecord.parsedHeaders().offset())
                 .toList();
-        return shares.reopen(batch.groupId(), place, offsets, batch.redrives() + 1)
+        return shares.redeliver(batch.groupId(), place, offsets, batch.redrives() + 1)
                 .map(outcome -> {
                     if (outcome instanceof Outcome.Done<Long> start) {
-                        letters.forEach(
-                                deadLetterRecord -> (deadLetterRecord.says().offset() >= start.value()
-                                                ? redriven
-                                                : copied)
-                                        .add(deadLetterRecord));
+                        letters.forEach(deadLetterRecord -> (deadLetterRecord
+                                                        .parsedHeaders()
+                                                        .offset()
+                                                >= start.value()
+                                        ? redriven
+                                        : copied)
+                                .add(deadLetterRecord));
                     } else {
-                        failures.add(((Outcome.Refused<Long>) outcome).refusal().message());
+                        failures.add(((Outcome.Refused<Long>) outcome).error().message());
                     }
                     return null;
                 });
@@ -108,7 +108,7 @@ final class Redrive {
         for (DeadLetterRecord deadLetterRecord : letters) {
             String target = to.kind() == RedriveDestination.Kind.TOPIC
                     ? to.topic()
-                    : deadLetterRecord.says().source().topic();
+                    : deadLetterRecord.parsedHeaders().source().topic();
             if (deadLetterRecord.isPointer()) {
                 failures.add("The DLQ record at " + deadLetterRecord.partition() + ":" + deadLetterRecord.offset()
                         + " does not contain the original record, so it can only be redriven to its group.");
@@ -134,16 +134,21 @@ final class Redrive {
         boolean home = to.kind() != RedriveDestination.Kind.TOPIC;
         List<IncomingRecord> records = letters.stream()
                 .map(deadLetterRecord -> new IncomingRecord(
-                        home ? Optional.of(deadLetterRecord.says().source().partition()) : Optional.empty(),
+                        home
+                                ? Optional.of(deadLetterRecord
+                                        .parsedHeaders()
+                                        .source()
+                                        .partition())
+                                : Optional.empty(),
                         IncomingRecord.NOW, // With its original timestamp, retention might delete it immediately.
                         deadLetterRecord.key(),
                         deadLetterRecord.value(),
-                        deadLetterRecord.says().own()))
+                        deadLetterRecord.parsedHeaders().originalHeaders()))
                 .toList();
         return producer.produce(topic, records).map(outcomes -> {
             for (int index = 0; index < letters.size(); index++) {
-                if (outcomes.get(index) instanceof Outcome.Refused<Placed> refused) {
-                    failures.add(refused.refusal().message());
+                if (outcomes.get(index) instanceof Outcome.Refused<RecordLocation> refused) {
+                    failures.add(refused.error().message());
                 } else {
                     redriven.add(letters.get(index));
                 }

@@ -31,9 +31,9 @@ record RedriveTask(
         message = message.length() > MAX_MESSAGE_CHARS ? message.substring(0, MAX_MESSAGE_CHARS) : message;
     }
 
-    static RedriveTask begin(DeadLetterSelection choice, RedriveDestination to, int ratePerSecond, long nowMs) {
+    static RedriveTask begin(DeadLetterSelection selection, RedriveDestination to, int ratePerSecond, long nowMs) {
         return new RedriveTask(
-                choice.filter(), choice.again(), choice.max(), to, ratePerSecond, nowMs, 0, RUNNING, 0, 0, "");
+                selection.filter(), selection.again(), selection.max(), to, ratePerSecond, nowMs, 0, RUNNING, 0, 0, "");
     }
 
     boolean isRunning() {
@@ -41,7 +41,7 @@ record RedriveTask(
     }
 
     /** Returns the remaining selection. Redriven records are resolved and are therefore not selected again. */
-    DeadLetterSelection choice() {
+    DeadLetterSelection selection() {
         return new DeadLetterSelection(
                 Map.of(), filter, again, max == Long.MAX_VALUE ? max : Math.max(0, max - redriven));
     }

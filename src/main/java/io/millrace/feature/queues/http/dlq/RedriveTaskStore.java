@@ -1,15 +1,15 @@
 package io.millrace.feature.queues.http.dlq;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetFetch;
+import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
-import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
@@ -37,7 +37,7 @@ final class RedriveTaskStore {
     }
 
     Future<Void> write(TopicRegistration topic, RedriveTask task) {
-        OffsetCommit.Position position = new OffsetCommit.Position(
+        OffsetCommit.PartitionOffset position = new OffsetCommit.PartitionOffset(
                 topic.id(),
                 new TopicPartition(topic.name(), 0),
                 NOWHERE,
@@ -47,7 +47,7 @@ final class RedriveTaskStore {
                 new OffsetCommit(GROUP, "", Optional.empty(), -1, Optional.empty(), true, List.of(position));
         return groups.submit(GROUP, commit).map(outcome -> {
             Optional<OperationError> refusal =
-                    Problems.valueOf(outcome).positions().get(0).refusal();
+                    Problems.valueOf(outcome).partitions().get(0).error();
             refusal.ifPresent(why -> {
                 throw new RequestRejectedException(Problems.of(why));
             });
@@ -65,7 +65,7 @@ final class RedriveTaskStore {
             Map<TopicRegistration, RedriveTask> tasks = new HashMap<>();
             if (outcome instanceof Outcome.Done<OffsetFetch.Reply> done) {
                 done.value()
-                        .positions()
+                        .offsets()
                         .forEach(position -> cluster.image()
                                 .topic(position.partition().topic())
                                 .filter(topic -> !position.metadata().isEmpty())

@@ -1,15 +1,15 @@
 package io.millrace.feature.queues.http.dlq;
 
-import io.millrace.metadata.BrokerRegistration;
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
-import io.millrace.log.filter.RecordFilter;
+import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.ScanCaller;
 import io.millrace.http.AsyncLoop;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
-import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.Asker;
+import io.millrace.log.filter.RecordFilter;
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.service.CoordinatorLookup;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -32,8 +32,8 @@ import org.slf4j.LoggerFactory;
  */
 final class RedriveTasks {
     private static final Logger log = LoggerFactory.getLogger(RedriveTasks.class);
-    private static final long LOOK_MS = 2_000;
-    private static final int MOST_AT_ONCE = 500;
+    private static final long CHECK_INTERVAL_MS = 2_000;
+    private static final int MAX_CHUNK_RECORDS = 500;
 
     private final Vertx vertx;
     private final Context context;
@@ -43,7 +43,7 @@ final class RedriveTasks {
     private final int nodeId;
     private final ClusterView cluster;
     private final CoordinatorLookup coordinators;
-    private final RedriveTaskStore notes;
+    private final RedriveTaskStore taskStore;
     private final DeadLetterReader reads;
     private final DeadLetterLedger ledger;
     private final Redrive redrive;
@@ -55,7 +55,7 @@ final class RedriveTasks {
             int nodeId,
             ClusterView cluster,
             CoordinatorLookup coordinators,
-            RedriveTaskStore notes,
+            RedriveTaskStore taskStore,
             DeadLetterReader reads,
             DeadLetterLedger ledger,
             Redrive redrive) {
@@ -65,7 +65,7 @@ final class RedriveTasks {
         this.nodeId = nodeId;
         this.cluster = cluster;
         this.coordinators = coordinators;
-        this.notes = notes;
+        this.taskStore = taskStore;
         this.reads = reads;
         this.ledger = ledger;
         this.redrive = redrive;
@@ -73,7 +73,7 @@ final class RedriveTasks {
 
     /** Starts checking periodically for tasks that another broker left unfinished. */
     void start() {
-        context.runOnContext(ignored -> vertx.setPeriodic(LOOK_MS, due -> look()));
+        context.runOnContext(ignored -> vertx.setPeriodic(CHECK_INTERVAL_MS, due -> resumeUnfinished()));
     }
 
     /** Runs work on the single context that resolves DLQ records. */
@@ -90,12 +90,13 @@ final class RedriveTasks {
                 && broker.nodeId() == nodeId;
     }
 
-    private void look() {
+    private void resumeUnfinished() {
         if (!isHere()) {
             running.clear(); // A running task notices this before its next chunk.
             return;
         }
-        notes.all()
+        taskStore
+                .all()
                 .onSuccess(tasks -> tasks.forEach((topic, task) -> {
                     if (task.isRunning() && !running.containsKey(topic.id())) {
                         log.info(
@@ -112,7 +113,7 @@ final class RedriveTasks {
         RedriveTask here = running.get(topic.id());
         return here != null
                 ? Future.succeededFuture(Optional.of(here))
-                : notes.all().map(tasks -> Optional.ofNullable(tasks.get(topic)));
+                : taskStore.all().map(tasks -> Optional.ofNullable(tasks.get(topic)));
     }
 
     Future<RedriveTask> begin(TopicRegistration topic, RedriveTask task) {
@@ -123,7 +124,8 @@ final class RedriveTasks {
                             + " is already in progress. Wait for it to finish, or cancel it with DELETE.");
         }
         running.put(topic.id(), task);
-        return notes.write(topic, task)
+        return taskStore
+                .write(topic, task)
                 .onFailure(unknown -> running.remove(topic.id()))
                 .map(kept -> {
                     run(topic, task);
@@ -137,12 +139,12 @@ final class RedriveTasks {
             return latest(topic);
         }
         RedriveTask cancelled = task.end("cancelled", "", clock.getAsLong());
-        return notes.write(topic, cancelled).map(kept -> Optional.of(cancelled));
+        return taskStore.write(topic, cancelled).map(kept -> Optional.of(cancelled));
     }
 
     private void run(TopicRegistration topic, RedriveTask task) {
         running.put(topic.id(), task);
-        DeadLetterSelection choice = task.choice();
+        DeadLetterSelection choice = task.selection();
         vertx.executeBlocking(choice::compiled)
                 .compose(filter -> walk(topic, task, choice, filter))
                 .onComplete(done -> end(topic, "done", ""), broken -> {
@@ -153,33 +155,33 @@ final class RedriveTasks {
 
     private Future<Void> walk(
             TopicRegistration topic, RedriveTask task, DeadLetterSelection choice, RecordFilter filter) {
-        return new DeadLetterScan(reads, ledger, topic, choice, filter, task.beganMs(), Asker.patient())
-                .walk(found -> inParts(topic, found))
+        return new DeadLetterScan(reads, ledger, topic, choice, filter, task.beganMs(), ScanCaller.withoutDeadline())
+                .run(found -> inParts(topic, found))
                 .mapEmpty();
     }
 
-    private Future<Boolean> inParts(TopicRegistration topic, DeadLetterScan.Found found) {
+    private Future<Boolean> inParts(TopicRegistration topic, DeadLetterScan.Page found) {
         int[] next = {0};
         return AsyncLoop.whileTrue(() -> running.containsKey(topic.id())
                                 && isHere()
-                                && next[0] < found.letters().size()
+                                && next[0] < found.deadLetters().size()
                         ? part(topic, found, next[0]).map(to -> {
                             next[0] = to;
                             return true;
                         })
                         : Future.succeededFuture(false))
-                .map(over -> next[0] >= found.letters().size());
+                .map(over -> next[0] >= found.deadLetters().size());
     }
 
     /** Redrives one chunk at the task's rate, and returns where the next one starts. */
-    private Future<Integer> part(TopicRegistration topic, DeadLetterScan.Found found, int from) {
+    private Future<Integer> part(TopicRegistration topic, DeadLetterScan.Page found, int from) {
         RedriveTask task = Objects.requireNonNull(running.get(topic.id()));
-        int most = Math.min(MOST_AT_ONCE, Math.max(1, task.ratePerSecond() / 2));
-        int to = Math.min(found.letters().size(), from + most);
-        List<DeadLetterRecord> part = found.letters().subList(from, to);
+        int most = Math.min(MAX_CHUNK_RECORDS, Math.max(1, task.ratePerSecond() / 2));
+        int to = Math.min(found.deadLetters().size(), from + most);
+        List<DeadLetterRecord> part = found.deadLetters().subList(from, to);
         long pauseMs = Math.max(1, part.size() * 1_000L / task.ratePerSecond());
         Future<Void> paced = vertx.timer(pauseMs, TimeUnit.MILLISECONDS).mapEmpty();
-        return once(topic, found, part, task.to())
+        return redriveAndResolve(topic, found, part, task.to())
                 .compose(tally -> {
                     RedriveTask now = running.get(topic.id());
                     if (now == null) {
@@ -192,24 +194,21 @@ final class RedriveTasks {
                             part.size() - tally.redriven().size(),
                             trouble);
                     running.put(topic.id(), next);
-                    return notes.write(topic, next);
+                    return taskStore.write(topic, next);
                 })
                 .compose(kept -> paced)
                 .map(later -> to);
     }
 
     /** Redrives records of one partition, and only then marks the successful ones as resolved. */
-    Future<Redrive.Tally> once(
-            TopicRegistration topic,
-            DeadLetterScan.Found found,
-            List<DeadLetterRecord> letters,
-            RedriveDestination to) {
+    Future<Redrive.Result> redriveAndResolve(
+            TopicRegistration topic, DeadLetterScan.Page found, List<DeadLetterRecord> letters, RedriveDestination to) {
         return redrive.redrive(letters, to).compose(tally -> {
             List<Long> offsets =
                     tally.redriven().stream().map(DeadLetterRecord::offset).toList();
             return offsets.isEmpty()
                     ? Future.succeededFuture(tally)
-                    : ledger.settle(topic, found.partition(), offsets, found.logStart(), true)
+                    : ledger.resolve(topic, found.partition(), offsets, found.logStart(), true)
                             .map(tally);
         });
     }
@@ -217,7 +216,8 @@ final class RedriveTasks {
     private void end(TopicRegistration topic, String how, String why) {
         RedriveTask task = running.remove(topic.id());
         if (task != null && isHere() && cluster.image().topic(topic.id()).isPresent()) {
-            notes.write(topic, task.end(how, why, clock.getAsLong()))
+            taskStore
+                    .write(topic, task.end(how, why, clock.getAsLong()))
                     .onFailure(unknown ->
                             log.warn("Failed to store the final state of the redrive of {}", topic.name(), unknown));
         }

@@ -9,12 +9,12 @@ import java.util.TreeMap;
 /** A snapshot of which DLQ records of one partition have been redriven or discarded. Immutable once built. */
 final class ResolvedDeadLetters {
     private final long startOffset;
-    private final long settledCount;
+    private final long resolvedCount;
     private final TreeMap<Long, StoredRun> runs = new TreeMap<>();
 
     ResolvedDeadLetters(ShareState state) {
         this.startOffset = Math.max(0, state.startOffset());
-        this.settledCount = Math.max(0, state.settledCount());
+        this.resolvedCount = Math.max(0, state.settledCount());
         state.runs().forEach(run -> runs.put(run.first(), run));
     }
 
@@ -46,6 +46,6 @@ final class ResolvedDeadLetters {
     /** Returns the number of unresolved offsets in the range, including those without a DLQ record. */
     long openCount(DeadLetterReader.Span span) {
         long from = Math.max(startOffset, span.first());
-        return Math.max(0, span.end() - from - (from == startOffset ? settledCount : 0));
+        return Math.max(0, span.end() - from - (from == startOffset ? resolvedCount : 0));
     }
 }

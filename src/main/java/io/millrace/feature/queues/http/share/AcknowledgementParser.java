@@ -1,16 +1,14 @@
 package io.millrace.feature.queues.http.share;
 
-import io.millrace.common.PartitionId;
-
 import static io.millrace.http.BodySchema.listOf;
 import static io.millrace.http.BodySchema.number;
 import static io.millrace.http.BodySchema.object;
 import static io.millrace.http.BodySchema.oneOf;
 import static io.millrace.http.BodySchema.text;
 
-import io.millrace.metadata.ClusterView;
+import io.millrace.common.PartitionId;
 import io.millrace.feature.queues.coordinator.Acknowledgement;
-import io.millrace.feature.queues.coordinator.Acknowledgement.Verdict;
+import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
 import io.millrace.feature.queues.coordinator.DeliveryFailure;
 import io.millrace.http.BodySchema;
 import io.millrace.http.CallerPermissions;
@@ -18,6 +16,7 @@ import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RoutePermission;
+import io.millrace.metadata.ClusterView;
 import io.millrace.security.access.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,11 +31,11 @@ final class AcknowledgementParser {
 
     static final BodySchema BODY = object().with(
                     "acknowledgements",
-                    listOf(object().needs("topic", text())
-                            .needs("partition", number())
-                            .needs("offset", number())
+                    listOf(object().withRequired("topic", text())
+                            .withRequired("partition", number())
+                            .withRequired("offset", number())
                             .with("last_offset", number())
-                            .needs("type", oneOf("accept", "release", "reject", "renew"))
+                            .withRequired("type", oneOf("accept", "release", "reject", "renew"))
                             .with("delay_ms", number())
                             .with("reason", text())));
 
@@ -45,7 +44,7 @@ final class AcknowledgementParser {
     static Map<PartitionId, List<Acknowledgement>> read(
             JsonFields body, ClusterView cluster, CallerPermissions callerPermissions) {
         List<JsonFields> all = body.objects("acknowledgements");
-        body.end();
+        body.rejectUnknownFields();
         if (all.isEmpty() || all.size() > MAX_ACKNOWLEDGEMENTS) {
             throw unprocessable(
                     "Specify 1 to " + MAX_ACKNOWLEDGEMENTS + " acknowledgements, for example"
@@ -64,7 +63,7 @@ final class AcknowledgementParser {
                     .orElseThrow(() -> new RequestRejectedException(
                             ProblemCode.TOPIC_NOT_FOUND, "Topic '" + topic + "' does not exist."));
             said.computeIfAbsent(place, unknown -> new ArrayList<>()).add(one(one));
-            one.end();
+            one.rejectUnknownFields();
         }
         said.values().forEach(AcknowledgementParser::order);
         return said;
@@ -76,19 +75,19 @@ final class AcknowledgementParser {
         String type = fields.requiredText("type");
         long delayMs = fields.number("delay_ms", 0, MAX_DELAY_MS).orElse(Acknowledgement.AS_CONFIGURED);
         String reason = fields.text("reason").orElse("");
-        Verdict verdict = switch (type) {
-            case "accept" -> Verdict.ACCEPT;
-            case "release" -> Verdict.RELEASE;
-            case "reject" -> Verdict.REJECT;
-            case "renew" -> Verdict.RENEW;
+        AcknowledgeType verdict = switch (type) {
+            case "accept" -> AcknowledgeType.ACCEPT;
+            case "release" -> AcknowledgeType.RELEASE;
+            case "reject" -> AcknowledgeType.REJECT;
+            case "renew" -> AcknowledgeType.RENEW;
             default ->
                 throw unprocessable(
                         "Unknown acknowledgement type '" + type + "'. Valid values: accept, release, reject, renew.");
         };
-        if (verdict != Verdict.RELEASE && delayMs != Acknowledgement.AS_CONFIGURED) {
+        if (verdict != AcknowledgeType.RELEASE && delayMs != Acknowledgement.AS_CONFIGURED) {
             throw unprocessable("delay_ms is only valid for type release, not " + type + ".");
         }
-        if (verdict != Verdict.REJECT && !reason.isEmpty()) {
+        if (verdict != AcknowledgeType.REJECT && !reason.isEmpty()) {
             throw unprocessable("reason is only valid for type reject, not " + type + ".");
         }
         if (reason.length() > DeliveryFailure.MAX_ERROR_CHARS) {

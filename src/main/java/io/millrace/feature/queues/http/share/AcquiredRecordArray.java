@@ -1,20 +1,19 @@
 package io.millrace.feature.queues.http.share;
 
 import io.millrace.common.PartitionId;
-
 import io.millrace.feature.queues.coordinator.Acknowledgement;
-import io.millrace.feature.queues.coordinator.Acknowledgement.Verdict;
+import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
 import io.millrace.feature.queues.coordinator.AcquiredRun;
+import io.millrace.feature.schemas.type.SchemaTag;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.InMemoryFetchResult;
-import io.millrace.http.cluster.RoutedShares.VisitedPartition;
+import io.millrace.http.cluster.RoutedShares.AcquiredPartition;
 import io.millrace.http.decoding.RecordFormatConverter;
 import io.millrace.http.decoding.SchemaNotLoadedException;
 import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.http.records.FetchedRecordExtractor;
 import io.millrace.http.records.OutgoingRecord;
 import io.millrace.http.records.RecordArray;
-import io.millrace.feature.schemas.type.SchemaTag;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,43 +29,43 @@ import java.util.Set;
  */
 final class AcquiredRecordArray {
     private final RecordArray records;
-    private final RecordFormatConverter reading;
-    private final Map<PartitionId, List<Acknowledgement>> unseen = new HashMap<>();
-    private final Map<PartitionId, List<Acknowledgement>> handedOver = new HashMap<>();
+    private final RecordFormatConverter converter;
+    private final Map<PartitionId, List<Acknowledgement>> autoAcknowledgements = new HashMap<>();
+    private final Map<PartitionId, List<Acknowledgement>> undeliveredAcks = new HashMap<>();
     private Optional<RequestRejectedException> unreadable = Optional.empty();
 
-    AcquiredRecordArray(EmbeddedFormat format, RecordFormatConverter reading) {
+    AcquiredRecordArray(EmbeddedFormat format, RecordFormatConverter converter) {
         this.records = new RecordArray(format, Integer.MAX_VALUE);
-        this.reading = reading;
+        this.converter = converter;
     }
 
     /** Returns the schemas to fetch before these records are added. */
-    static Set<SchemaTag> missing(RecordFormatConverter reading, List<VisitedPartition> partitions) {
+    static Set<SchemaTag> missingSchemas(RecordFormatConverter converter, List<AcquiredPartition> partitions) {
         Set<SchemaTag> missing = new HashSet<>();
-        for (VisitedPartition partition : partitions) {
-            unpacking("", partition).forEach(record -> {
-                reading.missing(record).forEach(missing::add);
+        for (AcquiredPartition partition : partitions) {
+            extractor("", partition).forEach(record -> {
+                converter.missing(record).forEach(missing::add);
                 return true;
             });
         }
         return missing;
     }
 
-    private static FetchedRecordExtractor unpacking(String topic, VisitedPartition partition) {
+    private static FetchedRecordExtractor extractor(String topic, AcquiredPartition partition) {
         long from = partition.acquired().get(0).first();
         InMemoryFetchResult read = new InMemoryFetchResult(-1, -1, -1, List.of(), partition.batches());
-        return new FetchedRecordExtractor(topic, partition.place().partition(), from, read);
+        return new FetchedRecordExtractor(topic, partition.partitionId().partition(), from, read);
     }
 
-    void add(String topic, VisitedPartition partition) {
-        PartitionId place = partition.place();
+    void add(String topic, AcquiredPartition partition) {
+        PartitionId place = partition.partitionId();
         Map<Long, Integer> expected = new HashMap<>();
         for (AcquiredRun run : partition.acquired()) {
             for (long offset = run.first(); offset <= run.last(); offset++) {
                 expected.put(offset, run.deliveries());
             }
         }
-        unpacking(topic, partition).forEach(record -> {
+        extractor(topic, partition).forEach(record -> {
             Integer deliveries = expected.remove(record.offset());
             if (deliveries != null) {
                 add(place, record, deliveries);
@@ -74,7 +73,7 @@ final class AcquiredRecordArray {
             return true;
         });
         // Compaction and transaction markers leave offsets without a record.
-        expected.keySet().forEach(offset -> say(place, offset, Verdict.GAP));
+        expected.keySet().forEach(offset -> acknowledge(place, offset, AcknowledgeType.GAP));
     }
 
     /**
@@ -83,13 +82,13 @@ final class AcquiredRecordArray {
      */
     private void add(PartitionId place, OutgoingRecord record, int deliveries) {
         try {
-            records.add(reading.read(record), deliveries);
-            noteHandedOver(handedOver.computeIfAbsent(place, known -> new ArrayList<>()), record.offset());
+            records.add(converter.read(record), deliveries);
+            noteHandedOver(undeliveredAcks.computeIfAbsent(place, known -> new ArrayList<>()), record.offset());
         } catch (RequestRejectedException mismatch) {
             unreadable = unreadable.or(() -> Optional.of(mismatch));
-            say(place, record.offset(), Verdict.RELEASE);
+            acknowledge(place, record.offset(), AcknowledgeType.RELEASE);
         } catch (SchemaNotLoadedException later) {
-            say(place, record.offset(), Verdict.RELEASE); // A later poll fetches the remaining schemas.
+            acknowledge(place, record.offset(), AcknowledgeType.RELEASE); // A later poll fetches the remaining schemas.
         }
     }
 
@@ -97,27 +96,29 @@ final class AcquiredRecordArray {
         int last = ranges.size() - 1;
         boolean goesOn = last >= 0 && ranges.get(last).last() == offset - 1;
         long first = goesOn ? ranges.remove(last).first() : offset;
-        ranges.add(new Acknowledgement(first, offset, Verdict.RELEASE, 0, ""));
+        ranges.add(new Acknowledgement(first, offset, AcknowledgeType.RELEASE, 0, ""));
     }
 
-    private void say(PartitionId place, long offset, Verdict verdict) {
-        unseen.computeIfAbsent(place, known -> new ArrayList<>()).add(new Acknowledgement(offset, offset, verdict));
+    private void acknowledge(PartitionId place, long offset, AcknowledgeType verdict) {
+        autoAcknowledgements
+                .computeIfAbsent(place, known -> new ArrayList<>())
+                .add(new Acknowledgement(offset, offset, verdict));
     }
 
     int count() {
         return records.count();
     }
 
-    Map<PartitionId, List<Acknowledgement>> unseen() {
-        return unseen;
+    Map<PartitionId, List<Acknowledgement>> autoAcknowledgements() {
+        return autoAcknowledgements;
     }
 
     /**
      * Returns the acknowledgements to send if the client does not receive the records. The deliveries still count, as
      * for Kafka clients.
      */
-    Map<PartitionId, List<Acknowledgement>> handedOver() {
-        return handedOver;
+    Map<PartitionId, List<Acknowledgement>> undeliveredAcks() {
+        return undeliveredAcks;
     }
 
     /** Returns why a record could not be delivered, if that happened. */

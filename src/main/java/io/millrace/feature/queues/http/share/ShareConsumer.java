@@ -1,10 +1,12 @@
 package io.millrace.feature.queues.http.share;
 
-import io.millrace.common.PartitionId;
-
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
+import io.millrace.common.PartitionId;
 import io.millrace.feature.queues.coordinator.Acknowledgement;
+import io.millrace.feature.queues.partition.SessionlessShareRequest;
+import io.millrace.feature.queues.partition.ShareFetchParams;
+import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.http.AsyncLoop;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.HttpMemory;
@@ -15,12 +17,9 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.access.SubjectAccess;
 import io.millrace.http.cluster.RoutedShares;
+import io.millrace.http.cluster.RoutedShares.AcquiredPartition;
 import io.millrace.http.cluster.RoutedShares.Visited;
-import io.millrace.http.cluster.RoutedShares.VisitedPartition;
 import io.millrace.http.decoding.RecordFormatConverter;
-import io.millrace.feature.schemas.service.SchemaLookup;
-import io.millrace.feature.queues.partition.SessionlessShareRequest;
-import io.millrace.feature.queues.partition.ShareFetchParams;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -50,7 +49,7 @@ final class ShareConsumer {
     private final JsonObject wanted;
 
     private final RoutedShares shares;
-    private final RecordFormatConverter reading;
+    private final RecordFormatConverter converter;
     private final HttpMemory memory;
     private final PollSequencer pollSequencer;
     /** The partitions in which the group is known to have a start offset. */
@@ -58,7 +57,7 @@ final class ShareConsumer {
 
     private boolean closed;
     /** The permissions of the last caller to poll, with which records are decoded. */
-    private CallerPermissions lastReader = CallerPermissions.OF_NODE;
+    private CallerPermissions lastReader = CallerPermissions.INTERNAL;
 
     /** The principal that set the subscription, or empty if another broker received it. */
     private String subscriber = "";
@@ -78,8 +77,8 @@ final class ShareConsumer {
         this.name = name;
         this.wanted = wanted;
         this.settings = ShareSettings.read(JsonFields.read(wanted.toBuffer()));
-        this.reading = new RecordFormatConverter(
-                schemas.seenBy(subject -> SubjectAccess.sees(lastReader, subject)), settings.format());
+        this.converter = new RecordFormatConverter(
+                schemas.restrictedTo(subject -> SubjectAccess.canSee(lastReader, subject)), settings.format());
         this.membership = membership;
         this.shares = shares;
         this.memory = memory;
@@ -90,7 +89,7 @@ final class ShareConsumer {
      * Returns a snapshot from which another broker can restore this consumer. Acquired records are tracked by the
      * leaders.
      */
-    JsonObject note() {
+    JsonObject snapshot() {
         return new JsonObject()
                 .put("type", ShareHub.TYPE)
                 .put("group", groupId)
@@ -129,45 +128,47 @@ final class ShareConsumer {
                     return found;
                 });
         return pollSequencer.poll(exchange, clock, read, found -> {
-            Map<PartitionId, List<Acknowledgement>> handedOver = found.handedOver();
-            return () -> giveBack(handedOver);
+            Map<PartitionId, List<Acknowledgement>> handedOver = found.undeliveredAcks();
+            return () -> release(handedOver);
         });
     }
 
     /** Immediately releases the records of a response that did not reach the client. */
     void undelivered(String exchange) {
-        pollSequencer.undelivered(exchange);
+        pollSequencer.onUndelivered(exchange);
     }
 
-    private void giveBack(Map<PartitionId, List<Acknowledgement>> handedOver) {
+    private void release(Map<PartitionId, List<Acknowledgement>> handedOver) {
         if (!handedOver.isEmpty()) {
             log.debug(
                     "Released the records that were not delivered to share consumer '{}' of group '{}'", name, groupId);
-            visit(List.of(), handedOver, ShareFetchParams.NOTHING);
+            fetch(List.of(), handedOver, ShareFetchParams.NOTHING);
         }
     }
 
     /** Partitions that the client may not read are left to other members. */
     private Future<AcquiredRecordArray> pollOn(CallerPermissions reader, int maxBytes, PollDeadline clock) {
-        List<PartitionId> places = membership.places().stream()
+        List<PartitionId> places = membership.assignment().stream()
                 .filter(place -> reader.mayRead(membership.topic(place)))
                 .toList();
         if (places.isEmpty()) {
-            return clock.leftMs() <= 0 || closed
-                    ? Future.succeededFuture(new AcquiredRecordArray(settings.format(), reading))
+            return clock.remainingMs() <= 0 || closed
+                    ? Future.succeededFuture(new AcquiredRecordArray(settings.format(), converter))
                     : clock.pause()
                             .compose(later -> membership.heartbeat())
                             .compose(told -> pollOn(reader, maxBytes, clock));
         }
-        long beganMs = clock.leftMs();
-        long waitMs = shares.leaders(places) > 1 ? Math.min(TURN_OF_SEVERAL_MS, clock.turnMs()) : clock.turnMs();
-        ShareFetchParams wishes = RoutedShares.wishes((int) waitMs, maxBytes, settings.maxRecords());
-        return visit(places, Map.of(), wishes).compose(this::withSchemas).compose(visited -> {
+        long beganMs = clock.remainingMs();
+        long waitMs = shares.leaderCount(places) > 1
+                ? Math.min(TURN_OF_SEVERAL_MS, clock.fetchWaitMs())
+                : clock.fetchWaitMs();
+        ShareFetchParams wishes = RoutedShares.fetchParams((int) waitMs, maxBytes, settings.maxRecords());
+        return fetch(places, Map.of(), wishes).compose(this::withSchemas).compose(visited -> {
             AcquiredRecordArray found = unpack(visited.partitions());
-            boolean over = found.count() > 0 || clock.leftMs() <= 0 || closed;
-            Future<?> said = found.unseen().isEmpty()
+            boolean over = found.count() > 0 || clock.remainingMs() <= 0 || closed;
+            Future<?> said = found.autoAcknowledgements().isEmpty()
                     ? Future.succeededFuture()
-                    : visit(List.of(), found.unseen(), ShareFetchParams.NOTHING);
+                    : fetch(List.of(), found.autoAcknowledgements(), ShareFetchParams.NOTHING);
             return said.compose(done -> {
                 if (found.count() == 0 && found.unreadable().isPresent()) {
                     return Future.failedFuture(found.unreadable().get());
@@ -176,7 +177,7 @@ final class ShareConsumer {
                     return Future.succeededFuture(found);
                 }
                 boolean waited =
-                        beganMs - clock.leftMs() >= waitMs / 2; // Otherwise a partition is temporarily unreadable.
+                        beganMs - clock.remainingMs() >= waitMs / 2; // Otherwise a partition is temporarily unreadable.
                 return (waited ? Future.<Void>succeededFuture() : clock.pause())
                         .compose(later -> pollOn(reader, maxBytes, clock));
             });
@@ -185,35 +186,36 @@ final class ShareConsumer {
 
     private Future<Visited> withSchemas(Visited visited) {
         return settings.format().hasSchema()
-                ? reading.fetch(AcquiredRecordArray.missing(reading, visited.partitions()))
+                ? converter
+                        .fetch(AcquiredRecordArray.missingSchemas(converter, visited.partitions()))
                         .map(visited)
                 : Future.succeededFuture(visited);
     }
 
-    private AcquiredRecordArray unpack(List<VisitedPartition> partitions) {
+    private AcquiredRecordArray unpack(List<AcquiredPartition> partitions) {
         long bytes = 2
                 * partitions.stream()
                         .mapToLong(partition -> partition.batches().remaining())
                         .sum();
-        memory.hold(bytes); // The records are already acquired, whether or not memory is available.
+        memory.forceReserve(bytes); // The records are already acquired, whether or not memory is available.
         try {
-            AcquiredRecordArray found = new AcquiredRecordArray(settings.format(), reading);
-            partitions.forEach(partition -> found.add(membership.topic(partition.place()), partition));
+            AcquiredRecordArray found = new AcquiredRecordArray(settings.format(), converter);
+            partitions.forEach(partition -> found.add(membership.topic(partition.partitionId()), partition));
             return found;
         } finally {
-            memory.giveBack(bytes);
+            memory.release(bytes);
         }
     }
 
-    private Future<Visited> visit(
+    private Future<Visited> fetch(
             List<PartitionId> places, Map<PartitionId, List<Acknowledgement>> said, ShareFetchParams wishes) {
-        return shares.visit(
+        return shares.shareFetch(
                 new SessionlessShareRequest(groupId, membership.memberId(), name + "@http", places, said), wishes);
     }
 
     /** Applies the client's acknowledgements. Fails with a message for each partition where that was not possible. */
     Future<Integer> acknowledge(CallerPermissions reader, Map<PartitionId, List<Acknowledgement>> said) {
-        return visit(List.of(), said, ShareFetchParams.NOTHING).map(visited -> {
+        return fetch(List.of(), said, ShareFetchParams.NOTHING).map(visited -> {
             List<String> complaints = new ArrayList<>();
             visited.acknowledged()
                     .forEach((place, refusal) -> refusal.map(OperationError::message)
@@ -238,7 +240,7 @@ final class ShareConsumer {
     /** Waits for the first assignment, so that the group receives all records produced from now on. */
     Future<Void> begin(PollDeadline clock) {
         return AsyncLoop.whileTrue(() -> heartbeat()
-                .compose(told -> membership.awaitsPlaces() && clock.leftMs() > 0 && !closed
+                .compose(told -> membership.awaitsAssignment() && clock.remainingMs() > 0 && !closed
                         ? clock.pause().map(true)
                         : Future.succeededFuture(false)));
     }
@@ -247,12 +249,12 @@ final class ShareConsumer {
      * A group's start offset is set by its first fetch from a partition, so this fetches without waiting for a poll.
      */
     private Future<Void> beginInNew() {
-        List<PartitionId> places = membership.places();
+        List<PartitionId> places = membership.assignment();
         begun.retainAll(new HashSet<>(places));
         List<Future<?>> asked = new ArrayList<>();
         for (PartitionId place : places) {
             if (begun.add(place)) {
-                asked.add(shares.reopen(groupId, place, List.of(), 0).onComplete(answer -> {
+                asked.add(shares.redeliver(groupId, place, List.of(), 0).onComplete(answer -> {
                     if (answer.failed() || answer.result() instanceof Outcome.Refused<Long>) {
                         begun.remove(place); // The next heartbeat retries.
                     }
@@ -266,13 +268,13 @@ final class ShareConsumer {
      * Gives up the partitions of an idle client, which may be gone, until it returns. Acquired records stay locked for
      * the usual time.
      */
-    Future<Void> rest() {
+    Future<Void> suspend() {
         begun.clear();
         return membership.joined() ? membership.leave() : Future.succeededFuture();
     }
 
     Future<Void> unsubscribe() {
-        shares.leave(groupId, membership.memberId(), membership.places());
+        shares.leave(groupId, membership.memberId(), membership.assignment());
         return membership.leave().eventually(() -> {
             membership.subscribe(List.of());
             return Future.succeededFuture();

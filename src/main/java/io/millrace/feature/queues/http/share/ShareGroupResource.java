@@ -1,7 +1,5 @@
 package io.millrace.feature.queues.http.share;
 
-import io.millrace.common.PartitionId;
-
 import static io.millrace.http.BodySchema.number;
 import static io.millrace.http.BodySchema.object;
 import static io.millrace.http.BodySchema.text;
@@ -9,9 +7,11 @@ import static io.millrace.http.RequiredPermissions.onGroup;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.Operation.READ;
 
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.PartitionId;
 import io.millrace.feature.queues.coordinator.SharePartitionStats;
+import io.millrace.feature.queues.partition.SessionlessShareService;
+import io.millrace.feature.queues.partition.ShareOffsets;
+import io.millrace.feature.queues.partition.SharePartitionStatus;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.JsonFields;
@@ -22,11 +22,10 @@ import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.ScatterGather;
-import io.millrace.security.access.Operation;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.service.CoordinatorLookup;
-import io.millrace.feature.queues.partition.SessionlessShareService;
-import io.millrace.feature.queues.partition.ShareOffsets;
-import io.millrace.feature.queues.partition.SharePartitionStatus;
+import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -86,7 +85,7 @@ public final class ShareGroupResource {
                         onGroup(DESCRIBE),
                         forwarded.byOwner("group-shares", this::coordinator, TIMEOUT_MS, this::describe))
                 .post("/admin/groups/{group}/shares/release", onGroup(READ), this::release)
-                .takes(object().needs("topic", text()).needs("partition", number()));
+                .body(object().withRequired("topic", text()).withRequired("partition", number()));
     }
 
     private Future<Integer> coordinator(ApiRequest request) {
@@ -99,34 +98,34 @@ public final class ShareGroupResource {
         readOnly.ifPresent(why -> {
             throw new RequestRejectedException(ProblemCode.READ_ONLY, why);
         });
-        place(request); // Rejects an unknown target before querying any broker.
-        return nodes.ask(RELEASE_HERE, request).map(answers -> {
-            long released = answers.found().stream()
+        partitionId(request); // Rejects an unknown target before querying any broker.
+        return nodes.query(RELEASE_HERE, request).map(answers -> {
+            long released = answers.results().stream()
                     .mapToLong(found -> found.getLong("released"))
                     .sum();
             return ApiReply.json(new JsonObject()
                     .put("group_id", request.pathParameter("group"))
                     .put("released", released)
-                    .put("unanswered", answers.unanswered()));
+                    .put("unanswered", answers.unresponsive()));
         });
     }
 
     private Future<ApiReply> releaseHere(ApiRequest request) {
-        return shares.releaseAll(request.pathParameter("group"), place(request))
+        return shares.releaseAll(request.pathParameter("group"), partitionId(request))
                 .map(released -> ApiReply.json(new JsonArray().add(new JsonObject().put("released", released))));
     }
 
-    private PartitionId place(ApiRequest request) {
+    private PartitionId partitionId(ApiRequest request) {
         JsonFields body = request.json();
         String name = body.requiredText("topic");
-        request.rights().require(RoutePermission.onTopic(Operation.READ, name));
+        request.permissions().require(RoutePermission.onTopic(Operation.READ, name));
         TopicRegistration topic = cluster.image()
                 .topic(name)
                 .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.TOPIC_NOT_FOUND, "Topic '" + name + "' does not exist."));
         int partition =
                 (int) body.requiredNumber("partition", 0, topic.partitions().size() - 1L);
-        body.end();
+        body.rejectUnknownFields();
         return new PartitionId(topic.id(), partition);
     }
 
@@ -134,14 +133,16 @@ public final class ShareGroupResource {
         return shares.report(request.pathParameter("group")).map(reports -> {
             JsonArray partitions = new JsonArray();
             for (SharePartitionStatus report : reports) {
-                cluster.image().topic(report.place().topicId()).ifPresent(topic -> partitions.add(json(topic, report)));
+                cluster.image()
+                        .topic(report.partitionId().topicId())
+                        .ifPresent(topic -> partitions.add(json(topic, report)));
             }
             return ApiReply.json(partitions);
         });
     }
 
     private static JsonObject json(TopicRegistration topic, SharePartitionStatus report) {
-        SharePartitionStats census = report.census();
+        SharePartitionStats census = report.stats();
         JsonArray consumers = new JsonArray();
         long inFlight = 0;
         for (Map.Entry<String, Long> has : census.inFlight().entrySet()) {
@@ -157,13 +158,13 @@ public final class ShareGroupResource {
                         new JsonObject().put("deliveries", deliveries).put("records", records)));
         return new JsonObject()
                 .put("topic", topic.name())
-                .put("partition", report.place().partition())
+                .put("partition", report.partitionId().partition())
                 .put("start_offset", census.startOffset())
                 .put("end_offset", census.endOffset())
                 .put("in_flight", inFlight)
-                .put("released", census.free())
-                .put("resting", census.resting())
-                .put("awaiting_dead_letter", census.givenUp())
+                .put("released", census.available())
+                .put("resting", census.inBackoff())
+                .put("awaiting_dead_letter", census.archiving())
                 .put("oldest_lock_left_ms", inFlight == 0 ? null : report.lockLeftMs())
                 .put("consumers", consumers)
                 .put("attempts", attempts);
@@ -173,24 +174,25 @@ public final class ShareGroupResource {
         String groupId = request.pathParameter("group");
         return offsets.all(groupId)
                 .map(Problems::valueOf)
-                .compose(positions -> nodes.ask(HERE, request)
+                .compose(positions -> nodes.query(HERE, request)
                         .map(answers -> reply(
                                 groupId,
                                 positions.stream()
-                                        .filter(position -> request.rights()
-                                                .seeTopic(position.partition().topic()))
+                                        .filter(position -> request.permissions()
+                                                .canSeeTopic(
+                                                        position.partition().topic()))
                                         .toList(),
                                 answers)));
     }
 
     private static ApiReply reply(
-            String groupId, List<ShareOffsets.Position> positions, ScatterGather.Answers answers) {
+            String groupId, List<ShareOffsets.PartitionOffset> positions, ScatterGather.Responses answers) {
         Map<String, JsonObject> atWork = new HashMap<>();
-        answers.found()
+        answers.results()
                 .forEach(found -> atWork.put(found.getString("topic") + "-" + found.getInteger("partition"), found));
         JsonArray partitions = new JsonArray();
         positions.stream()
-                .sorted(Comparator.comparing((ShareOffsets.Position position) ->
+                .sorted(Comparator.comparing((ShareOffsets.PartitionOffset position) ->
                                 position.partition().topic())
                         .thenComparingInt(position -> position.partition().partition()))
                 .forEach(position -> partitions.add(new JsonObject()
@@ -202,6 +204,6 @@ public final class ShareGroupResource {
         return ApiReply.json(new JsonObject()
                 .put("group_id", groupId)
                 .put("partitions", partitions)
-                .put("unanswered", answers.unanswered()));
+                .put("unanswered", answers.unresponsive()));
     }
 }

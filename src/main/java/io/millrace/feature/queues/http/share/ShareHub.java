@@ -1,6 +1,7 @@
 package io.millrace.feature.queues.http.share;
 
-import io.millrace.metadata.ClusterView;
+import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.BodySchema;
@@ -12,9 +13,8 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.cluster.RoutedShares;
+import io.millrace.metadata.ClusterView;
 import io.millrace.security.access.Operation;
-import io.millrace.coordinator.group.service.GroupService;
-import io.millrace.feature.schemas.service.SchemaLookup;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -44,7 +44,7 @@ public final class ShareHub {
     private static final int MAX_BYTES = 16 << 20;
     private static final int MAX_TIMEOUT_MS = 60_000;
     /** How long a subscription waits for its assignment. A new group gets one within a second. */
-    private static final long PATIENCE_MS = 5_000;
+    private static final long ASSIGNMENT_TIMEOUT_MS = 5_000;
 
     private final GroupService groups;
     private final ClusterView cluster;
@@ -53,13 +53,13 @@ public final class ShareHub {
     private final HttpMemory memory;
     private final ToIntFunction<String> sessionMs;
     private final LongFunction<PollDeadline> clocks;
-    private final Notes notes;
+    private final Snapshots snapshots;
     private final Map<Key, ShareConsumer> consumers = new HashMap<>();
 
     private record Key(String groupId, String name) {}
 
     /** The consumer snapshots that are replicated to every broker. */
-    public interface Notes {
+    public interface Snapshots {
         void write(JsonObject note);
 
         void forget(String groupId, String name);
@@ -81,7 +81,7 @@ public final class ShareHub {
             HttpMemory memory,
             ToIntFunction<String> sessionMs,
             LongFunction<PollDeadline> clocks,
-            Notes notes) {
+            Snapshots snapshots) {
         this.groups = groups;
         this.cluster = cluster;
         this.shares = shares;
@@ -89,7 +89,7 @@ public final class ShareHub {
         this.memory = memory;
         this.sessionMs = sessionMs;
         this.clocks = clocks;
-        this.notes = notes;
+        this.snapshots = snapshots;
     }
 
     public int size() {
@@ -99,7 +99,8 @@ public final class ShareHub {
     /** Returns whether the share consumer exists here or can be restored from another broker. */
     public boolean has(String groupId, String name) {
         return consumers.containsKey(new Key(groupId, name))
-                || notes.find(groupId, name)
+                || snapshots
+                        .find(groupId, name)
                         .filter(note -> TYPE.equals(note.getString("type")))
                         .isPresent();
     }
@@ -109,7 +110,7 @@ public final class ShareHub {
         String name =
                 ShareSettings.read(JsonFields.read(settings.toBuffer())).name().orElse("consumer-" + memberId);
         ShareConsumer consumer = make(groupId, name, memberId, settings, nowMs);
-        notes.write(consumer.note());
+        snapshots.write(consumer.snapshot());
         return name;
     }
 
@@ -126,8 +127,9 @@ public final class ShareHub {
         String name = request.pathParameter("name");
         ShareConsumer consumer = consumers.get(new Key(groupId, name));
         if (consumer == null) {
-            consumer = notes.find(groupId, name)
-                    .map(note -> resumed(groupId, name, note, nowMs))
+            consumer = snapshots
+                    .find(groupId, name)
+                    .map(note -> restore(groupId, name, note, nowMs))
                     .orElseThrow(() -> new RequestRejectedException(
                             ProblemCode.CONSUMER_NOT_FOUND,
                             "Consumer '" + name + "' does not exist in group '" + groupId + "'. Create it again."));
@@ -139,13 +141,13 @@ public final class ShareHub {
     /**
      * Restores a consumer from another broker. It is the same member, so the leaders still hold its acquired records.
      */
-    private ShareConsumer resumed(String groupId, String name, JsonObject note, long nowMs) {
+    private ShareConsumer restore(String groupId, String name, JsonObject note, long nowMs) {
         log.info("Resumed share consumer '{}' of group '{}' on this broker", name, groupId);
         ShareConsumer consumer = make(groupId, name, note.getString("member"), note.getJsonObject("settings"), nowMs);
         List<String> topics = new ArrayList<>();
         note.getJsonArray("topics").forEach(topic -> topics.add((String) topic));
         consumer.membership.subscribe(topics);
-        notes.write(consumer.note());
+        snapshots.write(consumer.snapshot());
         return consumer;
     }
 
@@ -155,12 +157,12 @@ public final class ShareHub {
 
     private Future<Void> remove(ShareConsumer consumer) {
         consumers.remove(new Key(consumer.groupId, consumer.name), consumer);
-        notes.forget(consumer.groupId, consumer.name);
+        snapshots.forget(consumer.groupId, consumer.name);
         return consumer.close();
     }
 
     /** Discards a consumer that has moved to another broker. */
-    public void elsewhere(String groupId, String name) {
+    public void onMoved(String groupId, String name) {
         consumers.remove(new Key(groupId, name));
     }
 
@@ -174,20 +176,20 @@ public final class ShareHub {
                     ProblemCode.UNPROCESSABLE,
                     "Share consumers do not support pattern subscriptions. Subscribe to topics by name.");
         }
-        body.end();
-        topics.forEach(topic -> request.rights().require(RoutePermission.onTopic(Operation.READ, topic)));
+        body.rejectUnknownFields();
+        topics.forEach(topic -> request.permissions().require(RoutePermission.onTopic(Operation.READ, topic)));
         if (topics.isEmpty()) {
             return unsubscribe(request, nowMs);
         }
-        consumer.subscribe(topics, request.rights());
-        notes.write(consumer.note());
-        return consumer.begin(clocks.apply(PATIENCE_MS)).map(done -> ApiReply.noContent());
+        consumer.subscribe(topics, request.permissions());
+        snapshots.write(consumer.snapshot());
+        return consumer.begin(clocks.apply(ASSIGNMENT_TIMEOUT_MS)).map(done -> ApiReply.noContent());
     }
 
     public Future<ApiReply> unsubscribe(ApiRequest request, long nowMs) {
         ShareConsumer consumer = find(request, nowMs);
         return consumer.unsubscribe().map(done -> {
-            notes.write(consumer.note());
+            snapshots.write(consumer.snapshot());
             return ApiReply.noContent();
         });
     }
@@ -195,8 +197,8 @@ public final class ShareHub {
     public Future<ApiReply> subscription(ApiRequest request, long nowMs) {
         ShareMembership membership = find(request, nowMs).membership;
         Map<String, JsonArray> byTopic = new HashMap<>();
-        membership.places().stream()
-                .filter(place -> request.rights().seeTopic(membership.topic(place)))
+        membership.assignment().stream()
+                .filter(place -> request.permissions().canSeeTopic(membership.topic(place)))
                 .forEach(place -> byTopic.computeIfAbsent(membership.topic(place), topic -> new JsonArray())
                         .add(place.partition()));
         JsonArray partitions = new JsonArray();
@@ -205,7 +207,7 @@ public final class ShareHub {
                 .put(
                         "topics",
                         new JsonArray(membership.topics().stream()
-                                .filter(request.rights()::seeTopic)
+                                .filter(request.permissions()::canSeeTopic)
                                 .toList()))
                 .put("partitions", partitions));
     }
@@ -216,20 +218,25 @@ public final class ShareHub {
         int maxBytes = (int) request.queryNumber("max_bytes", DEFAULT_MAX_BYTES, 1, MAX_BYTES);
         long timeoutMs = request.queryNumber(
                 "timeout", Math.min(MAX_TIMEOUT_MS, consumer.settings.requestTimeoutMs()), 0, MAX_TIMEOUT_MS);
-        return consumer.poll(request.header(ApiRequest.EXCHANGE), request.rights(), maxBytes, clocks.apply(timeoutMs))
+        return consumer.poll(
+                        request.header(ApiRequest.REQUEST_ID_HEADER),
+                        request.permissions(),
+                        maxBytes,
+                        clocks.apply(timeoutMs))
                 .map(found -> ApiReply.of(200, consumer.settings.format().mediaType(), found.end()));
     }
 
     /** Handles a poll response that did not reach the client. */
     public Future<ApiReply> undelivered(ApiRequest request, long nowMs) {
-        find(request, nowMs).undelivered(request.header(ApiRequest.EXCHANGE));
+        find(request, nowMs).undelivered(request.header(ApiRequest.REQUEST_ID_HEADER));
         return Future.succeededFuture(ApiReply.noContent());
     }
 
     public Future<ApiReply> acknowledge(ApiRequest request, long nowMs) {
         ShareConsumer consumer = find(request, nowMs);
         return consumer.acknowledge(
-                        request.rights(), AcknowledgementParser.read(request.json(), cluster, request.rights()))
+                        request.permissions(),
+                        AcknowledgementParser.read(request.json(), cluster, request.permissions()))
                 .compose(lockMs -> reply(new JsonObject().put("lock_ms", lockMs)));
     }
 
@@ -240,7 +247,7 @@ public final class ShareHub {
                 log.info("Closed idle share consumer '{}' of group '{}'", consumer.name, consumer.groupId);
                 remove(consumer).onFailure(failure -> gone(consumer, failure));
             } else if (!consumer.polling() && nowMs - consumer.lastUsedMs > sessionMs.applyAsInt(consumer.groupId)) {
-                consumer.rest().onFailure(failure -> gone(consumer, failure));
+                consumer.suspend().onFailure(failure -> gone(consumer, failure));
             } else if (consumer.subscribed() && nowMs >= consumer.nextHeartbeatMs) {
                 consumer.nextHeartbeatMs = nowMs + consumer.membership.intervalMs();
                 consumer.heartbeat().onFailure(failure -> gone(consumer, failure));

@@ -1,16 +1,15 @@
 package io.millrace.feature.queues.http.share;
 
-import io.millrace.common.PartitionId;
-
-import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.common.PartitionId;
 import io.millrace.coordinator.group.command.ShareGroupHeartbeat;
 import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.coordinator.group.event.TopicPartitions;
-import io.millrace.http.Problems;
 import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.http.Problems;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -26,11 +25,11 @@ final class ShareMembership {
     private final String memberId;
     private final ClientIdentity client;
     private List<String> topics = List.of();
-    private List<PartitionId> places = List.of();
-    private int epoch = ShareGroupHeartbeat.JOINS;
+    private List<PartitionId> assignment = List.of();
+    private int epoch = ShareGroupHeartbeat.JOIN_EPOCH;
     private boolean changed = true;
     private int intervalMs = 1_000;
-    private Future<Void> asked = Future.succeededFuture();
+    private Future<Void> lastHeartbeat = Future.succeededFuture();
 
     ShareMembership(GroupService groups, ClusterView cluster, String groupId, String memberId, String name) {
         this.groups = groups;
@@ -49,8 +48,8 @@ final class ShareMembership {
     }
 
     /** Returns the assigned partitions of topics that still exist. */
-    List<PartitionId> places() {
-        return places.stream()
+    List<PartitionId> assignment() {
+        return assignment.stream()
                 .filter(place -> cluster.image().topic(place.topicId()).isPresent())
                 .toList();
     }
@@ -63,12 +62,12 @@ final class ShareMembership {
     }
 
     boolean joined() {
-        return epoch != ShareGroupHeartbeat.JOINS;
+        return epoch != ShareGroupHeartbeat.JOIN_EPOCH;
     }
 
     /** Returns whether an assignment is expected soon, because there are partitions to assign. */
-    boolean awaitsPlaces() {
-        return places.isEmpty()
+    boolean awaitsAssignment() {
+        return assignment.isEmpty()
                 && topics.stream()
                         .anyMatch(topic -> cluster.image().topic(topic).isPresent());
     }
@@ -84,43 +83,43 @@ final class ShareMembership {
 
     /** Sends a heartbeat. Heartbeats are sent sequentially. */
     Future<Void> heartbeat() {
-        if (asked.isComplete()) {
-            asked = ask();
+        if (lastHeartbeat.isComplete()) {
+            lastHeartbeat = sendHeartbeat();
         }
-        return asked;
+        return lastHeartbeat;
     }
 
-    private Future<Void> ask() {
-        boolean said = changed || epoch == ShareGroupHeartbeat.JOINS;
+    private Future<Void> sendHeartbeat() {
+        boolean said = changed || epoch == ShareGroupHeartbeat.JOIN_EPOCH;
         changed = false;
         ShareGroupHeartbeat heartbeat = new ShareGroupHeartbeat(
                 groupId, memberId, epoch, Optional.empty(), client, said ? Optional.of(topics) : Optional.empty());
         return groups.submit(groupId, heartbeat)
                 .<Void>map(outcome -> {
-                    take(outcome);
+                    onHeartbeatResponse(outcome);
                     return null;
                 })
                 .onFailure(unsure -> changed |= said);
     }
 
-    private void take(Outcome<ShareGroupHeartbeat.Reply> outcome) {
+    private void onHeartbeatResponse(Outcome<ShareGroupHeartbeat.Reply> outcome) {
         if (outcome instanceof Outcome.Done<ShareGroupHeartbeat.Reply> done) {
             epoch = done.value().memberEpoch();
             intervalMs = done.value().heartbeatIntervalMs();
-            done.value().assignment().ifPresent(assigned -> places = places(assigned));
+            done.value().assignment().ifPresent(assigned -> assignment = assignment(assigned));
             return;
         }
         Reason reason =
-                ((Outcome.Refused<ShareGroupHeartbeat.Reply>) outcome).refusal().reason();
+                ((Outcome.Refused<ShareGroupHeartbeat.Reply>) outcome).error().reason();
         if (reason == Reason.UNKNOWN_MEMBER_ID || reason == Reason.FENCED_MEMBER_EPOCH) {
-            epoch = ShareGroupHeartbeat.JOINS; // The member was removed from the group, so it rejoins.
-            places = List.of();
+            epoch = ShareGroupHeartbeat.JOIN_EPOCH; // The member was removed from the group, so it rejoins.
+            assignment = List.of();
             return;
         }
         Problems.valueOf(outcome);
     }
 
-    private static List<PartitionId> places(List<TopicPartitions> assigned) {
+    private static List<PartitionId> assignment(List<TopicPartitions> assigned) {
         return assigned.stream()
                 .flatMap(topic ->
                         topic.partitions().stream().map(partition -> new PartitionId(topic.topicId(), partition)))
@@ -128,23 +127,23 @@ final class ShareMembership {
     }
 
     Future<Void> leave() {
-        asked = asked.transform(heard -> {
-            boolean joined = epoch != ShareGroupHeartbeat.JOINS;
-            epoch = ShareGroupHeartbeat.JOINS;
-            places = List.of();
+        lastHeartbeat = lastHeartbeat.transform(heard -> {
+            boolean joined = epoch != ShareGroupHeartbeat.JOIN_EPOCH;
+            epoch = ShareGroupHeartbeat.JOIN_EPOCH;
+            assignment = List.of();
             return joined
                     ? groups.submit(
                                     groupId,
                                     new ShareGroupHeartbeat(
                                             groupId,
                                             memberId,
-                                            ShareGroupHeartbeat.LEAVES,
+                                            ShareGroupHeartbeat.LEAVE_EPOCH,
                                             Optional.empty(),
                                             client,
                                             Optional.empty()))
                             .mapEmpty()
                     : Future.succeededFuture();
         });
-        return asked;
+        return lastHeartbeat;
     }
 }

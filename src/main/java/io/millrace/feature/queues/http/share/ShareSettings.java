@@ -48,7 +48,7 @@ record ShareSettings(Optional<String> name, EmbeddedFormat format, int requestTi
                     "For share groups, the offset reset policy and the isolation level are group configs. Set"
                             + " share.auto.offset.reset and share.isolation.level with kafka-configs --entity-type groups.");
         }
-        body.end();
+        body.rejectUnknownFields();
         return settings;
     }
 }

@@ -54,9 +54,9 @@ class KafkaStickyTasksTest {
     }
 
     private static TopologyTasks space(Random random) {
-        TreeMap<String, TopologyTasks.Part> parts = new TreeMap<>();
+        TreeMap<String, TopologyTasks.SubtopologyTasks> parts = new TreeMap<>();
         for (int part = 0; part <= random.nextInt(4); part++) {
-            parts.put("s" + part, new TopologyTasks.Part(1 + random.nextInt(12), random.nextBoolean()));
+            parts.put("s" + part, new TopologyTasks.SubtopologyTasks(1 + random.nextInt(12), random.nextBoolean()));
         }
         return new TopologyTasks(parts);
     }
@@ -179,17 +179,19 @@ class KafkaStickyTasksTest {
     private final class Parts implements TopologyDescriber {
         @Override
         public List<String> subtopologies() {
-            return List.copyOf(space.parts().keySet());
+            return List.copyOf(space.subtopologies().keySet());
         }
 
         @Override
         public int maxNumInputPartitions(String subtopologyId) {
-            return Objects.requireNonNull(space.parts().get(subtopologyId)).taskCount();
+            return Objects.requireNonNull(space.subtopologies().get(subtopologyId))
+                    .taskCount();
         }
 
         @Override
         public boolean isStateful(String subtopologyId) {
-            return Objects.requireNonNull(space.parts().get(subtopologyId)).stateful();
+            return Objects.requireNonNull(space.subtopologies().get(subtopologyId))
+                    .stateful();
         }
     }
 
@@ -200,9 +202,9 @@ class KafkaStickyTasksTest {
     /** By the time of the processor, since others may use it too. */
     @Test
     void assignsALargeApplicationInNoTime() {
-        TreeMap<String, TopologyTasks.Part> parts = new TreeMap<>();
+        TreeMap<String, TopologyTasks.SubtopologyTasks> parts = new TreeMap<>();
         for (int part = 0; part < 20; part++) {
-            parts.put("part-" + part, new TopologyTasks.Part(100, part % 2 == 0));
+            parts.put("part-" + part, new TopologyTasks.SubtopologyTasks(100, part % 2 == 0));
         }
         space = new TopologyTasks(parts);
         standbys = 1;

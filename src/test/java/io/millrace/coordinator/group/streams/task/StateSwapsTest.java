@@ -20,8 +20,8 @@ class StateSwapsTest {
         Random random = Seeds.random("StateSwapsTest", repetition.getCurrentRepetition());
         int members = 2 + random.nextInt(8);
         int share = 1 + random.nextInt(5);
-        TopologyTasks space =
-                new TopologyTasks(new TreeMap<>(Map.of("0", new TopologyTasks.Part(members * share, true))));
+        TopologyTasks space = new TopologyTasks(
+                new TreeMap<>(Map.of("0", new TopologyTasks.SubtopologyTasks(members * share, true))));
         List<TaskId> tasks = new ArrayList<>(space.all());
         Collections.shuffle(tasks, random);
         List<TaskAssignee> runners = new ArrayList<>();
@@ -39,6 +39,6 @@ class StateSwapsTest {
                 .allSatisfy(runner -> assertThat(assigned.getOrDefault(runner.memberId(), Tasks.NONE)
                                 .active())
                         .hasSize(share)
-                        .isSubsetOf(runner.states().keySet()));
+                        .isSubsetOf(runner.stateOffsets().keySet()));
     }
 }

@@ -60,7 +60,7 @@ class MergePlanTest {
 
     private static TableVersion version(List<TableFile> files) {
         return new TableVersion(
-                "rows", 1, new TreeMap<>(Map.of(TableVersion.FIRST_SCHEMA, TableColumns.FIRST)), List.of(), files);
+                "rows", 1, new TreeMap<>(Map.of(TableVersion.FIRST_SCHEMA, TableColumns.INITIAL)), List.of(), files);
     }
 
     private static TableFile ofRows(String name, long rows, Map<String, Long> deletes) {

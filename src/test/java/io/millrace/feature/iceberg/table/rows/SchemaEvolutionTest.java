@@ -3,28 +3,28 @@ package io.millrace.feature.iceberg.table.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.millrace.feature.iceberg.table.Column;
+import io.millrace.feature.iceberg.table.ColumnsJson;
+import io.millrace.feature.iceberg.table.TableColumns;
+import io.millrace.feature.iceberg.table.rows.SchemaEvolution.Evolved;
 import io.millrace.feature.schemas.type.SchemaMismatchException;
 import io.millrace.feature.schemas.type.Shape;
 import io.millrace.feature.schemas.type.Shape.Decimal;
 import io.millrace.feature.schemas.type.Shape.Elements;
 import io.millrace.feature.schemas.type.Shape.Field;
 import io.millrace.feature.schemas.type.Shape.Fields;
-import io.millrace.feature.schemas.type.Shape.Plain;
-import io.millrace.feature.iceberg.table.Column;
-import io.millrace.feature.iceberg.table.ColumnsJson;
-import io.millrace.feature.iceberg.table.TableColumns;
-import io.millrace.feature.iceberg.table.rows.SchemaEvolution.Grown;
+import io.millrace.feature.schemas.type.Shape.Primitive;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class SchemaEvolutionTest {
-    private static final int OWN = TableColumns.FIRST.columns().size();
+    private static final int OWN = TableColumns.INITIAL.columns().size();
 
     /** The table after records of these shapes, one behind the other. */
     private static TableColumns after(Fields... records) throws SchemaMismatchException {
-        TableColumns table = TableColumns.FIRST;
+        TableColumns table = TableColumns.INITIAL;
         for (Fields record : records) {
             table = SchemaEvolution.withFields(table, record).table();
         }
@@ -53,7 +53,7 @@ class SchemaEvolutionTest {
 
     @Test
     void leavesTheNameOfTheKeyToTheKeyAlsoWhereTheFirstRecordsHaveNone() throws Exception {
-        TableColumns table = after(fields(Field.named("kafka_key", Plain.TEXT)));
+        TableColumns table = after(fields(Field.named("kafka_key", Primitive.TEXT)));
 
         assertThat(added(table)).containsExactly("kafka_key_string 8 string");
     }
@@ -61,17 +61,18 @@ class SchemaEvolutionTest {
     @Test
     void keepsColumnsWhoseFieldsAreGone() throws Exception {
         TableColumns table = after(
-                fields(amount(Plain.INT), Field.named("city", Plain.TEXT)),
-                fields(Field.named("note", Plain.TEXT), amount(Plain.INT)));
+                fields(amount(Primitive.INT), Field.named("city", Primitive.TEXT)),
+                fields(Field.named("note", Primitive.TEXT), amount(Primitive.INT)));
 
         assertThat(added(table)).containsExactly("amount 8 int", "city 9 string", "note 10 string");
     }
 
     @Test
     void widensColumnsAsIcebergAllows() throws Exception {
-        assertThat(added(after(fields(amount(Plain.INT)), fields(amount(Plain.LONG)), fields(amount(Plain.INT)))))
+        assertThat(added(after(
+                        fields(amount(Primitive.INT)), fields(amount(Primitive.LONG)), fields(amount(Primitive.INT)))))
                 .containsExactly("amount 8 long");
-        assertThat(added(after(fields(amount(Plain.FLOAT)), fields(amount(Plain.DOUBLE)))))
+        assertThat(added(after(fields(amount(Primitive.FLOAT)), fields(amount(Primitive.DOUBLE)))))
                 .containsExactly("amount 8 double");
         assertThat(added(after(fields(amount(new Decimal(9, 2))), fields(amount(new Decimal(12, 2))))))
                 .containsExactly("amount 8 decimal(12, 2)");
@@ -80,13 +81,13 @@ class SchemaEvolutionTest {
     @Test
     void givesOtherTypesColumnsBesideTheFirst() throws Exception {
         TableColumns table = after(
-                fields(amount(Plain.LONG)),
-                fields(amount(Plain.TEXT)),
-                fields(amount(Plain.DOUBLE)),
+                fields(amount(Primitive.LONG)),
+                fields(amount(Primitive.TEXT)),
+                fields(amount(Primitive.DOUBLE)),
                 fields(amount(new Decimal(9, 2))),
                 fields(amount(new Decimal(9, 3))),
-                fields(amount(Plain.TEXT)),
-                fields(amount(Plain.LONG)));
+                fields(amount(Primitive.TEXT)),
+                fields(amount(Primitive.LONG)));
 
         assertThat(added(table))
                 .containsExactly(
@@ -99,8 +100,8 @@ class SchemaEvolutionTest {
 
     @Test
     void growsWithinStructsAndLists() throws Exception {
-        Shape old = new Elements(fields(Field.named("sku", Plain.TEXT)));
-        Shape wider = new Elements(fields(Field.named("count", Plain.INT), Field.named("sku", Plain.TEXT)));
+        Shape old = new Elements(fields(Field.named("sku", Primitive.TEXT)));
+        Shape wider = new Elements(fields(Field.named("count", Primitive.INT), Field.named("sku", Primitive.TEXT)));
 
         TableColumns table = after(fields(Field.named("lines", old)), fields(Field.named("lines", wider)));
 
@@ -113,9 +114,9 @@ class SchemaEvolutionTest {
 
     @Test
     void renamesWhatProtobufKnowsByNumber() throws Exception {
-        Field amount = new Field("amount", "3 of shop.Order", List.of(), Plain.LONG);
-        Field total = new Field("total", "3 of shop.Order", List.of(), Plain.LONG);
-        Field other = new Field("amount", "7 of shop.Order", List.of(), Plain.LONG);
+        Field amount = new Field("amount", "3 of shop.Order", List.of(), Primitive.LONG);
+        Field total = new Field("total", "3 of shop.Order", List.of(), Primitive.LONG);
+        Field other = new Field("amount", "7 of shop.Order", List.of(), Primitive.LONG);
 
         assertThat(added(after(fields(amount), fields(total)))).containsExactly("total 8 long");
         assertThat(added(after(fields(amount), fields(total), fields(amount)))).containsExactly("total 8 long");
@@ -124,18 +125,18 @@ class SchemaEvolutionTest {
 
     @Test
     void renamesWhatAvroHasAnAliasFor() throws Exception {
-        Field total = new Field("total", "", List.of("amount"), Plain.LONG);
+        Field total = new Field("total", "", List.of("amount"), Primitive.LONG);
 
-        assertThat(added(after(fields(amount(Plain.LONG)), fields(total)))).containsExactly("total 8 long");
-        assertThat(added(after(fields(amount(Plain.LONG)), fields(total), fields(amount(Plain.LONG)))))
+        assertThat(added(after(fields(amount(Primitive.LONG)), fields(total)))).containsExactly("total 8 long");
+        assertThat(added(after(fields(amount(Primitive.LONG)), fields(total), fields(amount(Primitive.LONG)))))
                 .containsExactly("total 8 long");
     }
 
     @Test
     void keepsMessagesApartThatNumberFieldsDifferently() throws Exception {
-        Field order = new Field("id", "1 of shop.Order", List.of(), Plain.LONG);
-        Field customer = new Field("name", "1 of shop.Customer", List.of(), Plain.TEXT);
-        Field customerId = new Field("id", "2 of shop.Customer", List.of(), Plain.LONG);
+        Field order = new Field("id", "1 of shop.Order", List.of(), Primitive.LONG);
+        Field customer = new Field("name", "1 of shop.Customer", List.of(), Primitive.TEXT);
+        Field customerId = new Field("id", "2 of shop.Customer", List.of(), Primitive.LONG);
 
         assertThat(added(after(fields(order), fields(customer, customerId))))
                 .containsExactly("id 8 long", "name 9 string");
@@ -144,12 +145,12 @@ class SchemaEvolutionTest {
     @Test
     void givesEachColumnANameThatEveryEngineTellsApart() throws Exception {
         TableColumns table = after(fields(
-                Field.named("City", Plain.TEXT),
-                Field.named("city", Plain.TEXT),
-                Field.named("a.b", Plain.INT),
-                Field.named("", Plain.INT),
-                Field.named("_pos", Plain.INT),
-                Field.named(TableColumns.OFFSET, Plain.LONG)));
+                Field.named("City", Primitive.TEXT),
+                Field.named("city", Primitive.TEXT),
+                Field.named("a.b", Primitive.INT),
+                Field.named("", Primitive.INT),
+                Field.named("_pos", Primitive.INT),
+                Field.named(TableColumns.OFFSET, Primitive.LONG)));
 
         assertThat(table.columns().stream().skip(OWN).map(Column::name))
                 .containsExactly("City", "city_string", "a_b", "_", "_pos_int", "kafka_offset_long");
@@ -166,16 +167,17 @@ class SchemaEvolutionTest {
 
     private static List<Field> numbered(int from, int toExclusive) {
         return IntStream.range(from, toExclusive)
-                .mapToObj(number -> Field.named("f" + number, Plain.INT))
+                .mapToObj(number -> Field.named("f" + number, Primitive.INT))
                 .toList();
     }
 
     @Test
     void changesNothingForWhatATableHas() throws Exception {
-        Fields record = fields(amount(Plain.LONG), Field.named("lines", new Elements(fields(amount(Plain.DATE)))));
+        Fields record =
+                fields(amount(Primitive.LONG), Field.named("lines", new Elements(fields(amount(Primitive.DATE)))));
         TableColumns table = after(record);
 
-        Grown again = SchemaEvolution.withFields(table, record);
+        Evolved again = SchemaEvolution.withFields(table, record);
 
         assertThat(again.table()).isEqualTo(table);
     }

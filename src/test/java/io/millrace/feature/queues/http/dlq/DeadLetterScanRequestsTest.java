@@ -3,12 +3,12 @@ package io.millrace.feature.queues.http.dlq;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.ScanCaller;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.RequestRejectedException;
-import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.Asker;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -21,7 +21,7 @@ class DeadLetterScanRequestsTest {
     private final HttpMemory memory = new HttpMemory(5 << 20); // For one at a time.
     private final long[] nowMs = {0};
     private final DeadLetterScanRequests deadLetterScanRequests = new DeadLetterScanRequests(memory, () -> nowMs[0]);
-    private final List<Asker> present = new ArrayList<>();
+    private final List<ScanCaller> present = new ArrayList<>();
     private final Promise<ApiReply> answer = Promise.promise();
     private final ApiHandler handler = deadLetterScanRequests.waiting((request, asker) -> {
         present.add(asker);
@@ -29,17 +29,18 @@ class DeadLetterScanRequestsTest {
     });
 
     private static ApiRequest request(String exchange) {
-        return new ApiRequest(HttpMethod.GET, "/", Map.of(), Map.of(), Map.of(), Buffer.buffer()).named(exchange);
+        return new ApiRequest(HttpMethod.GET, "/", Map.of(), Map.of(), Map.of(), Buffer.buffer())
+                .withRequestId(exchange);
     }
 
     @Test
     void endsWhatAClientWaitedForThatIsGone() {
         handler.handle(request("one"));
 
-        deadLetterScanRequests.left(request("other"));
-        assertThat(present.get(0).isOver()).isFalse();
-        deadLetterScanRequests.left(request("one"));
-        assertThat(present.get(0).isOver()).isTrue();
+        deadLetterScanRequests.onDisconnect(request("other"));
+        assertThat(present.get(0).isExpired()).isFalse();
+        deadLetterScanRequests.onDisconnect(request("one"));
+        assertThat(present.get(0).isExpired()).isTrue();
     }
 
     @Test
@@ -48,8 +49,8 @@ class DeadLetterScanRequestsTest {
 
         nowMs[0] = 60_000;
 
-        assertThat(present.get(0).isOver()).isTrue();
-        assertThat(Asker.patient().isOver()).isFalse();
+        assertThat(present.get(0).isExpired()).isTrue();
+        assertThat(ScanCaller.withoutDeadline().isExpired()).isFalse();
     }
 
     @Test
