@@ -1,5 +1,6 @@
 package io.millrace.metadata;
 
+import io.millrace.common.OperationError;
 import io.millrace.common.PersistentMap;
 import io.millrace.common.TopicId;
 import java.util.Comparator;
@@ -20,6 +21,15 @@ public record MirrorImage(Map<String, MirrorLink> links, Map<TopicId, MirrorTopi
     public Optional<MirrorLink> sourceOf(TopicId topic) {
         MirrorTopic known = topics.get(topic);
         return known == null || !known.mirroring() ? Optional.empty() : Optional.ofNullable(links.get(known.link()));
+    }
+
+    /** Returns the error for client writes if the topic is a mirror topic. */
+    public Optional<OperationError> readOnlyError(TopicRegistration topic) {
+        return sourceOf(topic.id())
+                .map(link -> new OperationError(
+                        OperationError.Reason.POLICY_VIOLATION,
+                        topic.name() + " is a read-only mirror of the topic at " + link.address()
+                                + "; run 'millrace mirror promote " + topic.name() + "' to make it writable"));
     }
 
     /** Returns the first producer ID that this cluster may allocate to its own producers. */

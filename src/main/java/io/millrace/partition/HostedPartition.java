@@ -17,6 +17,7 @@ import io.millrace.log.producer.AppendOrigin;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.partition.replica.FetchPoint;
 import io.millrace.partition.replica.LeaderState;
+import io.millrace.partition.role.AppendSource;
 import io.millrace.partition.role.FollowerPosition;
 import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.partition.role.PartitionLeadership;
@@ -328,22 +329,22 @@ public final class HostedPartition {
     }
 
     /**
-     * Returns the log end of a mirror partition's leader, or empty if this broker is not mirroring it. Completes on
+     * Returns the log end to fetch from at the {@link AppendSource}, or empty unless this broker leads the partition and it has one. Completes on
      * {@code caller}.
      */
-    public Future<Optional<FetchPoint>> mirrorFetchPoint(Context caller) {
-        return call(caller, PartitionWriter::mirrorFetchPoint);
+    public Future<Optional<FetchPoint>> sourceFetchPoint(Context caller) {
+        return call(caller, PartitionWriter::sourceFetchPoint);
     }
 
     /**
-     * Passes the source cluster's fetch response to the leader of a mirror partition.
+     * Passes an append source's fetch response to the leader.
      *
      * @return completes on {@code caller} once applied; false if the response was for another leader epoch or log end
      *     offset
      */
-    public Future<Outcome<Boolean>> applyMirrorFetch(Context caller, LeaderFetchResult answer) {
+    public Future<Outcome<Boolean>> appendFromSource(Context caller, AppendSource source, LeaderFetchResult response) {
         OwnerCall<Outcome<Boolean>> call =
-                new OwnerCall<>(caller, answer.sizeBytes(), writer -> writer.applyMirrorFetch(answer));
+                new OwnerCall<>(caller, response.sizeBytes(), writer -> writer.appendFromSource(source, response));
         enqueue(call);
         owner.wake();
         return call.future();

@@ -62,8 +62,8 @@ final class LeaderAppends {
     void append(QueuedAppend append) {
         short acks = acks(append);
         boolean marker = !append.origin().isFromProducer() && append.leaderEpoch() == QueuedAppend.ANY_EPOCH;
-        if (marker && state.mirroring()) {
-            complete(append, mirrorMarkerOutcome());
+        if (marker && state.followsSource()) {
+            complete(append, skippedMarkerOutcome());
             return;
         }
         Optional<OperationError> refusal = admit(append, acks);
@@ -78,10 +78,10 @@ final class LeaderAppends {
     }
 
     /**
-     * A local transaction has no records in a mirror partition, because they were rejected. Its coordinator still needs
+     * A local transaction has no records in a partition with an append source, because they were rejected. Its coordinator still needs
      * the marker to succeed.
      */
-    private AppendOutcome mirrorMarkerOutcome() {
+    private AppendOutcome skippedMarkerOutcome() {
         long last = log.logEnd().offset() - 1;
         return new AppendOutcome.Duplicate(last, last, RecordBatch.NO_TIMESTAMP, log.logStartOffset());
     }
@@ -151,9 +151,9 @@ final class LeaderAppends {
                     log.topicPartition() + " is at leader epoch " + state.leaderEpoch()
                             + ", but the append was issued in leader epoch " + append.leaderEpoch()));
         }
-        Optional<OperationError> mirror = state.mirrorWriteError();
-        if (mirror.isPresent()) {
-            return mirror;
+        Optional<OperationError> readOnly = state.leadership().readOnlyError();
+        if (readOnly.isPresent()) {
+            return readOnly;
         }
         Optional<OperationError> separated = acks == LeaderState.ACKS_ALL ? isolationError() : Optional.empty();
         return separated.isPresent()
@@ -179,7 +179,7 @@ final class LeaderAppends {
             } else if (outcome instanceof AppendOutcome.Rejected refused) {
                 traffic.appendFailed();
                 return handleSequenceGap(append, refused);
-            } else if (repeatsMirroredBatch(outcome)) {
+            } else if (repeatsSourceBatch(outcome)) {
                 // After these errors, clients continue with a new epoch: a transactional one once it has aborted.
                 return rejected(new OperationError(
                         append.batch().transaction() == null
@@ -201,18 +201,18 @@ final class LeaderAppends {
     }
 
     /**
-     * Returns whether a batch looks like a retry of one that was mirrored from another cluster. Both clusters may have
+     * Returns whether a batch looks like a retry of one that came from an append source. Both clusters may have
      * issued the same producer ID before they were linked, so the match proves nothing, and an acknowledgment would
      * lose the batch.
      */
-    private boolean repeatsMirroredBatch(AppendOutcome outcome) {
-        int lastMirroredEpoch = MirrorTopic.lastMirroredEpoch(state.leaderEpoch());
+    private boolean repeatsSourceBatch(AppendOutcome outcome) {
+        int lastSourceEpoch = MirrorTopic.lastMirroredEpoch(state.leaderEpoch());
         long original = outcome instanceof AppendOutcome.Duplicate duplicate
                 ? duplicate.lastOffset()
                 : outcome instanceof AppendOutcome.OldDuplicate forgotten ? forgotten.beforeOffset() : NO_RECORDS;
         return original != NO_RECORDS
-                && lastMirroredEpoch >= 0
-                && log.epochOf(original).orElse(0) <= lastMirroredEpoch;
+                && lastSourceEpoch >= 0
+                && log.epochOf(original).orElse(0) <= lastSourceEpoch;
     }
 
     /**

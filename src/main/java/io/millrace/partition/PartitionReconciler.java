@@ -8,7 +8,6 @@ import io.millrace.common.config.TopicConfig;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.directory.LogManager;
 import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.metadata.TopicRegistration;
@@ -120,10 +119,10 @@ public final class PartitionReconciler implements ImageListener {
             failed.keySet().removeIf(partition -> partition.topic().equals(topic.name()));
             leaving.addAll(leaving(topic));
             TopicConfig config = configs.apply(current, topic);
-            Optional<String> mirrorOf = current.mirrors().sourceOf(topic.id()).map(MirrorLink::address);
+            Optional<OperationError> readOnlyError = current.mirrors().readOnlyError(topic);
             for (PartitionRegistration registration : ImageDiff.onNode(topic, nodeId)) {
                 Optional<HostedPartition> hosted = hostedPartitions.find(topic.id(), registration.partition());
-                PartitionLeadership partitionLeadership = new PartitionLeadership(nodeId, registration, mirrorOf);
+                PartitionLeadership partitionLeadership = new PartitionLeadership(nodeId, registration, readOnlyError);
                 if (hosted.isPresent()) {
                     changes.add(hosted.get().updateConfig(control, config));
                     changes.add(hosted.get().applyLeadership(control, partitionLeadership));
@@ -268,7 +267,7 @@ public final class PartitionReconciler implements ImageListener {
         opened.updateConfig(opening.config());
         Optional<RemoteLogRange> tier =
                 Optional.ofNullable(remoteRanges.get(new PartitionId(opening.topicId(), topicPartition.partition())));
-        if (opening.leadership().isLeader() && !opening.leadership().mirroring()) {
+        if (opening.leadership().isLeader() && !opening.leadership().followsSource()) {
             TieredLogAlignment.alignWithRemote(opened, tier);
             opened.beginLeaderEpoch(opening.leadership().leaderEpoch());
         }

@@ -16,6 +16,7 @@ import io.millrace.partition.flush.FlushMember;
 import io.millrace.partition.flush.FlushState;
 import io.millrace.partition.flush.StorageHealth;
 import io.millrace.partition.replica.FetchPoint;
+import io.millrace.partition.role.AppendSource;
 import io.millrace.partition.role.FollowerWriter;
 import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.partition.role.PartitionLeadership;
@@ -55,7 +56,7 @@ final class PartitionWriter implements FlushMember {
     private final RecordDeletions deletions;
     private final FollowerTracking followers;
     private final FollowerWriter followerWriter;
-    private final MirrorWriter mirrorWriter;
+    private final SourceAppends sourceAppends;
     private final CorruptReplicaRepair repair;
     private final ProgressPublisher publisher;
 
@@ -71,7 +72,7 @@ final class PartitionWriter implements FlushMember {
         this.deletions = new RecordDeletions(partitionLog, state, assignment, cleanup);
         this.followers = new FollowerTracking(partition, state, assignment, appends);
         this.followerWriter = new FollowerWriter(partitionLog, flushState, health);
-        this.mirrorWriter = new MirrorWriter(partition, state, followerWriter);
+        this.sourceAppends = new SourceAppends(partition, state, followerWriter);
         this.repair = new CorruptReplicaRepair(partitionLog, state, withdrawal, followerWriter);
         this.publisher = new ProgressPublisher(partition, state, assignment, followerWriter);
     }
@@ -126,9 +127,9 @@ final class PartitionWriter implements FlushMember {
     }
 
     boolean deleteRecords(long beforeOffset, int timeoutMs, Promise<Outcome<Long>> answer) {
-        Optional<OperationError> mirror = state.mirrorWriteError();
-        if (mirror.isPresent()) {
-            return answer.tryComplete(new Outcome.Refused<>(mirror.get()));
+        Optional<OperationError> readOnly = state.leadership().readOnlyError();
+        if (readOnly.isPresent()) {
+            return answer.tryComplete(new Outcome.Refused<>(readOnly.get()));
         }
         deletions.delete(beforeOffset, timeoutMs, answer);
         return true;
@@ -204,7 +205,7 @@ final class PartitionWriter implements FlushMember {
             return updateLeadership(partitionLeadership);
         }
         try {
-            if (partitionLeadership.isLeader() && !partitionLeadership.mirroring()) {
+            if (partitionLeadership.isLeader() && !partitionLeadership.followsSource()) {
                 TieredLogAlignment.alignWithRemote(partitionLog, partition.remoteRange());
                 partitionLog.beginLeaderEpoch(partitionLeadership.leaderEpoch());
             }
@@ -295,20 +296,17 @@ final class PartitionWriter implements FlushMember {
         return applied;
     }
 
-    /**
-     * As the leader of a mirror partition, returns the log end to fetch from at the source. Empty if this broker is not
-     * mirroring it.
-     */
-    Optional<FetchPoint> mirrorFetchPoint() {
-        return mirrorWriter.fetchPoint();
+    /** As the leader, returns the log end to fetch from at the append source. Empty if there is none. */
+    Optional<FetchPoint> sourceFetchPoint() {
+        return sourceAppends.fetchPoint();
     }
 
     /**
-     * As the leader of a mirror partition, applies the source's fetch response. The result is false if it is for
+     * As the leader, applies the append source's fetch response. The result is false if it is for
      * another leader epoch or log end offset.
      */
-    Outcome<Boolean> applyMirrorFetch(LeaderFetchResult answer) {
-        return mirrorWriter.apply(answer, assignment.owner().nowMs());
+    Outcome<Boolean> appendFromSource(AppendSource source, LeaderFetchResult response) {
+        return sourceAppends.apply(source, response, assignment.owner().nowMs());
     }
 
     /** As the leader, records a follower's log start offset and that it has everything before {@code acknowledged}. */
@@ -422,7 +420,7 @@ final class PartitionWriter implements FlushMember {
         return appends.hasPending()
                 || flushState.flushRequested()
                 || partition.pendingFetches().hasWaiters()
-                || ((state.role() instanceof ReplicaRole.Follower || state.mirroring())
+                || ((state.role() instanceof ReplicaRole.Follower || state.followsSource())
                         && partitionLog.config().flushBeforeAck());
     }
 

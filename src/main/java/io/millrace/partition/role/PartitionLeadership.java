@@ -8,11 +8,11 @@ import java.util.Optional;
 /**
  * A partition's leadership metadata, from this broker's point of view. Immutable.
  *
- * @param mirrorOf a human-readable name of the mirror source, or empty if producers write to the partition; changes
- *     only with the leader epoch
+ * @param readOnlyError the error for client writes if the records come from an {@link AppendSource}, or empty if producers write to the partition; changes only with the leader epoch
  */
-public record PartitionLeadership(int nodeId, PartitionRegistration registration, Optional<String> mirrorOf) {
-    /** Creates the metadata of a partition that is not a mirror. */
+public record PartitionLeadership(
+        int nodeId, PartitionRegistration registration, Optional<OperationError> readOnlyError) {
+    /** Creates the metadata of a partition that producers write to. */
     public PartitionLeadership(int nodeId, PartitionRegistration registration) {
         this(nodeId, registration, Optional.empty());
     }
@@ -29,9 +29,9 @@ public record PartitionLeadership(int nodeId, PartitionRegistration registration
         return leader() == nodeId;
     }
 
-    /** Returns whether this broker mirrors the records from another cluster. */
-    public boolean mirroring() {
-        return isLeader() && mirrorOf.isPresent();
+    /** Returns whether this broker leads the partition and gets its records from an append source. */
+    public boolean followsSource() {
+        return isLeader() && readOnlyError.isPresent();
     }
 
     /** Returns whether another replica is in sync, and so has all committed records. */

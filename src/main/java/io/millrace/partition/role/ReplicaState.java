@@ -114,24 +114,13 @@ public final class ReplicaState {
         clientError = partitionLeadership.notLeaderError(log.topicPartition()).orElse(null);
     }
 
-    /** Returns whether this broker leads the partition and mirrors it from another cluster. */
-    public boolean mirroring() {
-        return isServing() && partitionLeadership.mirroring();
-    }
-
-    /** Returns the error for producers if this is a mirror partition, or empty if they may write. */
-    public Optional<OperationError> mirrorWriteError() {
-        String topic = log.topicPartition().topic();
-        return partitionLeadership
-                .mirrorOf()
-                .map(source -> new OperationError(
-                        OperationError.Reason.POLICY_VIOLATION,
-                        topic + " is a read-only mirror of the topic at " + source + "; run 'millrace mirror promote "
-                                + topic + "' to make it writable"));
+    /** Returns whether this broker leads the partition and gets its records from an {@link AppendSource}. */
+    public boolean followsSource() {
+        return isServing() && partitionLeadership.followsSource();
     }
 
     /**
-     * Resets the role after a mirror's log was truncated or restarted to match its source. The leader epoch is
+     * Resets the role after the log was truncated or restarted to match its append source. The leader epoch is
      * unchanged.
      *
      * @param highWatermark the high watermark of the remaining log

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.TopicId;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.memory.HeapUse;
@@ -12,13 +11,10 @@ import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
-import io.millrace.metadata.MirrorLink;
-import io.millrace.metadata.NameFilter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -92,21 +88,6 @@ class PartitionAdmissionTest {
                 withBroker(overfull, 2), List.of(new AlterReassignment("a", 0, Optional.of(List.of(2)), true)));
 
         assertThat(decision.changes()).hasSize(1);
-    }
-
-    @Test
-    void rejectsAMirrorTopic() {
-        MirrorDecisions mirrors = new MirrorDecisions(BrokerConfig.defaults(), heap);
-        MirrorLink link =
-                new MirrorLink("west", Map.of("bootstrap.servers", "west:9092"), NameFilter.ALL, NameFilter.ALL, 0);
-        ClusterState linked =
-                oneBroker.apply(mirrors.link(oneBroker, link, random).changes());
-
-        var decision = mirrors.mirror(
-                linked, "west", List.of(new SourceTopic(new TopicId(1, 2), "a", 120, 1, Map.of(), Set.of())), false);
-
-        assertRejected(decision.reply().get(0));
-        assertThat(decision.changes()).isEmpty();
     }
 
     private static void assertRejected(Outcome<?> outcome) {

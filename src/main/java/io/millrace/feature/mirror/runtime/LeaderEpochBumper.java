@@ -2,8 +2,8 @@ package io.millrace.feature.mirror.runtime;
 
 import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
-import io.millrace.metadata.controller.MirrorDecisions;
-import io.millrace.metadata.controller.SourceLeaderEpoch;
+import io.millrace.feature.mirror.controller.MirrorDecisions;
+import io.millrace.feature.mirror.controller.SourceLeaderEpoch;
 import io.millrace.metadata.runtime.MetadataCommands;
 import io.vertx.core.Context;
 import java.util.LinkedHashMap;

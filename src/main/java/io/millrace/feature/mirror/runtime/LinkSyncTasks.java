@@ -1,9 +1,9 @@
 package io.millrace.feature.mirror.runtime;
 
+import io.millrace.feature.mirror.controller.MirrorDecisions;
 import io.millrace.feature.mirror.runtime.OpenLinks.OpenLink;
 import io.millrace.feature.mirror.runtime.UnmirroredRecordsMonitor.Unmirrored;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.controller.MirrorDecisions;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;

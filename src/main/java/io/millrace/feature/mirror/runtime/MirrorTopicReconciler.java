@@ -1,10 +1,10 @@
 package io.millrace.feature.mirror.runtime;
 
 import io.millrace.common.Outcome;
+import io.millrace.feature.mirror.controller.MirrorDecisions;
+import io.millrace.feature.mirror.controller.SourceTopic;
 import io.millrace.feature.mirror.runtime.MirrorSource.RemoteTopic;
 import io.millrace.metadata.MirrorLink;
-import io.millrace.metadata.controller.MirrorDecisions;
-import io.millrace.metadata.controller.SourceTopic;
 import io.millrace.metadata.runtime.MetadataCommands;
 import io.vertx.core.Future;
 import java.util.ArrayList;

@@ -77,7 +77,7 @@ public final class MirroredPartition {
      * the partition.
      */
     public void findLogEnd(Consumer<Optional<FetchPoint>> answer) {
-        hosted.mirrorFetchPoint(context).onComplete(answer::accept, broken -> answer.accept(Optional.empty()));
+        hosted.sourceFetchPoint(context).onComplete(answer::accept, broken -> answer.accept(Optional.empty()));
     }
 
     /**
@@ -85,7 +85,7 @@ public final class MirroredPartition {
      * stale.
      */
     public void apply(LeaderFetchResult said, Consumer<Outcome<Boolean>> answer) {
-        hosted.applyMirrorFetch(context, said)
+        hosted.appendFromSource(context, DivergentTailBackup.INSTANCE, said)
                 .onComplete(
                         answer::accept,
                         broken -> answer.accept(Outcome.refused(

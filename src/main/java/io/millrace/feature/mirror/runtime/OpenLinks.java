@@ -2,10 +2,10 @@ package io.millrace.feature.mirror.runtime;
 
 import io.millrace.common.Clock;
 import io.millrace.common.PartitionId;
+import io.millrace.feature.mirror.controller.MirrorDecisions;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.MirrorOptions;
-import io.millrace.metadata.controller.MirrorDecisions;
 import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.metadata.runtime.MetadataCommands;
 import io.millrace.partition.HostedPartition;

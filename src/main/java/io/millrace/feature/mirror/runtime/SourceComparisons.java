@@ -2,11 +2,11 @@ package io.millrace.feature.mirror.runtime;
 
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.service.LogViews;
+import io.millrace.feature.mirror.controller.MirrorDecisions;
 import io.millrace.feature.mirror.runtime.MirrorSource.RemoteTopic;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.NameFilter;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.metadata.controller.MirrorDecisions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;

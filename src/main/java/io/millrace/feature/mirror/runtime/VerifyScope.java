@@ -1,10 +1,10 @@
 package io.millrace.feature.mirror.runtime;
 
 import io.millrace.feature.mirror.compare.Difference.Check;
+import io.millrace.feature.mirror.controller.MirrorDecisions;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.NameFilter;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.metadata.controller.MirrorDecisions;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package io.millrace.feature.mirror.source;
 
+import io.millrace.feature.mirror.controller.SourceLeaderEpoch;
 import io.millrace.feature.mirror.runtime.MirrorSource;
 import io.millrace.feature.mirror.runtime.MirrorSources;
 import io.millrace.metadata.MirrorLink;
-import io.millrace.metadata.controller.SourceLeaderEpoch;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.Optional;

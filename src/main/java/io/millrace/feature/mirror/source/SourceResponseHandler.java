@@ -2,8 +2,8 @@ package io.millrace.feature.mirror.source;
 
 import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.Outcome;
+import io.millrace.feature.mirror.controller.MirrorDecisions;
 import io.millrace.metadata.MirrorLink;
-import io.millrace.metadata.controller.MirrorDecisions;
 import io.millrace.partition.replica.FetchPoint;
 import io.millrace.partition.role.LeaderFetchResult;
 import java.nio.ByteBuffer;

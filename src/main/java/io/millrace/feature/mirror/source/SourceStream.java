@@ -1,10 +1,10 @@
 package io.millrace.feature.mirror.source;
 
+import io.millrace.feature.mirror.controller.SourceLeaderEpoch;
 import io.millrace.feature.mirror.runtime.MirroredPartition;
 import io.millrace.feature.mirror.source.SourceFetchSender.PartitionFetch;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.MirrorOptions;
-import io.millrace.metadata.controller.SourceLeaderEpoch;
 import io.millrace.partition.replica.FetchPoint;
 import java.util.ArrayList;
 import java.util.Comparator;

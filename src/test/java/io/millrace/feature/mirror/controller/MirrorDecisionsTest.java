@@ -1,10 +1,13 @@
-package io.millrace.metadata.controller;
+package io.millrace.feature.mirror.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.memory.HeapBudget;
+import io.millrace.common.memory.HeapUse;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.BrokerRegistration.Endpoint;
 import io.millrace.metadata.ClusterState;
@@ -14,6 +17,10 @@ import io.millrace.metadata.MirrorImage;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.NameFilter;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.controller.Controller;
+import io.millrace.metadata.controller.CreateTopic;
+import io.millrace.metadata.controller.Decision;
+import io.millrace.metadata.controller.TopicSelector;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,6 +71,21 @@ class MirrorDecisionsTest {
         assertThat(topic(state).partitions()).hasSize(2);
         assertThat(topic(state).overrides()).isEqualTo(Map.of("retention.ms", "1000"));
         assertThat(state.image().mirrors().sourceOf(ID)).isPresent();
+    }
+
+    /** The broker has heap for 60 replicas and not for 120. */
+    @Test
+    void rejectsATopicThatExceedsThePartitionHeapLimit() {
+        HeapBudget heap = new HeapBudget(1 << 30, Map.of(HeapUse.PARTITIONS, 1_100_000L));
+
+        var decision = new MirrorDecisions(BrokerConfig.defaults(), heap)
+                .mirror(linked, "west", List.of(orders(ID, 120, Map.of())), false);
+
+        assertThat(decision.reply().get(0)).isInstanceOf(Outcome.Refused.class);
+        OperationError error = ((Outcome.Refused<String>) decision.reply().get(0)).error();
+        assertThat(error.reason()).isEqualTo(OperationError.Reason.POLICY_VIOLATION);
+        assertThat(error.message()).contains("heap.partitions.max.bytes");
+        assertThat(decision.changes()).isEmpty();
     }
 
     @Test

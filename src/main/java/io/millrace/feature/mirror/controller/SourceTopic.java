@@ -1,4 +1,4 @@
-package io.millrace.metadata.controller;
+package io.millrace.feature.mirror.controller;
 
 import io.millrace.common.TopicId;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.millrace.metadata.controller;
+package io.millrace.feature.mirror.controller;
 
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.GroupOverrides;
@@ -9,6 +9,7 @@ import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.GroupConfigChanged;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.controller.Decision;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.millrace.metadata.controller;
+package io.millrace.feature.mirror.controller;
 
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
@@ -20,6 +20,8 @@ import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.MirrorTopic;
 import io.millrace.metadata.TopicNames;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.controller.AclDecisions;
+import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.placement.PartitionAdmission;
 import io.millrace.metadata.controller.placement.ReplicaLoad;
 import io.millrace.metadata.controller.placement.ReplicaPlacement;

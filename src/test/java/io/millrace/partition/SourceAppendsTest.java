@@ -3,6 +3,7 @@ package io.millrace.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.EpochEnd;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.SystemClock;
 import io.millrace.common.TopicId;
@@ -14,11 +15,16 @@ import io.millrace.log.AppendOutcome;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.directory.LogManager;
 import io.millrace.log.file.FileOpener;
-import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordBatchBuilder;
+import io.millrace.metadata.MirrorImage;
+import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.MirrorTopic;
+import io.millrace.metadata.NameFilter;
 import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.flush.Flusher;
 import io.millrace.partition.replica.FetchPoint;
+import io.millrace.partition.role.AppendSource;
 import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.partition.role.PartitionLeadership;
 import io.millrace.partition.waiting.BlockingPool;
@@ -28,17 +34,26 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A partition that this node leads and whose records come from another cluster. */
-class MirrorWriterTest {
-    private static final int TERM = 7;
+/** A partition that this broker leads and whose records come from an append source. */
+class SourceAppendsTest {
+    private static final int LEADER_EPOCH = 7;
+    private static final TopicRegistration ORDERS =
+            new TopicRegistration(new TopicId(1, 2), "orders", Map.of(), List.of());
+    private static final MirrorImage MIRRORS = new MirrorImage(
+            Map.of(
+                    "west",
+                    new MirrorLink(
+                            "west", Map.of("bootstrap.servers", "west:9092"), NameFilter.ALL, NameFilter.ALL, 0)),
+            Map.of(ORDERS.id(), new MirrorTopic("west", true)));
 
     private final Vertx vertx = Vertx.vertx();
     private final Context context = vertx.getOrCreateContext();
@@ -49,22 +64,30 @@ class MirrorWriterTest {
             new Flusher(new BlockingPool(vertx, "test-flush", 1), new FlushMeter()),
             ReplicaPorts.standalone(),
             30_000);
-    private final Path dir;
+    private final List<Truncation> truncations = new CopyOnWriteArrayList<>();
+    private volatile Optional<OperationError> truncationError = Optional.empty();
+    private final AppendSource source = (truncated, offset) -> {
+        truncations.add(new Truncation(offset, truncated.logEnd().offset()));
+        return truncationError;
+    };
     private final LogManager logs;
     private final PartitionLog log;
     private final HostedPartition hosted;
 
-    MirrorWriterTest(@TempDir Path dir) throws IOException {
-        this.dir = dir;
+    private record Truncation(long offset, long logEndOffset) {}
+
+    SourceAppendsTest(@TempDir Path dir) throws IOException {
         BrokerConfig config = BrokerConfig.defaults().with("log.dirs", dir.toString());
         this.logs = LogManager.open(config, topic -> TopicConfig.defaults(), SystemClock.INSTANCE, FileOpener.SYSTEM);
-        this.log = logs.create(new TopicPartition("orders", 0), new TopicId(1, 2), TopicConfig.defaults());
+        this.log = logs.create(new TopicPartition("orders", 0), ORDERS.id(), TopicConfig.defaults());
         this.hosted = new HostedPartition(
                 log,
                 new QueueBudget(10, 1 << 20),
                 owner,
                 new PartitionLeadership(
-                        1, new PartitionRegistration(0, 1, TERM, 0, List.of(1), List.of(1)), Optional.of("west:9092")));
+                        1,
+                        new PartitionRegistration(0, 1, LEADER_EPOCH, 0, List.of(1), List.of(1)),
+                        MIRRORS.readOnlyError(ORDERS)));
     }
 
     @AfterEach
@@ -88,11 +111,11 @@ class MirrorWriterTest {
     }
 
     private FetchPoint point() {
-        return await(hosted.mirrorFetchPoint(context)).orElseThrow();
+        return await(hosted.sourceFetchPoint(context)).orElseThrow();
     }
 
     private Outcome<Boolean> records(ByteBuffer records) {
-        return await(hosted.applyMirrorFetch(context, new LeaderFetchResult.Records(point(), 100, 0, records)));
+        return await(hosted.appendFromSource(context, source, new LeaderFetchResult.Records(point(), 100, 0, records)));
     }
 
     private AppendOutcome produce() {
@@ -107,16 +130,16 @@ class MirrorWriterTest {
         records(batch(0, 2));
         records(batch(5, 3));
 
-        assertThat(point()).isEqualTo(new FetchPoint(TERM, 6, 3));
+        assertThat(point()).isEqualTo(new FetchPoint(LEADER_EPOCH, 6, 3));
         assertThat(log.endOffsetForEpoch(2)).hasValue(new EpochEnd(2, 5));
     }
 
     @Test
-    void takesNothingThatIsDamagedAndGoesOnBehindIt() {
-        ByteBuffer damaged = batch(0, 2);
-        damaged.put(damaged.limit() - 1, (byte) 99);
+    void rejectsACorruptBatchAndAcceptsItsRetry() {
+        ByteBuffer corrupt = batch(0, 2);
+        corrupt.put(corrupt.limit() - 1, (byte) 99);
 
-        Outcome<Boolean> refused = records(damaged);
+        Outcome<Boolean> refused = records(corrupt);
         Outcome<Boolean> taken = records(batch(0, 2));
 
         assertThat(refused).isInstanceOf(Outcome.Refused.class);
@@ -125,7 +148,7 @@ class MirrorWriterTest {
     }
 
     @Test
-    void refusesProducersAndSaysWhatToDo() {
+    void rejectsProducersWithTheReadOnlyError() {
         AppendOutcome outcome = produce();
 
         assertThat(((AppendOutcome.Rejected) outcome).error().message())
@@ -133,26 +156,37 @@ class MirrorWriterTest {
     }
 
     @Test
-    void keepsWhatTheSourceNeverHadBeforeItIsCut() throws IOException {
+    void notifiesTheSourceBeforeTruncatingDivergentRecords() {
         records(batch(0, 2));
         records(batch(1, 3));
         records(batch(2, 3));
 
-        Outcome<Boolean> cut = await(hosted.applyMirrorFetch(context, new LeaderFetchResult.Diverging(point(), 2, 1)));
+        Outcome<Boolean> truncated =
+                await(hosted.appendFromSource(context, source, new LeaderFetchResult.Diverging(point(), 2, 1)));
 
-        assertThat(cut).isEqualTo(Outcome.done(true));
-        assertThat(point()).isEqualTo(new FetchPoint(TERM, 1, 2));
+        assertThat(truncated).isEqualTo(Outcome.done(true));
+        assertThat(point()).isEqualTo(new FetchPoint(LEADER_EPOCH, 1, 2));
         assertThat(hosted.snapshot().highWatermark().offset()).isLessThanOrEqualTo(1);
-        byte[] kept = Files.readAllBytes(dir.resolve("orders-0").resolve("unmirrored-1.log"));
-        assertThat(kept).hasSize(2 * batch(1, 3).remaining());
-        assertThat(new RecordBatch().wrap(ByteBuffer.wrap(kept), 0).baseOffset())
-                .isEqualTo(1);
+        assertThat(truncations).containsExactly(new Truncation(1, 3));
+    }
+
+    @Test
+    void keepsDivergentRecordsIfTheSourceReturnsAnError() {
+        records(batch(0, 2));
+        records(batch(1, 3));
+        truncationError = Optional.of(new OperationError(OperationError.Reason.STORAGE_ERROR, "no backup"));
+
+        Outcome<Boolean> outcome =
+                await(hosted.appendFromSource(context, source, new LeaderFetchResult.Diverging(point(), 2, 1)));
+
+        assertThat(outcome).isEqualTo(new Outcome.Refused<Boolean>(truncationError.orElseThrow()));
+        assertThat(point()).isEqualTo(new FetchPoint(LEADER_EPOCH, 2, 3));
     }
 
     /** Kafka Streams deletes what it has read of its own topics, up to any offset. */
     @Test
     void beginsInTheMiddleOfABatchWhereTheSourceDoes() {
-        await(hosted.applyMirrorFetch(context, new LeaderFetchResult.OutOfRange(point(), 50, 60)));
+        await(hosted.appendFromSource(context, source, new LeaderFetchResult.OutOfRange(point(), 50, 60)));
         RecordBatchBuilder ten =
                 RecordBatchBuilder.uncompressed().baseOffset(45).leaderEpoch(3);
         for (int record = 0; record < 10; record++) {
@@ -163,14 +197,14 @@ class MirrorWriterTest {
 
         assertThat(taken).isEqualTo(Outcome.done(true));
         assertThat(log.logStartOffset()).isEqualTo(50);
-        assertThat(point()).isEqualTo(new FetchPoint(TERM, 55, 3));
+        assertThat(point()).isEqualTo(new FetchPoint(LEADER_EPOCH, 55, 3));
     }
 
     @Test
-    void beginsAnewWhereTheSourceBeginsNow() {
+    void restartsAtTheLogStartOffsetOfTheSource() {
         records(batch(0, 2));
 
-        await(hosted.applyMirrorFetch(context, new LeaderFetchResult.OutOfRange(point(), 50, 60)));
+        await(hosted.appendFromSource(context, source, new LeaderFetchResult.OutOfRange(point(), 50, 60)));
 
         assertThat(log.logStartOffset()).isEqualTo(50);
         assertThat(point().fetchOffset()).isEqualTo(50);

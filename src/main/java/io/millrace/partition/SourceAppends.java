@@ -1,0 +1,83 @@
+package io.millrace.partition;
+
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.common.metrics.Traffic;
+import io.millrace.log.PartitionLog;
+import io.millrace.partition.replica.FetchPoint;
+import io.millrace.partition.replica.FollowerState;
+import io.millrace.partition.role.AppendSource;
+import io.millrace.partition.role.FollowerWriter;
+import io.millrace.partition.role.LeaderFetchResult;
+import io.millrace.partition.role.ReplicaState;
+import java.util.Optional;
+
+/**
+ * Handles appends from an {@link AppendSource} on the leader. The replica acts as a follower of the source and as the
+ * leader of its own followers. Owned by the partition's context.
+ *
+ * <p>Invariant: the offsets and leader epochs in the log are those of the source.
+ */
+final class SourceAppends {
+    private final PartitionLog log;
+    private final Traffic traffic;
+    private final ReplicaState state;
+    private final FollowerWriter followerWriter;
+
+    SourceAppends(HostedPartition partition, ReplicaState state, FollowerWriter followerWriter) {
+        this.log = partition.log();
+        this.traffic = partition.traffic();
+        this.state = state;
+        this.followerWriter = followerWriter;
+    }
+
+    /** Returns the log end to send in the next fetch from the source, or empty if this replica does not follow one. */
+    Optional<FetchPoint> fetchPoint() {
+        return state.followsSource()
+                ? Optional.of(asFollower(state.highWatermark()).fetchPoint(followerWriter.lastEpoch()))
+                : Optional.empty();
+    }
+
+    /** Applies the source's fetch response. The result is false if it is for another leader epoch or log end offset. */
+    Outcome<Boolean> apply(AppendSource source, LeaderFetchResult response, long nowMs) {
+        if (!state.followsSource()) {
+            return Outcome.done(false);
+        }
+        FollowerState asFollower = asFollower(state.highWatermark());
+        if (response instanceof LeaderFetchResult.Diverging diverging
+                && diverging.point().equals(asFollower.fetchPoint(followerWriter.lastEpoch()))) {
+            long truncationOffset = followerWriter.truncationOffset(asFollower, diverging);
+            Optional<OperationError> error = truncationOffset < log.logEnd().offset()
+                    ? source.beforeTruncation(log, truncationOffset)
+                    : Optional.empty();
+            if (error.isPresent()) {
+                return new Outcome.Refused<>(error.get());
+            }
+            asFollower = asFollower(truncationOffset);
+        }
+        long endBefore = log.logEnd().offset();
+        Outcome<Boolean> applied = followerWriter.apply(asFollower, withLocalHighWatermark(response));
+        long added = log.logEnd().offset() - endBefore;
+        if (response instanceof LeaderFetchResult.Records && added > 0) {
+            traffic.appended(added, response.sizeBytes());
+        }
+        if (asFollower.highWatermark() != state.highWatermark()) {
+            state.restart(asFollower.highWatermark(), nowMs);
+        }
+        state.leader().onDeleted(log.logStartOffset());
+        return applied;
+    }
+
+    /** Returns this replica's state as a follower of the source, with the given high watermark. */
+    private FollowerState asFollower(long committed) {
+        long end = log.logEnd().offset();
+        return new FollowerState(state.leaderEpoch(), Math.min(Math.min(committed, state.highWatermark()), end), end);
+    }
+
+    /** Drops the source's high watermark: records are committed here only once this cluster's replicas have them. */
+    private static LeaderFetchResult withLocalHighWatermark(LeaderFetchResult response) {
+        return response instanceof LeaderFetchResult.Records records
+                ? new LeaderFetchResult.Records(records.point(), 0, records.logStartOffset(), records.records())
+                : response;
+    }
+}
