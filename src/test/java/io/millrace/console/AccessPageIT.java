@@ -31,10 +31,12 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who may what, from the making of a user to its end, as an administrator does it in the console and a Kafka client feels it. */
+@Tag("browser")
 class AccessPageIT {
     private static final String PASSWORD = "looks-after-all";
     private static final String STRANGE = "Bob \"<b>O'Hara</b>\" " + "x".repeat(229);

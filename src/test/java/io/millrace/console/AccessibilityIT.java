@@ -6,12 +6,14 @@ import io.millrace.testkit.BrowserSession;
 import io.millrace.testkit.ConsoleExtension;
 import io.millrace.testkit.HttpProbe;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every page in both themes, looked at by axe-core. */
 @ExtendWith(ConsoleExtension.class)
+@Tag("browser")
 class AccessibilityIT {
     private static final String TOPIC = "looked-at";
 

@@ -15,10 +15,13 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Somebody finds a full disk and makes room there from the console alone; then the node behind the console dies. */
+@Tag("browser")
+@Tag("root")
 class FullDiskPagesIT {
     private static final int RECORDS = 300;
 

@@ -11,12 +11,14 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the console shows by itself: charts that go on, a node that goes and comes back, a node on which nothing may be changed. */
 @ExtendWith(ConsoleExtension.class)
+@Tag("browser")
 class LivePageIT {
     /** How many of a chart's pixels are painted. */
     private static final String PAINTED = "const c = document.querySelector('.chart canvas');"

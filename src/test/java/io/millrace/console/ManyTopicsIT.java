@@ -20,6 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** The console on a node with a thousand topics. */
 @ExtendWith(ConsoleExtension.class)
 @Tag("alone")
+@Tag("browser")
 class ManyTopicsIT {
     private static final int TOPICS = 1_000;
 

@@ -7,12 +7,14 @@ import io.millrace.testkit.ConsoleExtension;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.openqa.selenium.Keys;
 
 /** Messages in the console: written, found, followed, looked at, saved. */
 @ExtendWith(ConsoleExtension.class)
+@Tag("browser")
 class MessagesPageIT {
     private static void produce(HttpProbe http, String topic, int from, int to) {
         StringBuilder lines = new StringBuilder();

@@ -6,6 +6,7 @@ import io.millrace.testkit.BrowserSession;
 import io.millrace.testkit.ConsoleExtension;
 import io.millrace.testkit.HttpProbe;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Addresses and forms as people mistype them: each page says what happened, and what to do. */
 @ExtendWith(ConsoleExtension.class)
+@Tag("browser")
 class MistakesIT {
     private static final String TOPIC = "mistaken-orders";
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.testkit.BrowserSession;
 import io.millrace.testkit.ConsoleExtension;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The modules below every page, asked in the browser that they are for. */
 @ExtendWith(ConsoleExtension.class)
+@Tag("browser")
 class ModulesIT {
     private final BrowserSession browser;
 

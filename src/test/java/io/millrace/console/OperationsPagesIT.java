@@ -17,11 +17,13 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The pages for groups, transactions, brokers and alerts, in a real browser. */
 @ExtendWith(ConsoleExtension.class)
+@Tag("browser")
 class OperationsPagesIT {
     private static final String TOPIC = "operated";
     private static final String GROUP = "operators";

@@ -14,11 +14,13 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Dead letters in the console: what was given up and why, the way back and the way out. */
 @ExtendWith(ConsoleExtension.class)
+@Tag("browser")
 class QueuePagesIT {
     private static final String LETTERS = "dlq.clerks";
 

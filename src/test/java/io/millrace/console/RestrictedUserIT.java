@@ -27,11 +27,13 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.WebElement;
 
 /** The console for somebody who may read one topic and one group: each page works, or says which right is missing. */
+@Tag("browser")
 class RestrictedUserIT {
     private static final String PASSWORD = "looks-at-orders";
 

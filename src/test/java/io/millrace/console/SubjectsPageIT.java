@@ -6,10 +6,12 @@ import io.millrace.testkit.BrowserSession;
 import io.millrace.testkit.ConsoleExtension;
 import io.millrace.testkit.HttpProbe;
 import io.vertx.core.json.JsonObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(ConsoleExtension.class)
+@Tag("browser")
 class SubjectsPageIT {
     private static final String FIRST = schema("{\"name\":\"id\",\"type\":\"long\",\"doc\":\"<b>not bold</b>\"}");
     private static final String SECOND = schema("{\"name\":\"id\",\"type\":\"long\",\"doc\":\"<b>not bold</b>\"},"

@@ -7,11 +7,13 @@ import io.millrace.testkit.ConsoleExtension;
 import io.millrace.testkit.HttpProbe;
 import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.openqa.selenium.Keys;
 
 @ExtendWith(ConsoleExtension.class)
+@Tag("browser")
 class TopicsPageIT {
     private final BrowserSession browser;
     private final HttpProbe http;

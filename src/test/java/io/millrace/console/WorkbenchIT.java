@@ -9,12 +9,14 @@ import io.millrace.testkit.HttpProbe.Answer;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.openqa.selenium.Keys;
 
 /** The list of messages as the place where people work. */
 @ExtendWith(ConsoleExtension.class)
+@Tag("browser")
 class WorkbenchIT {
     private static final int RECORDS = 1_200;
     private static final String PAGE = "/console/messages/bench";

@@ -12,10 +12,12 @@ import java.util.Map;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The console while a broker is dead: what it says is true, and each thing has a way on. */
+@Tag("browser")
 class WorstDayIT {
     private static FatJarCluster cluster = new FatJarCluster(Path.of(""), 3, Map.of());
 

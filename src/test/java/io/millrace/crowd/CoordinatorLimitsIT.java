@@ -23,10 +23,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupMaxSizeReachedException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** At the limits of the coordinators, Kafka's Java clients report an error instead of retrying, and existing clients keep working. */
+@Tag("slow")
 class CoordinatorLimitsIT {
 
     private static final String TOPIC = "orders";

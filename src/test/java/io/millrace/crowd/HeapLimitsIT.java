@@ -22,10 +22,12 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator sees of a broker that is at a limit, or whose heap is too small. */
+@Tag("slow")
 class HeapLimitsIT {
     @Test
     void aBrokerWhoseHeapIsTooSmallNamesOneOnWhichItStarts(@TempDir Path home) throws Exception {

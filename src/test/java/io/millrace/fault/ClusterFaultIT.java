@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("alone")
 @Tag("fault")
+@Tag("root")
 class ClusterFaultIT {
     private static final int PARTITIONS = 3;
     private static final Duration LONGER_THAN_DETECTION = Duration.ofSeconds(12);

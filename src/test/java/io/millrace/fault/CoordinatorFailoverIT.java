@@ -60,6 +60,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * networks and at every step of a transaction, is {@code bin/fault-test}. On the same nodes: what was deleted and stays so.
  */
 @Tag("fault")
+@Tag("root")
+@Tag("programs")
 class CoordinatorFailoverIT {
     private static final Path NODES_OUT = Path.of("target/coordinator-failover.out");
     private static FaultCluster cluster;

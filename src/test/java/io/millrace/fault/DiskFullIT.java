@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One of two log directories runs out of space while clients write to both. */
 @Tag("fault")
+@Tag("root")
 class DiskFullIT {
     private static final String RECORD = "x".repeat(50_000);
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Producers leave room on the disk for everything else. */
 @Tag("fault")
+@Tag("root")
 class DiskReserveIT {
     private static final long MB = 1 << 20;
 

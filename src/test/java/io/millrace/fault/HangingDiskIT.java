@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The disk of a leader stops to answer, and does not fail either: others take over what lies on it. */
 @Tag("fault")
+@Tag("root")
 class HangingDiskIT {
     private static final String TOPIC = "orders";
     private static final int PARTITIONS = 4;

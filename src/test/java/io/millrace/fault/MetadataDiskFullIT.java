@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The log directory that holds the metadata runs out of space; the other one has plenty. */
 @Tag("fault")
+@Tag("root")
 class MetadataDiskFullIT {
     /** The last page of the journal has room for some commits before the disk is asked for another. */
     private static final int COMMITS_MAX = 100;

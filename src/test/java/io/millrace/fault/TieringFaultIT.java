@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>The long form takes more rounds ({@code -Dmillrace.it.tier.rounds=N}) and then waits until the bucket holds what lists name and nothing else.
  */
 @Tag("fault")
+@Tag("root")
 class TieringFaultIT {
     private static final String TOPIC = "orders";
     private static final int PARTITIONS = 2;

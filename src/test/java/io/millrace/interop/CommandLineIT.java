@@ -12,11 +12,13 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Our own commands, as a user types them; they are ordinary clients and work with Kafka as well. */
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 class CommandLineIT {
     @Test
     void goesThroughTheLifeOfATopic(TestBroker broker) throws Exception {

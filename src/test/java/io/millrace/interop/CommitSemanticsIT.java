@@ -11,11 +11,13 @@ import java.util.Map;
 import java.util.UUID;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What a consumer that dies in the middle of its work means for the records, by the moment of its commits. */
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 class CommitSemanticsIT {
     private static final int COUNT = 6;
 

@@ -23,11 +23,13 @@ import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchRequest.PartitionData;
 import org.apache.kafka.common.requests.RequestHeader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Many connections, and connections that do not take what they asked for. */
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 class ConnectionsIT {
     private static final short FETCH_VERSION = 12;
     private static final long MEGABYTE = 1 << 20;

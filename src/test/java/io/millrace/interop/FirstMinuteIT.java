@@ -24,10 +24,14 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a newcomer does first: one command for a node, and one for a client. */
+@Tag("browser")
+@Tag("root")
+@Tag("programs")
 class FirstMinuteIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Pattern PASSWORD = Pattern.compile("password=\"([^\"]+)\"");

@@ -16,11 +16,13 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Groups of clients other than the newest Java one: librdkafka, Kafka's own tool, an old Java client. */
 @ExtendWith(BrokerExtension.class)
+@Tag("programs")
 class GroupClientsIT {
     private final String group = "clients-" + UUID.randomUUID();
 

@@ -20,11 +20,13 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Our own commands about groups, as a user types them; they work with Kafka as well. */
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 class GroupCommandsIT {
     private final String group = "cli-" + UUID.randomUUID();
 

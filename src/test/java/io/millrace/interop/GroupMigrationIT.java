@@ -15,12 +15,14 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Groups whose members are restarted one by one with the other protocol, while records keep coming. */
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 class GroupMigrationIT {
     private static final int PARTITIONS = 4;
     private static final int BATCH = 40;

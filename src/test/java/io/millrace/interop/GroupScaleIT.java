@@ -17,11 +17,13 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A large group that grows and shrinks, and many small ones; the times are printed. */
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 class GroupScaleIT {
     private static final int PARTITIONS = 100;
     private static final int MEMBERS = 200;

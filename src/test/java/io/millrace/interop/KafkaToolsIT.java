@@ -14,12 +14,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka's command-line tools, as an operator types them. */
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 class KafkaToolsIT {
     private static final String TOPICS = "org.apache.kafka.tools.TopicCommand";
     private static final String CONFIGS = "kafka.admin.ConfigCommand";

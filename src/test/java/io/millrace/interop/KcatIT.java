@@ -7,6 +7,7 @@ import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.Kcat;
 import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A client that shares no code with Kafka: kcat on librdkafka. */
 @ExtendWith(BrokerExtension.class)
+@Tag("programs")
 class KcatIT {
     @Test
     void listsMetadata(ClientSession session) throws Exception {

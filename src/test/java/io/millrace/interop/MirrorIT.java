@@ -36,12 +36,14 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Topics of the broker under test, which may be Apache Kafka, mirrored by a node of ours in this process. */
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 class MirrorIT {
     private static final int PARTITIONS = 3;
 

@@ -18,10 +18,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The port between nodes, as somebody finds it who has the open-source Hazelcast and knows the name of the cluster. */
+@Tag("slow")
 class NodePortIT {
     private static final String CLUSTER = "millrace-cp3";
     private static final int CLIENT_PATIENCE_MS = 5_000;

@@ -18,10 +18,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What becomes of committed offsets in their log: they expire, are compacted, and are there again after a crash. */
+@Tag("slow")
 class OffsetsTopicIT {
     private static final int SEGMENT_BYTES = 1_048_576;
     private static final int COMMITS = 700;

@@ -27,10 +27,12 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A partition moves with a throttle, by Kafka's own tool and by our command, while another one is written to. */
+@Tag("slow")
 class ReassignmentIT {
     private static final TopicPartition MOVING = new TopicPartition("moving", 0);
     private static final String SERVED = "served";

@@ -40,10 +40,12 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster whose disks are gone comes back from its object store. */
+@Tag("slow")
 class RestoreIT {
     private static final Duration QUIET = Duration.ofSeconds(4);
     private static final String FILLER = "x".repeat(10_000);

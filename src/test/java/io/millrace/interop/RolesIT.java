@@ -43,10 +43,12 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Roles, rules and logins as an operator gives them and takes them away, and what the clients of whoever had them notice. */
+@Tag("programs")
 class RolesIT {
     private static final String OPERATOR = "127.0.0.1:" + FreePorts.next();
     private static final String CLIENTS = "127.0.0.1:" + FreePorts.next();

@@ -9,10 +9,12 @@ import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Records with schemas on the fat jar: written over HTTP, printed by our own command. */
+@Tag("slow")
 class SchemaRecordsIT {
     private static final String RECORDS =
             "{\"value_schema\":\"{\\\"type\\\":\\\"record\\\",\\\"name\\\":\\\"Order\\\",\\\"fields\\\":["

@@ -39,10 +39,12 @@ import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients as people have them, over TLS, with logins and with certificates; and what those hear who are not let in. */
+@Tag("programs")
 class SecureClientsIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Duration YEAR = Duration.ofDays(365);

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A Kafka Streams application whose tasks the broker hands out ({@code group.protocol=streams}): joins, windows, a repartition topic and
  * stores come to the same as if nobody had killed its instances and its broker.
  */
+@Tag("slow")
 class StreamsGroupIT {
     private static final int ROUNDS = 4;
     private static final int ROUND = 60;

@@ -23,10 +23,12 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A Kafka Streams application with {@code exactly_once_v2} that is killed, as is its broker: no count is missed or doubled. */
+@Tag("slow")
 class StreamsIT {
     private static final int WORDS = 10;
     private static final int ROUND = 100;

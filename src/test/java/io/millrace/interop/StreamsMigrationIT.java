@@ -15,10 +15,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An application of Kafka Streams that moves to another cluster with its topics: its states come along, and so must its positions. */
+@Tag("slow")
 class StreamsMigrationIT {
     private static final int ROUND = 60;
     private static final Duration PATIENCE = Duration.ofMinutes(4);

@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Topics as tables on the fat jar, read by Apache Iceberg's own library. */
+@Tag("slow")
 class TableIT {
     private static final int PARTITIONS = 3;
     private static final int ROUNDS = 5;

@@ -31,6 +31,7 @@ import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A merge never changes data. Records of random schema versions are committed and merged in random steps. DuckDB must read the same rows as from
  * one file that was written directly with the final columns.
  */
+@Tag("slow")
 class TableMergeIT {
     private static final String VALUES = "* EXCLUDE (kafka_offset, kafka_timestamp)";
 

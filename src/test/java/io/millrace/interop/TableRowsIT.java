@@ -28,10 +28,12 @@ import org.apache.avro.io.EncoderFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Records become rows that another engine reads: DuckDB, which shares no code with what writes them. */
+@Tag("slow")
 class TableRowsIT {
     private static final String FAR_AWAY =
             "the timestamp is more than 292,000 years from 1970, which is out of range for a 64-bit microsecond column.";

@@ -36,10 +36,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Old segments in an object store, as Kafka's clients see them. */
+@Tag("slow")
 class TieringIT {
     private static final Duration POLL = Duration.ofMillis(200);
     private static final String FILLER = "x".repeat(10_000);

@@ -6,10 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code millrace-VERSION.tar.gz}. */
+@Tag("programs")
+@Tag("alone")
 class ArchiveIT {
     @Test
     void unpackedItRunsFromAnyFolderThroughALinkInThePath(@TempDir Path home) throws Exception {

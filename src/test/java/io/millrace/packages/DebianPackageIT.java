@@ -7,10 +7,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The Debian package, from {@code dpkg -i} to {@code dpkg --purge}. Its service runs as its unit says, without systemd. */
+@Tag("root")
+@Tag("programs")
+@Tag("alone")
 class DebianPackageIT {
     private static final String UNIT = "/usr/lib/systemd/system/millrace.service";
 

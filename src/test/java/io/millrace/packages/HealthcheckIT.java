@@ -13,11 +13,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The container's health check, run as a process against a broker. */
+@Tag("slow")
 class HealthcheckIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})

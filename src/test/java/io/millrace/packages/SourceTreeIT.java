@@ -2,10 +2,13 @@ package io.millrace.packages;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the README begins with: a clone, and {@code bin/millrace} in it. */
+@Tag("programs")
+@Tag("alone")
 class SourceTreeIT {
     @Test
     void aCloneBuildsAndRuns(@TempDir Path home) throws Exception {

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * three calls have to be forwarded, and all three must respond alike. A new route is covered without a change here; it gets further
  * than its validation once its names are in {@link #NAMES}.
  */
+@Tag("slow")
 class EveryRouteOnEveryNodeTest {
     private static final String SCHEMA = "{\"type\":\"string\"}";
     private static final List<String> GROUPS = List.of("billing", "workers", "idle");

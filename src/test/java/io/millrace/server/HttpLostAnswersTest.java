@@ -21,10 +21,12 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients of HTTP that are gone before the records come which they asked for. */
+@Tag("slow")
 class HttpLostAnswersTest {
     /** Less than locks last unless told, and than the polls wait. */
     private static final Duration SOON = Duration.ofSeconds(15);

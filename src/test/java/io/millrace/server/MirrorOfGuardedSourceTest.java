@@ -27,10 +27,12 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What people hear of a source that wants a login, or lets the link's user see a part only. */
+@Tag("slow")
 class MirrorOfGuardedSourceTest {
     private final Path dir;
 

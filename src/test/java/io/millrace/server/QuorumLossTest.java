@@ -11,10 +11,12 @@ import io.millrace.testkit.HttpProbe;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node reports what it cannot know as unknown, never as zero or as healthy. */
+@Tag("slow")
 class QuorumLossTest {
     private static final String CONTROLLER = "kafka_controller_kafkacontroller_";
 

@@ -7,9 +7,11 @@ import io.millrace.testkit.HttpProbe;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class TableRetentionClusterTest {
     private static final int SOME = 6;
 

@@ -33,10 +33,12 @@ import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The data directory and the bucket that {@link SampleWriter} wrote with commit 51feb6b2 keep all their content in the current version. */
+@Tag("slow")
 class SampleDataIT {
     private static final String COMMIT = "51feb6b2";
 

@@ -22,6 +22,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever somebody asks over HTTP, the answer does not tell what is hidden, and nothing hidden changes. */
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("slow")
 class HttpWorldsTest {
     private static final int SPITEFUL = Integer.getInteger("spite", 6);
 

@@ -22,6 +22,7 @@ import org.apache.kafka.common.protocol.types.BoundField;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.requests.ConsumerGroupHeartbeatRequest;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever somebody asks over Kafka's protocol, the answer does not tell what is hidden, and nothing hidden changes. */
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("slow")
 class KafkaWorldsTest {
     private static final int SPITEFUL = Integer.getInteger("spite", 5);
 

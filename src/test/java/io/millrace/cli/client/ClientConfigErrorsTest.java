@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Mistakes in the file of {@code --command-config}. In the tables, {@code ~} separates the lines of a file. */
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("slow")
 class ClientConfigErrorsTest {
     private static final String SCRAM = "org.apache.kafka.common.security.scram.ScramLoginModule";
     private static final String SASL = "security.protocol=SASL_PLAINTEXT~";

@@ -27,10 +27,12 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Hazelcast members in one process, over loopback. */
+@Tag("slow")
 class HazelcastNodeTest {
 
     private final List<Integer> ports = List.of(FreePorts.next(), FreePorts.next(), FreePorts.next());

@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A path has many spellings, and everything that looks at one has to take it for the same. */
+@Tag("slow")
 class PathSpellingTest {
     /** What everybody may ask on a node that wants a login; a way into them must be no way around it. */
     private static final List<String> OPEN =

@@ -44,12 +44,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tables with one row a key are what a plain map is, after random changes, nulls, merges and commits that come between. DuckDB
  * reads the files; it takes away the deleted rows as engines do.
  */
+@Tag("slow")
 class LatestTableIT {
     private static final TopicId TOPIC = new TopicId(1, 2);
     private static final String PLACE = "s3://place";

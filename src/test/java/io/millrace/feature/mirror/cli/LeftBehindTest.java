@@ -12,10 +12,12 @@ import java.util.Set;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Records that only the source has after a cut-over are reported, however they got there. */
+@Tag("slow")
 class LeftBehindTest {
     private final Path dir;
 

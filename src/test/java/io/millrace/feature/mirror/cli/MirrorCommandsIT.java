@@ -10,10 +10,12 @@ import io.millrace.testkit.HttpProbe;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A migration, its rollback and a failover, with the commands and both brokers run from the fat jar. */
+@Tag("slow")
 class MirrorCommandsIT {
     private final Path dir;
 

@@ -18,10 +18,12 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code mirror back --finish} runs the same checks as the verification of a link. */
+@Tag("slow")
 class RollbackVerificationTest {
     private final Path dir;
 

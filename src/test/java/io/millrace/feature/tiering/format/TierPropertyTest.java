@@ -4,8 +4,10 @@ import io.millrace.testkit.Seeds;
 import java.util.Random;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 
 /** Random lives of a tiered partition: every committed record is somewhere, and the newest list in the store names nothing that is gone. */
+@Tag("slow")
 class TierPropertyTest {
     private static final int LIVES = 200;
     private static final int STEPS = 600;

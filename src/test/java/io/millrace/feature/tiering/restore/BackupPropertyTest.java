@@ -51,10 +51,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes write backup bundles while leaders change, processes restart and requests fail; a restore is compared with the logs. */
+@Tag("slow")
 class BackupPropertyTest {
     private static final ObjectNames NAMES = new ObjectNames("", "cluster");
     private static final TopicId TOPIC = new TopicId(1, 2);

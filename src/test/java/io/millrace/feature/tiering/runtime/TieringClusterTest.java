@@ -45,6 +45,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Three nodes in one process copy a log to a store where things go wrong, while leaders change and are cut off: every record that was
  * acknowledged can be read from the first offset on, at each node that leads.
  */
+@Tag("slow")
 class TieringClusterTest {
     private static final int NODES = 3;
     private static final int ROUNDS = 12;

@@ -40,11 +40,13 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node whose objects somebody deletes and damages says what is missing and where readers can go on, until all is well again. */
 @SuppressWarnings("NullAway.Init")
+@Tag("slow")
 class UnreadableRecordsExceptionTest {
     private static final String ALERT = "remote_records_unreadable";
     private static final int RECORDS = 120;
