@@ -11,7 +11,6 @@ import io.millrace.security.access.AuthorizationDecision;
 import io.millrace.security.access.Caller;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
-import io.millrace.security.audit.AuditAggregator.Key;
 import io.millrace.security.audit.AuditEvent.Occurrences;
 import java.util.List;
 import java.util.Optional;
@@ -126,7 +125,7 @@ public final class AuditLog implements MetricsSource {
         }
         long nowMs = clock.monotonicMs();
         long timeMs = clock.nowMs();
-        Key repeated = new Key(who, auditAction);
+        AuditAggregator.Key repeated = new AuditAggregator.Key(who, auditAction);
         if (auditAggregator.tryAggregate(repeated, timeMs)) {
             return;
         }
