@@ -17,7 +17,7 @@ const DEEDS = [
   [/send$/, 'forwarded records from'],
 ];
 const ACTIVITIES = { Create: 'created', Read: 'read', Update: 'changed', Delete: 'deleted', Start: 'started', Stop: 'stopped' };
-const ACCOUNTS = { Create: 'created user', Delete: 'deleted user', 'Password Change': 'changed the password of' };
+const ACCOUNTS = { Create: 'created user', Delete: 'deleted user', 'Password Change': 'changed the credentials of' };
 const RIGHTS = { 'Assign Privileges': 'granted permissions to', 'Revoke Privileges': 'revoked permissions from' };
 const WAYS = /^(PATCH|POST|PUT|DELETE|GET) /;
 
@@ -55,7 +55,7 @@ export function eventOf(raw) {
     detail: '',
   };
   if (kind === 3002) return { ...event, did: activity === 'Logoff' ? 'signed out' : event.failed ? 'tried to authenticate' : 'authenticated', detail: raw.auth_protocol ?? '' };
-  if (kind === 3001) return { ...event, did: ACCOUNTS[activity] ?? activity, on: who(raw.user), type: 'user' };
+  if (kind === 3001) return { ...event, did: ACCOUNTS[activity] ?? activity, on: who(raw.user), type: 'user', detail: unmapped.detail ?? '' };
   if (kind === 3005) return { ...event, did: RIGHTS[activity] ?? activity, on: who(raw.user), type: 'user', detail: (raw.privileges ?? []).join(', ') };
   if (kind === 6002) return { ...event, who: `broker ${unmapped.node}`, did: ACTIVITIES[activity] ?? activity };
   const known = DEEDS.find(([way]) => way.test(api));

@@ -5,6 +5,9 @@ import io.millrace.security.access.Access;
 import io.millrace.security.access.Caller;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
+import io.millrace.security.audit.Activity;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /** A request context without a socket; remembers what the handler asked of the connection. */
@@ -24,6 +27,7 @@ public final class FakeRequestContext implements RequestContext {
 
     private final short apiVersion;
     private final boolean confidential;
+    private final Map<String, Activity> auditActivities = new HashMap<>();
     private Access access = Access.ALLOW_ALL;
     private boolean suppressed;
     private Optional<String> closeReason = Optional.empty();
@@ -36,6 +40,16 @@ public final class FakeRequestContext implements RequestContext {
     public FakeRequestContext(int apiVersion, boolean confidential) {
         this.apiVersion = (short) apiVersion;
         this.confidential = confidential;
+    }
+
+    @Override
+    public void setAuditActivity(String resource, Activity activity) {
+        auditActivities.put(resource, activity);
+    }
+
+    @Override
+    public Optional<Activity> auditActivity(String resource) {
+        return Optional.ofNullable(auditActivities.get(resource));
     }
 
     @Override

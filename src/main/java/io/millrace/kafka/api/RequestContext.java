@@ -4,6 +4,7 @@ import io.millrace.security.access.Access;
 import io.millrace.security.access.Caller;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
+import io.millrace.security.audit.Activity;
 import java.util.Optional;
 
 /**
@@ -101,6 +102,14 @@ public interface RequestContext {
 
     /** Throttles the client after this response, regardless of its quotas. */
     default void throttle(long waitMs) {}
+
+    /** Tells the audit log what this request does to a resource, if that depends on the state before the request. */
+    default void setAuditActivity(String resource, Activity activity) {}
+
+    /** Returns the activity that the handler has set for a resource. */
+    default Optional<Activity> auditActivity(String resource) {
+        return Optional.empty();
+    }
 
     /** Sends no response to this request (produce with acks=0). */
     void suppressResponse();

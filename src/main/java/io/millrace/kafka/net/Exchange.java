@@ -10,7 +10,10 @@ import io.millrace.kafka.protocol.ResponseEncoder;
 import io.millrace.security.access.Access;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.access.Caller;
+import io.millrace.security.audit.Activity;
 import io.netty.buffer.ByteBuf;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -54,6 +57,8 @@ final class Exchange implements RequestContext {
     private boolean suppressed;
     private @Nullable ApiMessage response;
     private @Nullable String closeReason;
+    /** Null unless the handler sets one. */
+    private @Nullable Map<String, Activity> auditActivities;
 
     /** Takes ownership of the frame. */
     Exchange(
@@ -303,6 +308,19 @@ final class Exchange implements RequestContext {
     /** Sets the authorizer for this request. Must be called before a handler sees the request. */
     void setAuthorizer(AclAuthorizer control) {
         access = connectionAuthenticator.access(control);
+    }
+
+    @Override
+    public void setAuditActivity(String resource, Activity activity) {
+        if (auditActivities == null) {
+            auditActivities = new HashMap<>();
+        }
+        auditActivities.put(resource, activity);
+    }
+
+    @Override
+    public Optional<Activity> auditActivity(String resource) {
+        return Optional.ofNullable(auditActivities).map(activities -> activities.get(resource));
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.metadata.controller.UserChange;
 import io.millrace.metadata.service.UserService;
+import io.millrace.security.audit.Activity;
 import io.millrace.security.login.ScramCredential;
 import io.millrace.security.login.ScramMechanism;
 import io.vertx.core.Future;
@@ -54,7 +55,17 @@ final class AlterUserScramCredentialsHandler
             changes.values().removeIf(change -> change.credential().isPresent() && rejectUser(change.user(), errors));
         }
         List<UserChange> wanted = List.copyOf(changes.values());
+        wanted.forEach(change -> context.setAuditActivity(change.user(), activity(change)));
         return users.alter(wanted).map(outcome -> toResponse(wanted, outcome, errors));
+    }
+
+    /** A user is created with its first credential and deleted with its last one. */
+    private Activity activity(UserChange change) {
+        int existing = users.users().of(change.user()).size();
+        if (change.credential().isPresent()) {
+            return existing == 0 ? Activity.USER_CREATED : Activity.PASSWORD_CHANGED;
+        }
+        return existing > 1 ? Activity.PASSWORD_CHANGED : Activity.USER_DELETED;
     }
 
     private static boolean rejectUser(String user, Map<String, ApiError> errors) {

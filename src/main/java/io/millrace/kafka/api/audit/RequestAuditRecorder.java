@@ -1,12 +1,14 @@
 package io.millrace.kafka.api.audit;
 
 import io.millrace.kafka.api.RequestContext;
+import io.millrace.security.audit.Activity;
 import io.millrace.security.audit.AuditAction;
 import io.millrace.security.audit.AuditLog;
 import io.millrace.security.audit.AuditOutcome;
 import io.millrace.security.audit.AuditedApi;
 import io.millrace.security.audit.AuditedCaller;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,11 @@ final class RequestAuditRecorder {
     /** Returns whether an operation with this result may need an event. */
     boolean shouldRecord(AuditedApi api, short errorCode) {
         return errorCode != 0 || auditLog.isAudited(api.kind());
+    }
+
+    /** Returns the activity that the handler has set for a resource. A denied request has none. */
+    Optional<Activity> activityOf(String name) {
+        return context.auditActivity(name);
     }
 
     void add(AuditedApi api, @Nullable String name, short errorCode) {

@@ -13,6 +13,11 @@ import io.millrace.security.access.ResourceKind;
 import io.millrace.security.audit.Activity;
 import io.millrace.security.audit.AuditedApi;
 import io.millrace.security.audit.Privilege;
+import io.millrace.security.login.ScramMechanism;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
@@ -34,12 +39,10 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
 
 /**
- * Extracts audit events for changes to users, ACLs and delegation tokens. For a credential, only its owner is recorded.
+ * Extracts audit events for changes to users, ACLs and delegation tokens. For a credential, only its owner and mechanism are recorded.
  * Stateless.
  */
 final class SecurityAuditExtractors {
-    private static final AuditedApi SET_PASSWORD = of(PASSWORD_CHANGED, ApiKeys.ALTER_USER_SCRAM_CREDENTIALS);
-    private static final AuditedApi DELETE_USER = of(USER_DELETED, ApiKeys.ALTER_USER_SCRAM_CREDENTIALS);
     private static final AuditedApi GRANT = of(RIGHT_GRANTED, ApiKeys.CREATE_ACLS);
     private static final AuditedApi REVOKE = of(RIGHT_REVOKED, ApiKeys.DELETE_ACLS);
 
@@ -94,11 +97,31 @@ final class SecurityAuditExtractors {
             AlterUserScramCredentialsRequestData request,
             AlterUserScramCredentialsResponseData answer,
             RequestAuditRecorder requestAuditRecorder) {
-        answer.results().forEach(result -> {
-            boolean deletes = request.deletions().stream()
-                    .anyMatch(deletion -> deletion.name().equals(result.user()));
-            requestAuditRecorder.add(deletes ? DELETE_USER : SET_PASSWORD, result.user(), result.errorCode());
+        Map<String, String> details = new HashMap<>();
+        Set<String> deleted = new HashSet<>();
+        request.upsertions().forEach(set -> details.put(set.name(), "set " + credential(set.mechanism())));
+        request.deletions().forEach(deletion -> {
+            details.put(deletion.name(), "removed " + credential(deletion.mechanism()));
+            deleted.add(deletion.name());
         });
+        answer.results().forEach(result -> {
+            String user = result.user();
+            Activity activity = requestAuditRecorder
+                    .activityOf(user)
+                    .orElse(deleted.contains(user) ? USER_DELETED : PASSWORD_CHANGED);
+            requestAuditRecorder.add(
+                    of(activity, ApiKeys.ALTER_USER_SCRAM_CREDENTIALS),
+                    user,
+                    result.errorCode(),
+                    details.getOrDefault(user, ""));
+        });
+    }
+
+    private static String credential(byte mechanism) {
+        return "the "
+                + ScramMechanism.ofCode(mechanism)
+                        .map(ScramMechanism::mechanismName)
+                        .orElse("SCRAM") + " credential";
     }
 
     private static void createAcls(

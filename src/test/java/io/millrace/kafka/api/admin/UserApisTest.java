@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.metadata.service.UserService;
+import io.millrace.security.audit.Activity;
 import io.millrace.security.login.ScramMechanism;
 import io.millrace.testkit.FakeMetadata;
 import io.millrace.testkit.FakeRequestContext;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData.ScramCredentialDeletion;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData.ScramCredentialUpsertion;
@@ -74,6 +76,31 @@ class UserApisTest {
                         "new NONE");
         assertThat(users.users().credentials()).containsOnlyKeys("ann", "bob", "new");
         assertThat(users.users().credential("bob", ScramMechanism.SHA_512)).isPresent();
+    }
+
+    @Test
+    void auditsTheFirstCredentialAsCreationAndTheLastAsDeletion() {
+        List<Activity> activities = Stream.of(
+                        new AlterUserScramCredentialsRequestData().setUpsertions(List.of(set("ann", SHA_512, 4096))),
+                        new AlterUserScramCredentialsRequestData().setUpsertions(List.of(set("ann", SHA_256, 4096))),
+                        new AlterUserScramCredentialsRequestData().setDeletions(List.of(delete("ann", SHA_512))),
+                        new AlterUserScramCredentialsRequestData().setDeletions(List.of(delete("ann", SHA_256))))
+                .map(request -> {
+                    FakeRequestContext context = new FakeRequestContext(0);
+                    assertThat(new AlterUserScramCredentialsHandler(users)
+                                    .handle(context, request)
+                                    .succeeded())
+                            .isTrue();
+                    return context.auditActivity("ann").orElseThrow();
+                })
+                .toList();
+
+        assertThat(activities)
+                .containsExactly(
+                        Activity.USER_CREATED,
+                        Activity.PASSWORD_CHANGED,
+                        Activity.PASSWORD_CHANGED,
+                        Activity.USER_DELETED);
     }
 
     @Test
