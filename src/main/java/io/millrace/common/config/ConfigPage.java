@@ -2,6 +2,7 @@ package io.millrace.common.config;
 
 import io.millrace.common.config.key.ConfigKey;
 import io.millrace.common.config.key.ConfigTable;
+import java.util.List;
 import java.util.Locale;
 
 /** Generates {@code docs/configuration.md}: how to set configs, and a table of all broker, topic and group configs. */
@@ -40,26 +41,33 @@ public final class ConfigPage {
     /** Renders the whole page from the tables of keys. */
     public static String render() {
         StringBuilder text = new StringBuilder(HEADER);
-        append(text, "Broker configs", ConfigTable.BROKER, true);
-        append(text, "Topic configs", ConfigTable.TOPIC, false);
-        append(text, "Group configs", ConfigTable.GROUP, false);
+        append(text, "Broker configs", listed(ConfigTable.BROKER), true);
+        append(text, "Topic configs", listed(ConfigTable.TOPIC), false);
+        append(text, "Group configs", listed(ConfigTable.GROUP), false);
+        append(
+                text,
+                "Group configs that DescribeConfigs returns only when set",
+                ConfigTable.GROUP.keys().stream().filter(ConfigKey::hidden).toList(),
+                false);
         return text.toString();
     }
 
-    private static void append(StringBuilder text, String title, ConfigTable table, boolean marksDynamic) {
+    private static List<ConfigKey> listed(ConfigTable table) {
+        return table.keys().stream().filter(key -> !key.hidden()).toList();
+    }
+
+    private static void append(StringBuilder text, String title, List<ConfigKey> keys, boolean marksDynamic) {
         text.append("\n## ")
                 .append(title)
                 .append("\n\n| Name | Default | Type and valid values | Description |\n| --- | --- | --- | --- |\n");
-        for (ConfigKey key : table.keys()) {
-            if (!key.hidden()) {
-                text.append("| `").append(key.name()).append('`');
-                text.append(marksDynamic && key.isDynamic() ? " †" : "").append(" | ");
-                key.defaultValue()
-                        .filter(value -> !value.isEmpty())
-                        .ifPresent(value -> text.append('`').append(value).append("` "));
-                text.append("| ").append(cell(typeAndValidValues(key)));
-                text.append(" | ").append(cell(key.documentation())).append(" |\n");
-            }
+        for (ConfigKey key : keys) {
+            text.append("| `").append(key.name()).append('`');
+            text.append(marksDynamic && key.isDynamic() ? " †" : "").append(" | ");
+            key.defaultValue()
+                    .filter(value -> !value.isEmpty())
+                    .ifPresent(value -> text.append('`').append(value).append("` "));
+            text.append("| ").append(cell(typeAndValidValues(key)));
+            text.append(" | ").append(cell(key.documentation())).append(" |\n");
         }
     }
 
