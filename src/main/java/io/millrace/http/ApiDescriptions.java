@@ -2,10 +2,12 @@ package io.millrace.http;
 
 import io.millrace.common.AlertNames;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -21,12 +23,14 @@ final class ApiDescriptions {
     private final JsonObject operations;
     private final JsonObject parameters;
     private final JsonObject fields;
+    private final JsonObject preferredNames;
     private final JsonObject operationFields;
 
     private ApiDescriptions(JsonObject descriptions) {
         this.operations = descriptions.getJsonObject("operations");
         this.parameters = descriptions.getJsonObject("parameters");
         this.fields = descriptions.getJsonObject("fields");
+        this.preferredNames = descriptions.getJsonObject("preferredNames");
         this.operationFields = descriptions.getJsonObject("operationFields");
     }
 
@@ -58,13 +62,33 @@ final class ApiDescriptions {
         }
     }
 
+    /** Returns the preferred names of an operation's response fields, by their legacy names. */
+    Map<String, String> preferredNames(String operation) {
+        Map<String, String> names = new LinkedHashMap<>();
+        for (Object field : operationFields.getJsonArray(operation, new JsonArray())) {
+            String preferred =
+                    preferredNames.getString(operation + " " + field, preferredNames.getString(field.toString()));
+            if (preferred != null) {
+                names.put(field.toString(), preferred);
+            }
+        }
+        return names;
+    }
+
     /** A Markdown list that explains the JSON fields whose names are not standard Kafka terms. */
     private String fieldList(String operation) {
+        Map<String, String> preferred = preferredNames(operation);
         return operationFields.getJsonArray(operation).stream()
                 .map(String::valueOf)
-                .map(name ->
-                        "- `" + name + "`: " + fields.getString(operation + " " + name, fields.getString(name)) + ".")
+                .map(name -> "- " + label(name, preferred) + ": "
+                        + fields.getString(operation + " " + name, fields.getString(name)) + ".")
                 .collect(Collectors.joining("\n", "Selected fields:\n\n", ""));
+    }
+
+    private static String label(String name, Map<String, String> preferred) {
+        return preferred.containsKey(name)
+                ? "`" + preferred.get(name) + "` (legacy name `" + name + "`)"
+                : "`" + name + "`";
     }
 
     /** A Markdown table of the alerts that have two names. */

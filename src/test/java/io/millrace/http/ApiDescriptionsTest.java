@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 class ApiDescriptionsTest {
     @Test
     void explainsFieldsInStandardTerms() {
-        assertThat(described("GET /admin/alerts").getString("description")).contains("- `young`: Pending alerts");
+        assertThat(described("GET /admin/alerts").getString("description"))
+                .contains("- `pending` (legacy name `young`): Pending alerts");
         assertThat(described("GET /topics").containsKey("description")).isFalse();
     }
 
@@ -27,9 +28,9 @@ class ApiDescriptionsTest {
     @Test
     void prefersTheExplanationForTheOperation() {
         assertThat(described("GET /admin/dead-letters/{topic}/records").getString("description"))
-                .contains("`cut`: Whether the text");
+                .contains("`truncated` (legacy name `cut`): Whether the text");
         assertThat(described("POST /admin/mirrors").getString("description"))
-                .contains("`cut`: Number of local records");
+                .contains("`truncated_records` (legacy name `cut`): Number of local records");
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.Endpoint;
 import io.millrace.http.ErrorFormat;
+import io.millrace.http.FieldAliases;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
@@ -74,7 +75,8 @@ final class ApiDispatch {
         table.streams().stream().filter(stream -> !stream.isPage()).forEach(stream -> paths.add(stream.path()));
         for (Route route : table.routes()) {
             paths.add(route.path());
-            router.route(route.method(), vertxPath(route.path())).handler(context -> respond(context, route));
+            FieldAliases aliases = FieldAliases.of(route);
+            router.route(route.method(), vertxPath(route.path())).handler(context -> respond(context, route, aliases));
         }
         for (String path : paths) {
             router.route(vertxPath(path)).handler(context -> Replies.methodNotAllowed(context, path, table));
@@ -152,7 +154,7 @@ final class ApiDispatch {
                                 "The session has expired or ended, or the user's password has changed since the stream started."));
     }
 
-    private void respond(RoutingContext context, Route route) {
+    private void respond(RoutingContext context, Route route, FieldAliases aliases) {
         HttpServerRequest request = context.request();
         ErrorFormat errorFormat = route.errorFormatFor(request.getHeader("Accept"));
         Optional<Problem> refusal = route.isMutating()
@@ -171,6 +173,7 @@ final class ApiDispatch {
         ResponseDeliveryTracker responseDeliveryTracker = new ResponseDeliveryTracker(context.response());
         reading.read()
                 .compose(body -> call(context, route, errorFormat, body, responseDeliveryTracker))
+                .map(aliases::addTo)
                 .otherwise(failure -> replyTo(failure, request, errorFormat))
                 .onSuccess(reply -> write(context.response(), route, errorFormat, reply)
                         .onComplete(sent -> responseDeliveryTracker.end(sent.succeeded() && sent.result() < REFUSED)))

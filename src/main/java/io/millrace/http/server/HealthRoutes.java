@@ -63,6 +63,7 @@ final class HealthRoutes {
         for (HealthCheck check : checks) {
             reasons.add(new JsonObject()
                     .put("name", check.name())
+                    .put("healthy", check.healthy())
                     .put("good", check.healthy())
                     .put("detail", shown.apply(check)));
         }
