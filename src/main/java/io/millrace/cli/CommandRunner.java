@@ -17,8 +17,6 @@ import io.millrace.cli.role.RoleCommand;
 import io.millrace.cli.start.DevClusterCommand;
 import io.millrace.cli.start.LoadClassesCommand;
 import io.millrace.cli.start.NodeStarter;
-import io.millrace.cli.start.Restoration;
-import io.millrace.cli.start.RestoreCommand;
 import io.millrace.cli.start.StartCommand;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
@@ -39,10 +37,8 @@ import io.millrace.feature.schemas.cli.SchemaCommand;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -58,45 +54,36 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class CommandRunner {
     private final Console console;
     private final RootCommand root = new RootCommand();
-    private final Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
+    private final CommandTable commands = new CommandTable();
 
-    /** Creates a runner that can start brokers but not restore them. */
-    public CommandRunner(Console console, NodeStarter starter, Clock clock) {
-        this(
-                console,
-                starter,
-                (request, cluster) -> {
-                    throw CommandFailure.failed("The restore command is not available in this program.");
-                },
-                clock);
-    }
-
-    public CommandRunner(Console console, NodeStarter starter, Restoration.Planner restorer, Clock clock) {
-        this.console = console;
-        commands.put("start", () -> new StartCommand(console, starter, clock));
-        commands.put("restore", () -> new RestoreCommand(console, restorer));
-        commands.put("dev-cluster", () -> new DevClusterCommand(console, clock));
-        commands.put("cluster", () -> ClusterCommand.withSubcommands(console, clock));
-        commands.put("broker", () -> NodeCommand.withSubcommands(console));
-        commands.put("partition", () -> PartitionCommand.withSubcommands(console));
-        commands.put("topic", () -> TopicCommand.withSubcommands(console));
-        commands.put("table", () -> TableCommand.withSubcommands(console));
-        commands.put("acl", () -> AclCommand.withSubcommands(console));
-        commands.put("role", () -> RoleCommand.withSubcommands(console));
-        commands.put("schema", () -> SchemaCommand.withSubcommands(console));
-        commands.put("quota", () -> QuotaCommand.withSubcommands(console));
-        commands.put("user", () -> UserCommand.withSubcommands(console));
-        commands.put("mirror", () -> MirrorCommand.withSubcommands(console, clock));
-        commands.put("migrate", () -> new MigrateCommand(console, clock));
-        commands.put("produce", () -> new ProduceCommand(console));
-        commands.put("consume", () -> new ConsumeCommand(console, clock));
-        commands.put("group", () -> GroupCommand.withSubcommands(console, clock));
-        commands.put("dead-letter", () -> DeadLetterCommand.withSubcommands(console));
-        commands.put("transaction", () -> TransactionCommand.withSubcommands(console, clock));
-        commands.put("bench", () -> new BenchCommand(console, clock));
-        commands.put("dump-log", () -> new DumpLogCommand(console));
-        commands.put("version", () -> new VersionCommand(console));
-        commands.put("load-classes", () -> new LoadClassesCommand(starter));
+    /** Creates a runner with the core commands and those that {@code moreCommands} adds. */
+    public CommandRunner(CommandContext context, NodeStarter starter, Consumer<CommandTable> moreCommands) {
+        this.console = context.console();
+        Clock clock = context.clock();
+        commands.add("start", () -> new StartCommand(console, starter, clock));
+        commands.add("dev-cluster", () -> new DevClusterCommand(console, clock));
+        commands.add("cluster", () -> ClusterCommand.withSubcommands(console, clock));
+        commands.add("broker", () -> NodeCommand.withSubcommands(console));
+        commands.add("partition", () -> PartitionCommand.withSubcommands(console));
+        commands.add("topic", () -> TopicCommand.withSubcommands(console));
+        commands.add("table", () -> TableCommand.withSubcommands(console));
+        commands.add("acl", () -> AclCommand.withSubcommands(console));
+        commands.add("role", () -> RoleCommand.withSubcommands(console));
+        commands.add("schema", () -> SchemaCommand.withSubcommands(console));
+        commands.add("quota", () -> QuotaCommand.withSubcommands(console));
+        commands.add("user", () -> UserCommand.withSubcommands(console));
+        commands.add("mirror", () -> MirrorCommand.withSubcommands(console, clock));
+        commands.add("migrate", () -> new MigrateCommand(console, clock));
+        commands.add("produce", () -> new ProduceCommand(console));
+        commands.add("consume", () -> new ConsumeCommand(console, clock));
+        commands.add("group", () -> GroupCommand.withSubcommands(console, clock));
+        commands.add("dead-letter", () -> DeadLetterCommand.withSubcommands(console));
+        commands.add("transaction", () -> TransactionCommand.withSubcommands(console, clock));
+        commands.add("bench", () -> new BenchCommand(console, clock));
+        commands.add("dump-log", () -> new DumpLogCommand(console));
+        commands.add("version", () -> new VersionCommand(console));
+        commands.add("load-classes", () -> new LoadClassesCommand(starter));
+        moreCommands.accept(commands);
     }
 
     /**
@@ -136,7 +123,7 @@ public final class CommandRunner {
                 .filter(argument ->
                         !argument.startsWith("-") && LogLevel.of(argument).isEmpty())
                 .findFirst()
-                .filter(commands::containsKey);
+                .filter(commands::contains);
     }
 
     private int execute(ParseResult parsed) {

@@ -4,6 +4,9 @@ import io.millrace.common.Clock;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.SecurityProtocol;
 import io.millrace.common.metrics.Traffic.Counts;
+import io.millrace.feature.BrokerFeature;
+import io.millrace.feature.BrokerServices;
+import io.millrace.feature.HttpContext;
 import io.millrace.feature.mirror.http.MirrorResource;
 import io.millrace.feature.mirror.runtime.MirrorHealthChecks;
 import io.millrace.feature.tiering.http.DeletedTopicResource;
@@ -33,6 +36,8 @@ import io.millrace.http.admin.TopicUsage;
 import io.millrace.http.alert.AlertAggregator;
 import io.millrace.http.alert.AlertNotifier;
 import io.millrace.http.alert.AlertResource;
+import io.millrace.http.alert.AlertSource;
+import io.millrace.http.alert.LocalAlert;
 import io.millrace.http.alert.LocalAlertDetector;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.RoutedOffsets;
@@ -53,9 +58,9 @@ import io.millrace.server.port.UnauthenticatedPorts;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -67,23 +72,25 @@ final class AdminRoutes {
     private final BrokerConfig config;
     private final Clock clock;
     /** The services for read requests. */
-    private final NodeServices services;
+    private final BrokerServices services;
     /** The services for mutating requests. */
-    private final NodeServices mutatingServices;
+    private final BrokerServices mutatingServices;
 
     private final BrokerDiagnostics diagnostics;
 
-    AdminRoutes(
-            BrokerConfig config,
-            Clock clock,
-            NodeServices services,
-            NodeServices mutatingServices,
-            BrokerDiagnostics diagnostics) {
-        this.config = config;
+    private final HttpContext http;
+    private final List<BrokerFeature> features;
+    private final FeatureServices unmoved;
+
+    AdminRoutes(HttpContext http, Clock clock, List<BrokerFeature> features, FeatureServices unmoved) {
+        this.http = http;
+        this.config = http.services().config();
         this.clock = clock;
-        this.services = services;
-        this.mutatingServices = mutatingServices;
-        this.diagnostics = diagnostics;
+        this.services = http.services();
+        this.mutatingServices = http.mutatingServices();
+        this.diagnostics = http.diagnostics();
+        this.features = features;
+        this.unmoved = unmoved;
     }
 
     /** Adds the routes and returns a supplier of the current cluster and broker state. */
@@ -92,42 +99,42 @@ final class AdminRoutes {
             RouteTable.Builder routes,
             RoutedOffsets offsets,
             ForwardedRequests forwarded,
-            ScatterGather addBrokerRoutes,
+            ScatterGather allBrokers,
             Supplier<List<HealthCheck>> health,
             BooleanSupplier serves) {
-        TopicStats topicStats = new TopicStats(services.cluster(), diagnostics, addBrokerRoutes);
+        TopicStats topicStats = new TopicStats(services.cluster(), diagnostics, allBrokers);
         TopicUsage use = new TopicUsage(
                 services.cluster(),
                 diagnostics,
-                services.insight(),
+                services.groupDiagnostics(),
                 services.data().producers(),
-                addBrokerRoutes,
+                allBrokers,
                 clock::nowMs);
-        AdminBrokerResource brokers = admin(routes, offsets, forwarded, addBrokerRoutes, topicStats, use);
-        addBrokerRoutes(routes, forwarded, addBrokerRoutes, use);
-        new HistoryResource(topicStats, diagnostics, services.cluster(), forwarded, addBrokerRoutes, config.nodeId())
+        AdminBrokerResource brokers = admin(routes, offsets, forwarded, allBrokers, topicStats, use);
+        addBrokerRoutes(routes, forwarded, allBrokers, use);
+        new HistoryResource(topicStats, diagnostics, services.cluster(), forwarded, allBrokers, config.nodeId())
                 .addTo(routes, vertx);
         new ClusterHealthResource(
                         services.logDirs(),
                         diagnostics.history(),
                         services.disks().lowSpaceState(),
                         health,
-                        addBrokerRoutes,
+                        allBrokers,
                         config.nodeId())
                 .addTo(routes);
-        new ConsoleAddresses(config.http(), addBrokerRoutes, config.nodeId()).addTo(routes);
-        addAlertRoutes(vertx, routes, addBrokerRoutes, health, serves);
+        new ConsoleAddresses(config.http(), allBrokers, config.nodeId()).addTo(routes);
+        addAlertRoutes(vertx, routes, allBrokers, health, serves);
         new QuotaResource(
                         services.quotas(),
                         new QuotaService(mutatingServices.metadata(), services.cluster()),
-                        addBrokerRoutes,
+                        allBrokers,
                         clock,
                         config.nodeId())
                 .addTo(routes);
-        Optional<String> readOnly =
-                config.http().readOnly() ? Optional.of(ReadOnlyServices.ERROR_MESSAGE) : Optional.empty();
+
         ScatterGather patient = new ScatterGather(forwarded, services.cluster(), MIRROR_TIMEOUT_MS);
-        new MirrorResource(services.mirrors(), services.cluster(), addBrokerRoutes, patient, readOnly).addTo(routes);
+        new MirrorResource(unmoved.mirrors(), services.cluster(), allBrokers, patient, http.readOnlyError())
+                .addTo(routes);
         addSecurityRoutes(vertx, routes);
         return state(brokers, diagnostics.totals());
     }
@@ -136,16 +143,16 @@ final class AdminRoutes {
             RouteTable.Builder routes,
             RoutedOffsets offsets,
             ForwardedRequests forwarded,
-            ScatterGather addBrokerRoutes,
+            ScatterGather allBrokers,
             TopicStats figures,
             TopicUsage use) {
-        NodeServices tentative = services.dryRun();
+        BrokerServices tentative = services.dryRun();
         RetentionEffects effects = new RetentionEffects(
                 services.cluster(),
                 services.configs(),
                 diagnostics.replicas(),
-                services.tiering().map(Tiering::retentionEstimator),
-                addBrokerRoutes);
+                unmoved.tiering().map(Tiering::retentionEstimator),
+                allBrokers);
         new AdminTopicResource(
                         services.cluster(),
                         diagnostics.quorum(),
@@ -156,18 +163,18 @@ final class AdminRoutes {
                         use,
                         effects)
                 .addTo(routes);
-        new DeletedTopicResource(services.cluster(), mutatingServices.topics(), tentative.topics(), services.tiering())
+        new DeletedTopicResource(services.cluster(), mutatingServices.topics(), tentative.topics(), unmoved.tiering())
                 .addTo(routes);
         new StoredTopicResource(
                         services.cluster(),
                         services.configs(),
-                        services.tiering().map(Tiering::uploadStatus),
-                        addBrokerRoutes,
+                        unmoved.tiering().map(Tiering::uploadStatus),
+                        allBrokers,
                         config.nodeId())
                 .addTo(routes);
         new AdminReassignmentResource(services.cluster(), mutatingServices.partitions(), tentative.partitions())
                 .addTo(routes);
-        new RebalanceResource(services.cluster(), diagnostics.replicas(), addBrokerRoutes).addTo(routes);
+        new RebalanceResource(services.cluster(), diagnostics.replicas(), allBrokers).addTo(routes);
         GroupDescriptions descriptions = new GroupDescriptions(services.groups(), services.cluster());
         GroupOffsetReset reset =
                 new GroupOffsetReset(mutatingServices.groups(), descriptions, offsets, services.cluster());
@@ -176,14 +183,14 @@ final class AdminRoutes {
                         services.coordinators(),
                         forwarded,
                         services.cluster(),
-                        addBrokerRoutes,
-                        services.insight(),
+                        allBrokers,
+                        services.groupDiagnostics(),
                         () -> UnavailablePartitions.of(
                                 services.cluster().image(), diagnostics.quorum().get()),
                         descriptions,
                         reset)
                 .addTo(routes);
-        new GroupMonitorResource(services.insight(), services.coordinators(), forwarded).addTo(routes);
+        new GroupMonitorResource(services.groupDiagnostics(), services.coordinators(), forwarded).addTo(routes);
         new StreamsGroupResource(services.groups(), services.coordinators(), forwarded).addTo(routes);
         AdminBrokerResource brokers = new AdminBrokerResource(
                 services.cluster(),
@@ -199,7 +206,7 @@ final class AdminRoutes {
 
     /** Routes through which brokers report on themselves and their partitions. */
     private void addBrokerRoutes(
-            RouteTable.Builder routes, ForwardedRequests forwarded, ScatterGather addBrokerRoutes, TopicUsage use) {
+            RouteTable.Builder routes, ForwardedRequests forwarded, ScatterGather allBrokers, TopicUsage use) {
         int nodeId = config.nodeId();
         new AdminNodeResource(
                         services.cluster(), mutatingServices.configs(), diagnostics.instances(), forwarded, nodeId)
@@ -208,19 +215,18 @@ final class AdminRoutes {
                         new TopicViews(services.cluster()),
                         diagnostics,
                         forwarded,
-                        addBrokerRoutes,
-                        services.doubt(),
+                        allBrokers,
+                        services.staleAclError(),
                         nodeId)
                 .addTo(routes);
-        new TimelineResource(new TopicViews(services.cluster()), diagnostics.times(), addBrokerRoutes).addTo(routes);
-        new TopicPurge(services.cluster(), mutatingServices.data().offsets(), addBrokerRoutes, use, nodeId)
-                .addTo(routes);
+        new TimelineResource(new TopicViews(services.cluster()), diagnostics.times(), allBrokers).addTo(routes);
+        new TopicPurge(services.cluster(), mutatingServices.data().offsets(), allBrokers, use, nodeId).addTo(routes);
         new AdminTransactionResource(
                         mutatingServices.transactions(),
                         services.transactionOwners(),
                         services.coordinators(),
                         forwarded,
-                        addBrokerRoutes,
+                        allBrokers,
                         clock,
                         nodeId)
                 .addTo(routes);
@@ -229,34 +235,41 @@ final class AdminRoutes {
     private void addAlertRoutes(
             Vertx vertx,
             RouteTable.Builder routes,
-            ScatterGather addBrokerRoutes,
+            ScatterGather allBrokers,
             Supplier<List<HealthCheck>> health,
             BooleanSupplier serves) {
+        List<AlertSource> sources = new ArrayList<>();
+        MirrorHealthChecks mirrorChecks = new MirrorHealthChecks(
+                unmoved.mirrors()::links,
+                services.configs().effective().alerts().afterMs());
+        sources.add(() -> mirrorChecks.activeFindings().stream()
+                .map(found -> LocalAlert.warning(found.kind(), found.message(), "link", found.link()))
+                .toList());
+        sources.add(() -> unmoved.tables().alerts(clock.nowMs()).stream()
+                .map(found -> LocalAlert.warning(found.kind(), found.message(), "table", found.table()))
+                .toList());
+        sources.add(() -> unmoved
+                .tiering()
+                .map(tiering -> tiering.alertMessages(0))
+                .orElseGet(() -> MissingRemoteStorageAlert.alertMessages(
+                        services.cluster().image(), config.nodeId()))
+                .entrySet()
+                .stream()
+                .map(found -> LocalAlert.failure(found.getKey(), found.getValue()))
+                .toList());
+        features.forEach(feature -> sources.addAll(feature.alerts()));
         LocalAlertDetector here = new LocalAlertDetector(
-                services.insight(),
-                new MirrorHealthChecks(
-                        services.mirrors()::links,
-                        services.configs().effective().alerts().afterMs()),
-                () -> services.tables().alerts(clock.nowMs()),
+                services.groupDiagnostics(),
+                sources,
                 services.logDirs(),
                 diagnostics,
                 services.disks().lowSpaceState(),
-                lastingMs -> services.tiering()
-                        .map(tiering -> tiering.alertMessages(lastingMs))
-                        .orElseGet(() -> MissingRemoteStorageAlert.alertMessages(
-                                services.cluster().image(), config.nodeId())),
                 health,
                 clock,
                 clock::nowMs,
                 config.nodeId());
         AlertAggregator board = new AlertAggregator(
-                services.cluster(),
-                diagnostics.quorum(),
-                here,
-                services.configs(),
-                addBrokerRoutes,
-                clock,
-                clock::nowMs);
+                services.cluster(), diagnostics.quorum(), here, services.configs(), allBrokers, clock, clock::nowMs);
         long intervalMs = config.groups().alerts().checkIntervalMs();
         board.start(vertx, intervalMs);
         BooleanSupplier isOurs = () -> serves.getAsBoolean()

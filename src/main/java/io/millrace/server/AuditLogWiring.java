@@ -1,6 +1,7 @@
 package io.millrace.server;
 
 import io.millrace.common.config.AuditConfig;
+import io.millrace.feature.BrokerContext;
 import io.millrace.http.cluster.RoutedAppends;
 import io.millrace.metadata.service.InternalTopicService;
 import io.millrace.monitoring.audit.AuditDelivery;

@@ -2,6 +2,9 @@ package io.millrace.server;
 
 import io.millrace.common.metrics.Exposition;
 import io.millrace.common.metrics.MetricsSource;
+import io.millrace.feature.BrokerContext;
+import io.millrace.feature.BrokerFeature;
+import io.millrace.feature.BrokerServices;
 import io.millrace.feature.iceberg.runtime.TableMetrics;
 import io.millrace.feature.mirror.runtime.MirrorMetrics;
 import io.millrace.feature.tiering.runtime.TieredStorageMetrics;
@@ -31,6 +34,7 @@ import io.millrace.monitoring.prometheus.EventLoopLag;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.PartitionVerticles;
 import io.millrace.partition.waiting.BlockingPool;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Wires the metrics of a broker. Used only during broker startup. */
@@ -71,22 +75,27 @@ final class BrokerMetrics {
         metadata.subscribe(replicas);
     }
 
-    List<MetricsSource> sources(KafkaEndpoint endpoint, NodeServices services, BrokerDiagnostics startDiagnostics) {
+    List<MetricsSource> sources(
+            KafkaEndpoint endpoint,
+            BrokerServices services,
+            BrokerDiagnostics diagnostics,
+            List<BrokerFeature> features,
+            FeatureServices unmoved) {
         LogManager logs = node.resources().logs();
         EventLoopLag lag = new EventLoopLag(node.clock());
         lag.startProbes(node.vertx(), node.config().networkInstances());
         int series = node.config().http().metricsPartitions();
-        return List.of(
+        List<MetricsSource> sources = new ArrayList<>(List.of(
                 new GroupMetrics(
-                        services.insight(),
+                        services.groupDiagnostics(),
                         () -> UnavailablePartitions.of(cluster.image(), quorum()),
                         series * 20,
                         series * 20),
-                new MirrorMetrics(services.mirrors(), series * 20),
-                new TableMetrics(services.tables()::statuses, series * 20),
-                services.letters().metrics(),
-                services.letters().acknowledgements(),
-                new PartitionQueueMetrics(startDiagnostics.instances()),
+                new MirrorMetrics(unmoved.mirrors(), series * 20),
+                new TableMetrics(unmoved.tables()::statuses, series * 20),
+                unmoved.letters().metrics(),
+                unmoved.letters().acknowledgements(),
+                new PartitionQueueMetrics(diagnostics.instances()),
                 new TrafficMetrics(directory, series),
                 replicas,
                 new PartitionMetrics(
@@ -97,10 +106,12 @@ final class BrokerMetrics {
                 out -> offlineDirectories(out, logs),
                 services.clients(),
                 services.disks(),
-                new TieredStorageMetrics(services.tiering(), directory, node.clock()),
-                services.trail(),
+                new TieredStorageMetrics(unmoved.tiering(), directory, node.clock()),
+                services.auditLog(),
                 new ProcessMetrics(),
-                lag);
+                lag));
+        features.forEach(feature -> sources.addAll(feature.metrics()));
+        return sources;
     }
 
     private static void offlineDirectories(Exposition out, LogManager logs) {

@@ -6,6 +6,8 @@ import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.memory.HeapBudget;
+import io.millrace.feature.BrokerResources;
+import io.millrace.feature.StartupSteps;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.directory.DirectoryContents;
 import io.millrace.log.directory.LogManager;

@@ -1,6 +1,7 @@
 package io.millrace.server;
 
-import io.millrace.server.BrokerResources.ClusterResources;
+import io.millrace.feature.BrokerContext;
+import io.millrace.feature.BrokerResources.ClusterResources;
 import io.millrace.server.member.BrokerLifecycle;
 import io.millrace.server.member.MajorityMonitor;
 import io.millrace.server.member.MetadataStallWatchdog;

@@ -3,12 +3,17 @@ package io.millrace.server;
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.coordinator.transaction.service.BlockProducerIds;
 import io.millrace.coordinator.transaction.service.TransactionMarkers;
+import io.millrace.feature.BrokerContext;
+import io.millrace.feature.BrokerFeature;
+import io.millrace.feature.CoordinatorLifecycle;
+import io.millrace.feature.FeatureContext;
+import io.millrace.feature.ShardHosts;
 import io.millrace.metadata.runtime.ControllerVerticle;
-import io.millrace.partition.HostedPartitions;
-import io.millrace.partition.epoch.LeaderEpochConfirmation;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
- * Wires a broker's share, group and transaction coordinators. The last two depend on each other: the group coordinator
+ * Wires a broker's coordinators. The group and transaction coordinators depend on each other: the group coordinator
  * verifies a transaction before it writes an offset in it, and the transaction coordinator completes those offset
  * commits through the group coordinator. Confined to the startup thread.
  */
@@ -16,7 +21,7 @@ final class Coordinators {
     private final BrokerContext node;
     private final NodeMetadata metadata;
     private final BlockProducerIds producerIds;
-    private final LeaderEpochConfirmation epochConfirmation;
+    private final List<CoordinatorLifecycle> inOrder = new ArrayList<>();
     private final TransactionCoordination transactions;
     private final ShareCoordination shares;
     private final GroupCoordination groups;
@@ -24,49 +29,55 @@ final class Coordinators {
     private final TableCoordination tables;
     private final TransactionMarkers markers;
 
-    Coordinators(BrokerContext node, NodeMetadata metadata, HostedPartitions directory) {
-        this.node = node;
+    Coordinators(FeatureContext context, NodeMetadata metadata, PeerCalls peers, List<BrokerFeature> features) {
+        this.node = context.broker();
         this.metadata = metadata;
         ControllerVerticle cluster = metadata.controller();
+        ShardHosts hosts = context.shardHosts();
         this.producerIds = new BlockProducerIds(
                 cluster, metadata.decisions(), () -> cluster.image().mirrors().firstProducerId());
-        PeerCalls peers = Peers.of(node.resources(), node.nodeId());
-        this.epochConfirmation = new LeaderEpochConfirmation(node.clock(), cluster, cluster, directory, peers);
-        ShardHosts hosts = new ShardHosts(node, directory, epochConfirmation);
         this.transactions = new TransactionCoordination(node, hosts, cluster, peers, producerIds);
         this.shares = new ShareCoordination(node, hosts, cluster);
         this.groups = new GroupCoordination(node, hosts, transactions.verification(), shares);
         this.schemas = new SchemaCoordination(node, hosts, cluster);
         this.tables = new TableCoordination(node, hosts, cluster);
         this.markers = groups.markers(transactions.logMarkers());
+
+        List<CoordinatorLifecycle> ofFeatures = features.stream()
+                .flatMap(feature -> feature.coordinators().stream())
+                .toList();
+        ofFeatures.stream().filter(CoordinatorLifecycle::beforeGroups).forEach(inOrder::add);
+        inOrder.add(new CoordinatorLifecycle(
+                "the share coordinator", shares.listeners(), shares::start, shares::stop, true));
+        inOrder.add(new CoordinatorLifecycle(
+                "the group coordinator", groups.listeners(), groups::start, groups::stop, false));
+        inOrder.add(new CoordinatorLifecycle(
+                "the transaction coordinator",
+                List.of(transactions.listener()),
+                () -> transactions.start(markers),
+                transactions::stop,
+                false));
+        inOrder.add(new CoordinatorLifecycle(
+                "the schema registry", List.of(schemas.listener()), schemas::start, schemas::stop, false));
+        inOrder.add(new CoordinatorLifecycle(
+                "the table coordinator", List.of(tables.listener()), tables::start, tables::stop, false));
+        ofFeatures.stream().filter(coordinator -> !coordinator.beforeGroups()).forEach(inOrder::add);
     }
 
     void start() {
-        epochConfirmation.serve().await();
-        shares.start().await();
-        groups.start().await();
-        transactions.start(markers).await();
-        schemas.start().await();
-        tables.start().await();
+        inOrder.forEach(coordinator -> coordinator.start().get().await());
     }
 
     /** Subscribes the coordinators to metadata images, after partition hosting. */
     void subscribe() {
-        shares.listeners().forEach(metadata::subscribe);
-        groups.listeners().forEach(metadata::subscribe);
-        metadata.subscribe(transactions.listener());
-        metadata.subscribe(schemas.listener());
-        metadata.subscribe(tables.listener());
+        inOrder.forEach(coordinator -> coordinator.listeners().forEach(metadata::subscribe));
     }
 
     /** Makes the coordinators stop before everything started so far. */
     void stopFirst() {
-        StartupSteps steps = node.steps();
-        steps.done("the share coordinator", () -> shares.stop().await());
-        steps.done("the group coordinator", () -> groups.stop().await());
-        steps.done("the transaction coordinator", () -> transactions.stop().await());
-        steps.done("the schema registry", () -> schemas.stop().await());
-        steps.done("the table coordinator", () -> tables.stop().await());
+        for (CoordinatorLifecycle coordinator : inOrder) {
+            node.steps().done(coordinator.name(), () -> coordinator.stop().get().await());
+        }
     }
 
     BlockProducerIds producerIds() {

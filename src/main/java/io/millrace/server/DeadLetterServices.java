@@ -2,6 +2,7 @@ package io.millrace.server;
 
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.coordinator.group.service.RaisedAlerts;
+import io.millrace.feature.BrokerContext;
 import io.millrace.feature.queues.dlq.DeadLetterMetrics;
 import io.millrace.feature.queues.dlq.DeadLetterTopics;
 import io.millrace.feature.queues.dlq.DeadLetterWriter;
@@ -25,7 +26,8 @@ record DeadLetterServices(
             PeerCalls peers,
             TopicService topics,
             ConfigService configs,
-            ProduceService produce) {
+            ProduceService produce,
+            RaisedAlerts alerts) {
         RoutedAppends appends = RoutedAppends.forInternalWrites(produce, cluster, peers, node.nodeId());
         appends.serve().await();
         DeadLetterTopics places = new DeadLetterTopics(cluster, topics, configs);
@@ -34,7 +36,7 @@ record DeadLetterServices(
                 places,
                 new DeadLetterWriter(places, appends::append, node.clock(), meters),
                 meters,
-                new RaisedAlerts(node.vertx(), node.clock()),
+                alerts,
                 new AcknowledgementMetrics());
     }
 }

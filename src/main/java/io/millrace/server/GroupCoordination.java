@@ -27,6 +27,8 @@ import io.millrace.coordinator.transaction.service.GroupTransactionMarkers;
 import io.millrace.coordinator.transaction.service.OffsetTransactionEffects;
 import io.millrace.coordinator.transaction.service.TransactionMarkers;
 import io.millrace.coordinator.transaction.service.TransactionVerification;
+import io.millrace.feature.BrokerContext;
+import io.millrace.feature.ShardHosts;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.runtime.ImageListener;

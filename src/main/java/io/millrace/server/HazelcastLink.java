@@ -10,6 +10,7 @@ import io.millrace.cluster.tls.MemberTransport;
 import io.millrace.common.Clock;
 import io.millrace.common.ListenException;
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.feature.StartupSteps;
 import io.millrace.kafka.net.GuardedTransport;
 import io.millrace.kafka.net.memory.ConnectionCapacity;
 import io.millrace.log.directory.DirectoryContents;

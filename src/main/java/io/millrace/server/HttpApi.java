@@ -6,6 +6,8 @@ import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.HttpConfig;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.metrics.MetricsSource;
+import io.millrace.feature.BrokerResources;
+import io.millrace.feature.BrokerServices;
 import io.millrace.http.HealthCheck;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.RouteTable;
@@ -20,7 +22,6 @@ import io.millrace.kafka.net.TlsPort;
 import io.millrace.log.directory.LogManager.LogDirState;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.service.UserService;
-import io.millrace.monitoring.BrokerDiagnostics;
 import io.millrace.monitoring.prometheus.Telemetry;
 import io.millrace.security.login.ListenerUserDirectory;
 import io.millrace.server.memory.HeapReport;
@@ -34,7 +35,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,7 +48,7 @@ final class HttpApi {
 
     private final BrokerConfig config;
     private final Clock clock;
-    private final RandomGenerator random;
+
     private final HttpConfig http;
     private final PortSecurity security;
     private final HeapReport heapReport;
@@ -59,15 +59,9 @@ final class HttpApi {
     private final Optional<HttpVerticle> registry;
     private List<Future<String>> listening = List.of();
 
-    HttpApi(
-            BrokerConfig config,
-            PortSecurity security,
-            HeapBudget heap,
-            HeapReport heapReport,
-            Clock clock,
-            RandomGenerator random)
+    HttpApi(BrokerConfig config, PortSecurity security, HeapBudget heap, HeapReport heapReport, Clock clock)
             throws IOException {
-        this.random = random;
+
         this.config = config;
         this.clock = clock;
         this.http = config.http();
@@ -134,8 +128,8 @@ final class HttpApi {
      */
     List<String> open(
             BrokerResources base,
-            NodeServices services,
-            BrokerDiagnostics insight,
+            BrokerServices services,
+            HttpRoutes httpRoutes,
             Telemetry telemetry,
             List<MetricsSource> figures) {
         Future.all(listening).await();
@@ -144,13 +138,12 @@ final class HttpApi {
         List<HealthCheck> openPorts =
                 UnauthenticatedPorts.healthChecks(config); // Computed once, because it may need DNS lookups.
         Supplier<List<HealthCheck>> health = () -> health(base, services, openPorts);
-        RouteTable routes = new HttpRoutes(config, clock, random, memory, services, insight)
-                .table(
-                        base.vertx(),
-                        Peers.of(base, config.nodeId()),
-                        metrics(base.vertx(), telemetry, sources, health),
-                        health,
-                        serverState::isOpen);
+        RouteTable routes = httpRoutes.table(
+                base.vertx(),
+                Peers.of(base, config.nodeId()),
+                metrics(base.vertx(), telemetry, sources, health),
+                health,
+                serverState::isOpen);
         UserService accounts = new UserService(services.metadata(), services.cluster());
         HttpAuthMechanisms users = HttpAuthMechanisms.of(
                         new ListenerUserDirectory(accounts::users, security.passwords(config)),
@@ -160,9 +153,13 @@ final class HttpApi {
                 .withSingleSignOn(security.signIn(), accounts::ensureSharedSecret);
         HttpAccess access = new HttpAccess(services.access(), http.metricsOpen() ? Set.of("/metrics") : Set.of());
         serverState.enableQuotas(services.quotas());
-        serverState.enableAudit(services.trail());
+        serverState.enableAudit(services.auditLog());
         serverState.open(routes, health, users, access);
         return http.enabled() ? addresses() : List.of();
+    }
+
+    HttpMemory memory() {
+        return memory;
     }
 
     /** Returns the route table, or empty while requests are not being served. */
@@ -192,7 +189,7 @@ final class HttpApi {
         return new MetricsResource(vertx, bound, telemetry::scrape);
     }
 
-    private List<HealthCheck> health(BrokerResources base, NodeServices services, List<HealthCheck> openPorts) {
+    private List<HealthCheck> health(BrokerResources base, BrokerServices services, List<HealthCheck> openPorts) {
         List<HealthCheck> checks = new ArrayList<>();
         for (LogDirState directory : base.logs().directories()) {
             checks.add(directory
@@ -225,7 +222,7 @@ final class HttpApi {
     }
 
     /** A broker that rejects produce requests is still ready, because it serves consumers. */
-    private static String diskSpaceStatus(LogDirState directory, NodeServices services) {
+    private static String diskSpaceStatus(LogDirState directory, BrokerServices services) {
         return services.disks()
                 .lowSpaceState()
                 .of(directory.path())

@@ -4,6 +4,11 @@ import io.millrace.cli.terminal.BuildVersion;
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.Clock;
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.feature.BrokerFeature;
+import io.millrace.feature.BrokerServices;
+import io.millrace.feature.FeatureContext;
+import io.millrace.feature.HttpContext;
+import io.millrace.feature.ReadOnlyServices;
 import io.millrace.feature.iceberg.http.CatalogResource;
 import io.millrace.feature.iceberg.http.FileResource;
 import io.millrace.feature.iceberg.http.TableKeys;
@@ -47,7 +52,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -64,24 +68,29 @@ final class HttpRoutes {
     private final RandomGenerator random;
     private final HttpMemory memory;
     /** The services for read requests. */
-    private final NodeServices services;
+    private final BrokerServices services;
     /** The services for mutating requests. They reject every change if the HTTP API is read-only. */
-    private final NodeServices mutatingServices;
+    private final BrokerServices mutatingServices;
 
     private final BrokerDiagnostics diagnostics;
 
+    private final List<BrokerFeature> features;
+    private final FeatureServices unmoved;
+
     HttpRoutes(
-            BrokerConfig config,
-            Clock clock,
-            RandomGenerator random,
+            FeatureContext context,
             HttpMemory memory,
-            NodeServices services,
-            BrokerDiagnostics diagnostics) {
-        this.diagnostics = diagnostics;
-        this.random = random;
-        this.config = config;
-        this.clock = clock;
+            BrokerServices services,
+            BrokerDiagnostics diagnostics,
+            List<BrokerFeature> features,
+            FeatureServices unmoved) {
+        this.config = context.broker().config();
+        this.clock = context.broker().clock();
+        this.random = context.broker().random();
         this.memory = memory;
+        this.diagnostics = diagnostics;
+        this.features = features;
+        this.unmoved = unmoved;
         this.services = services;
         this.mutatingServices = config.http().readOnly() ? services.readOnly() : services;
     }
@@ -103,10 +112,26 @@ final class HttpRoutes {
         ForwardedRequests forwarded = new ForwardedRequests(peers, nodeId, services.access());
         RouteTable.Builder routes = RouteTable.builder();
         RecordProducer producer = new RecordProducer(appends, services.configs(), clock);
+        WorkerExecutor searchers = vertx.createSharedWorkerExecutor("millrace-search", SEARCH_THREADS);
+        ScatterGather nodes = new ScatterGather(forwarded, services.cluster(), NODE_TIMEOUT_MS);
+        HttpContext http = new HttpContext(
+                services,
+                mutatingServices,
+                diagnostics,
+                peers,
+                forwarded,
+                nodes,
+                reads,
+                offsets,
+                producer,
+                memory,
+                searchers);
+        features.forEach(feature -> feature.addRoutes(routes, http));
+
         SchemaResource registry = new SchemaResource(
                 vertx,
                 clock,
-                services.schemas(),
+                unmoved.schemas(),
                 forwarded,
                 config.http().readOnly(),
                 services.cluster().image().clusterId(),
@@ -118,26 +143,25 @@ final class HttpRoutes {
                 producer,
                 reads,
                 offsets,
-                new RecordEncoder(services.schemas().lookup(), registry::register, encoders));
-        WorkerExecutor searchers = vertx.createSharedWorkerExecutor("millrace-search", SEARCH_THREADS);
+                new RecordEncoder(unmoved.schemas().lookup(), registry::register, encoders));
+
         addSearchRoutes(vertx, routes, reads, offsets, producer, searchers);
-        ScatterGather nodes = new ScatterGather(forwarded, services.cluster(), NODE_TIMEOUT_MS);
+
         RoutedShares shares = new RoutedShares(
-                config.http().readOnly() ? ReadOnlyServices.shares(services.shares()) : services.shares(),
+                config.http().readOnly() ? ReadOnlyServices.shares(unmoved.shares()) : unmoved.shares(),
                 services.cluster(),
                 peers,
                 nodeId);
         InternalConsumerClient calls = consumers(vertx, routes, reads, offsets, forwarded, nodes, shares);
-        Optional<String> readOnly =
-                config.http().readOnly() ? Optional.of(ReadOnlyServices.ERROR_MESSAGE) : Optional.empty();
+
         new ShareGroupResource(
-                        services.shares(),
-                        services.shareOffsets(),
+                        unmoved.shares(),
+                        unmoved.shareOffsets(),
                         services.cluster(),
                         services.coordinators(),
                         forwarded,
                         nodes,
-                        readOnly)
+                        http.readOnlyError())
                 .addTo(routes);
         new DeadLetterRoutes(new DeadLetterRoutes.Dependencies(
                         vertx,
@@ -145,15 +169,15 @@ final class HttpRoutes {
                         searchers,
                         memory,
                         services.cluster(),
-                        services.letters().topics(),
-                        services.letters().writer(),
+                        unmoved.letters().topics(),
+                        unmoved.letters().writer(),
                         mutatingServices.groups(),
-                        services.shareOffsets().states(),
+                        unmoved.shareOffsets().states(),
                         services.coordinators(),
                         reads,
                         offsets,
                         shares,
-                        services.schemas().lookup(),
+                        unmoved.schemas().lookup(),
                         new RecordProducer(appends, services.configs(), clock),
                         forwarded,
                         nodes))
@@ -164,11 +188,11 @@ final class HttpRoutes {
                         reads,
                         offsets,
                         calls,
-                        services.schemas().lookup(),
+                        unmoved.schemas().lookup(),
                         memory)
                 .addTo(routes);
         addTableRoutes(vertx, routes, peers, reads, offsets, forwarded, nodes);
-        Supplier<JsonObject> state = new AdminRoutes(config, clock, services, mutatingServices, diagnostics)
+        Supplier<JsonObject> state = new AdminRoutes(http, clock, features, unmoved)
                 .addTo(vertx, routes, offsets, forwarded, nodes, health, serves);
         metrics.addTo(routes);
         new ClusterStream(vertx, state, serves).addTo(routes);
@@ -188,12 +212,12 @@ final class HttpRoutes {
             ForwardedRequests forwarded,
             ScatterGather nodes) {
         TableServices.Components tables =
-                services.tables().open(peers, reads, offsets, services.schemas().lookup(), services.configs());
+                unmoved.tables().open(peers, reads, offsets, unmoved.schemas().lookup(), services.configs());
         UserService accounts = new UserService(services.metadata(), services.cluster());
         Supplier<Future<String>> secret = () ->
                 accounts.ensureSharedSecret().map(shared -> accounts.users().secret());
-        TableKeys keys = new TableKeys(secret, services.access(), services.doubt(), clock);
-        TableSchemaAccess schemas = new TableSchemaAccess(services.schemas().lookup(), services.cluster());
+        TableKeys keys = new TableKeys(secret, services.access(), services.staleAclError(), clock);
+        TableSchemaAccess schemas = new TableSchemaAccess(unmoved.schemas().lookup(), services.cluster());
         new CatalogResource(tables.tables(), services.cluster(), forwarded, nodes, keys, schemas).addTo(routes);
         new TableResource(vertx, tables.tables(), services.cluster(), forwarded, nodes, schemas).addTo(routes);
         new FileResource(tables.tables(), tables.files(), forwarded, memory, keys, schemas).addTo(routes);
@@ -216,7 +240,7 @@ final class HttpRoutes {
                         new TopicViews(services.cluster()),
                         reads,
                         offsets,
-                        services.schemas().lookup(),
+                        unmoved.schemas().lookup(),
                         memory)
                 .addTo(routes);
     }
@@ -236,11 +260,11 @@ final class HttpRoutes {
                         reads,
                         offsets,
                         producer,
-                        services.schemas().lookup(),
+                        unmoved.schemas().lookup(),
                         memory,
                         config.http().maxSearches())
                 .addTo(routes);
-        new RecordLookup(services.cluster(), reads, services.schemas().lookup(), workers, clock).addTo(routes);
+        new RecordLookup(services.cluster(), reads, unmoved.schemas().lookup(), workers, clock).addTo(routes);
     }
 
     private InternalConsumerClient consumers(
@@ -261,10 +285,10 @@ final class HttpRoutes {
                         reads,
                         offsets,
                         nodes,
-                        services.schemas().lookup(),
+                        unmoved.schemas().lookup(),
                         memory,
                         shares,
-                        group -> services.shares().configOf(group).sessionTimeoutMs()),
+                        group -> unmoved.shares().configOf(group).sessionTimeoutMs()),
                 config.http().maxConsumers(),
                 config.http().consumerTimeoutMs());
         hub.start();

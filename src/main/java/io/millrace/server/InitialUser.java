@@ -4,6 +4,7 @@ import io.millrace.cli.start.InitialCredentials;
 import io.millrace.common.Outcome;
 import io.millrace.common.Secret;
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.feature.BrokerServices;
 import io.millrace.metadata.service.UserService;
 import io.millrace.security.own.GeneratedSecrets;
 import java.io.IOException;
@@ -15,7 +16,7 @@ final class InitialUser {
     private InitialUser() {}
 
     /** Creates the user. Returns empty if an earlier startup already completed this. */
-    static Optional<InitialCredentials> create(BrokerConfig config, NodeServices services) throws IOException {
+    static Optional<InitialCredentials> create(BrokerConfig config, BrokerServices services) throws IOException {
         if (config.secretsDir().isEmpty()) {
             return Optional.empty();
         }

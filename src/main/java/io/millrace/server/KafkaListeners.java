@@ -3,11 +3,14 @@ package io.millrace.server;
 import io.millrace.common.config.ConnectionConfig;
 import io.millrace.common.config.Listener;
 import io.millrace.common.metrics.MetricsSource;
+import io.millrace.feature.BrokerContext;
+import io.millrace.kafka.api.ApiTable;
 import io.millrace.kafka.net.KafkaEndpoint;
 import io.millrace.kafka.net.KafkaServerVerticle;
 import io.millrace.kafka.net.memory.ConnectionCapacity;
 import io.millrace.kafka.net.memory.FrameSpool;
 import io.millrace.kafka.net.memory.NetworkMemory;
+import io.millrace.security.quota.QuotaMeters;
 import io.millrace.server.port.PortSecurity;
 import io.millrace.server.port.UnauthenticatedPorts;
 import io.vertx.core.Vertx;
@@ -33,7 +36,8 @@ final class KafkaListeners {
             BrokerContext node,
             NodeMetadata metadata,
             PortSecurity security,
-            NodeServices services,
+            ApiTable apis,
+            QuotaMeters quotas,
             ConnectionCapacity connections)
             throws IOException {
         this.node = node;
@@ -43,8 +47,8 @@ final class KafkaListeners {
                 node.config(),
                 security.listenerSecurity(node.config()),
                 metadata::config,
-                services.apis(node.heap(), node.clock(), node.random()),
-                services.quotas(),
+                apis,
+                quotas,
                 memory(node),
                 connections,
                 node.clock());

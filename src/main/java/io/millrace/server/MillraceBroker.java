@@ -4,21 +4,31 @@ import io.millrace.cli.start.InitialCredentials;
 import io.millrace.cli.start.RunningNode;
 import io.millrace.cli.terminal.BuildVersion;
 import io.millrace.cluster.hazelcast.HazelcastNode;
+import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.Clock;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.logging.LogFormat;
 import io.millrace.common.logging.LogSettings;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.metrics.MetricsSource;
+import io.millrace.feature.BrokerContext;
+import io.millrace.feature.BrokerFeature;
+import io.millrace.feature.BrokerResources;
+import io.millrace.feature.BrokerServices;
+import io.millrace.feature.FeatureContext;
+import io.millrace.feature.ShardHosts;
+import io.millrace.feature.StartupSteps;
 import io.millrace.feature.iceberg.runtime.DeletedTopics;
 import io.millrace.http.RouteTable;
+import io.millrace.kafka.api.ApiTable;
 import io.millrace.kafka.net.GuardedTransport;
-import io.millrace.kafka.net.KafkaEndpoint;
 import io.millrace.kafka.net.memory.ConnectionCapacity;
 import io.millrace.metadata.CommitUnknownException;
 import io.millrace.metadata.log.NewerVersionException;
+import io.millrace.metadata.runtime.ControllerVerticle;
 import io.millrace.monitoring.BrokerDiagnostics;
 import io.millrace.monitoring.prometheus.Telemetry;
+import io.millrace.partition.epoch.LeaderEpochConfirmation;
 import io.millrace.partition.housekeeping.Housekeeping;
 import io.millrace.security.audit.AuditLog;
 import io.millrace.server.address.ClusterAddress;
@@ -72,7 +82,7 @@ public final class MillraceBroker implements RunningNode {
         this.heapMonitor = new HeapMonitor(heap, config.logDirs().get(0), clock, exit);
         this.auditLog = new AuditLog(config.audit(), config.nodeId(), BuildVersion.text(), clock);
         this.security = new PortSecurity(config, clock);
-        this.http = new HttpApi(config, security, heap, heapMonitor.report(), clock, random);
+        this.http = new HttpApi(config, security, heap, heapMonitor.report(), clock);
     }
 
     /** Starts an embedded broker, which shares its process with other code and therefore never exits it. */
@@ -191,20 +201,37 @@ public final class MillraceBroker implements RunningNode {
         NodePartitions partitions =
                 member.map(ClusterMember::partitions).orElseGet(() -> NodePartitions.standalone(node, metadata, open));
         BrokerMetrics figures = new BrokerMetrics(node, metadata, partitions);
-        Coordinators coordinators = new Coordinators(node, metadata, open.directory());
+        PeerCalls peers = Peers.of(base, node.nodeId());
+        ControllerVerticle controller = metadata.controller();
+        LeaderEpochConfirmation epochs =
+                new LeaderEpochConfirmation(clock, controller, controller, open.directory(), peers);
+        FeatureContext context = new FeatureContext(
+                node,
+                controller,
+                metadata::config,
+                open.directory(),
+                open.coldReads(),
+                new ShardHosts(node, open.directory(), epochs),
+                Features.extensions());
+        List<BrokerFeature> features =
+                Features.all().stream().map(feature -> feature.create(context)).toList();
+        Coordinators coordinators = new Coordinators(context, metadata, peers, features);
         Mirrors mirrors = new Mirrors(node, metadata, open.directory());
 
         partitions.start();
         member.ifPresent(ClusterMember::startReplication);
+        epochs.serve().await();
         coordinators.start();
 
         metadata.subscribe(security::onImage);
         figures.subscribe();
         DeletedTopics deletedTables = new DeletedTopics(open.directory(), node.nodeId());
         metadata.subscribe(deletedTables);
+        features.forEach(feature -> feature.listenersBeforePartitions().forEach(metadata::subscribe));
         partitions.subscribe();
         coordinators.subscribe();
         mirrors.subscribe();
+        features.forEach(feature -> feature.listeners().forEach(metadata::subscribe));
         member.ifPresent(ClusterMember::subscribe);
         metadata.start();
 
@@ -212,25 +239,25 @@ public final class MillraceBroker implements RunningNode {
         member.ifPresent(ClusterMember::stopReplicationFirst);
         partitions.stopReadsFirst();
 
-        NodeServices services =
-                new ServiceStartup(node, metadata, partitions, coordinators, mirrors, auditLog, deletedTables).start();
+        FeatureServices unmoved = new ServiceStartup(
+                        context, metadata, partitions, coordinators, mirrors, auditLog, deletedTables)
+                .start(features);
+        BrokerServices services = unmoved.core();
         auditLog.setAuthorizer(services.access());
         Housekeeping housekeeping = partitions.housekeeping();
         initialCredentials = InitialUser.create(config, services);
-        KafkaListeners kafka = new KafkaListeners(node, metadata, security, services, connections);
+        ApiTable apis = new KafkaApiWiring(services).build(node, features, unmoved);
+        KafkaListeners kafka = new KafkaListeners(node, metadata, security, apis, services.quotas(), connections);
         addresses.addAll(kafka.start());
         housekeeping.start();
         member.ifPresent(ClusterMember::awaitActive);
-        openHttp(base, services, figures, kafka.endpoint());
+        BrokerDiagnostics diagnostics = figures.startDiagnostics(kafka.endpoint());
+        List<MetricsSource> sources = figures.sources(kafka.endpoint(), services, diagnostics, features, unmoved);
+        HttpRoutes routes = new HttpRoutes(context, http.memory(), services, diagnostics, features, unmoved);
+        addresses.addAll(http.open(base, services, routes, telemetry, sources));
+        steps.done("HTTP request handling", http::close);
         InitialUser.finish(config);
         AuditLogWiring.recordStart(auditLog, config.nodeId());
-    }
-
-    private void openHttp(BrokerResources base, NodeServices services, BrokerMetrics figures, KafkaEndpoint kafka) {
-        BrokerDiagnostics insight = figures.startDiagnostics(kafka);
-        List<MetricsSource> sources = figures.sources(kafka, services, insight);
-        addresses.addAll(http.open(base, services, insight, telemetry, sources));
-        steps.done("HTTP request handling", http::close);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.millrace.server;
 import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.coordinator.group.service.LogViews;
 import io.millrace.coordinator.transaction.service.TransactionMarkers;
+import io.millrace.feature.BrokerContext;
 import io.millrace.feature.mirror.controller.MirrorDecisions;
 import io.millrace.feature.mirror.runtime.MirrorService;
 import io.millrace.feature.mirror.runtime.OpenLinks;

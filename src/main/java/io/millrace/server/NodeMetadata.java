@@ -2,6 +2,8 @@ package io.millrace.server;
 
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.memory.HeapUse;
+import io.millrace.feature.BrokerContext;
+import io.millrace.feature.BrokerResources;
 import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.metadata.controller.Controller;
 import io.millrace.metadata.controller.ControllerTasks;

@@ -3,6 +3,7 @@ package io.millrace.server;
 import io.millrace.common.OperationError;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.memory.HeapUse;
+import io.millrace.feature.BrokerContext;
 import io.millrace.kafka.net.SocketWorkers;
 import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.partition.PartitionReconciler;

@@ -1,6 +1,7 @@
 package io.millrace.server;
 
 import io.millrace.cluster.rpc.EventBusPeerCalls;
+import io.millrace.feature.BrokerResources;
 import io.millrace.server.member.LostMembers;
 
 /**

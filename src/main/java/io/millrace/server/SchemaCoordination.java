@@ -6,6 +6,8 @@ import io.millrace.common.memory.HeapUse;
 import io.millrace.coordinator.runtime.CoordinatorHosting;
 import io.millrace.coordinator.runtime.CoordinatorKind;
 import io.millrace.coordinator.runtime.Effects;
+import io.millrace.feature.BrokerContext;
+import io.millrace.feature.ShardHosts;
 import io.millrace.feature.schemas.coordinator.SchemaEvent;
 import io.millrace.feature.schemas.coordinator.SchemaEventCodec;
 import io.millrace.feature.schemas.coordinator.SchemaRegistry;

@@ -8,9 +8,15 @@ import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.coordinator.group.service.LogViews;
 import io.millrace.coordinator.group.service.RaisedAlerts;
 import io.millrace.coordinator.transaction.service.TransactionOwners;
+import io.millrace.feature.BrokerContext;
+import io.millrace.feature.BrokerFeature;
+import io.millrace.feature.BrokerServices;
+import io.millrace.feature.FeatureContext;
+import io.millrace.feature.ReadServices;
 import io.millrace.feature.iceberg.runtime.DeletedTopics;
 import io.millrace.feature.iceberg.runtime.TableEndOffsetSync;
 import io.millrace.feature.iceberg.runtime.TableShards;
+import io.millrace.feature.mirror.runtime.MirrorService;
 import io.millrace.feature.queues.partition.ShareOffsets;
 import io.millrace.feature.queues.partition.ShareService;
 import io.millrace.feature.schemas.service.SchemaRegistryModule;
@@ -48,6 +54,7 @@ import io.millrace.security.audit.AuditLog;
 import io.millrace.security.quota.QuotaMeters;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -72,7 +79,7 @@ final class ServiceStartup {
     private final Optional<Tiering> tiering;
 
     ServiceStartup(
-            BrokerContext node,
+            FeatureContext context,
             NodeMetadata metadata,
             NodePartitions partitions,
             Coordinators coordinators,
@@ -83,7 +90,7 @@ final class ServiceStartup {
         this.deletedTables = deletedTables;
         this.mirrors = mirrors;
         this.auditLog = auditLog;
-        this.node = node;
+        this.node = context.broker();
         this.config = node.config();
         this.metadata = metadata;
         this.cluster = metadata.controller();
@@ -94,7 +101,10 @@ final class ServiceStartup {
         this.tiering = TieredStorageWiring.open(node, metadata, directory);
     }
 
-    NodeServices start() {
+    FeatureServices start(List<BrokerFeature> features) throws IOException {
+        for (BrokerFeature feature : features) {
+            feature.prepareReads();
+        }
         Controller decisions = metadata.decisions();
         EventBusPeerCalls peers = Peers.of(node.resources(), node.nodeId());
         MetadataCommands commands = new ClusterWideMetadata(node.nodeId(), cluster, cluster, peers);
@@ -117,37 +127,31 @@ final class ServiceStartup {
                         node.nodeId())
                 .start();
         node.steps().done("the retention holds for tables", endTableEnds::run);
+        ReadServices reads = new ReadServices(peers, internalTopics, fetches, disks);
+        features.forEach(feature -> feature.prepareWrites(reads));
         DataApis.Services data = data(fetches, schemaRegistryModule.validation(), disks.lowSpaceState());
         ReplicaMoves moves = partitions.moves();
         ConfigService configs = new ConfigService(commands, decisions, cluster, config);
-        DeadLetterServices office = DeadLetterServices.open(node, cluster, peers, topics, configs, data.produce());
-        ShareService shares = coordinators
-                .shares()
-                .serve(
-                        peers,
-                        internalTopics,
-                        data.fetch(),
-                        data.offsets(),
-                        office,
-                        NodeServices.access(config, cluster));
         new AuditLogWiring(node, auditLog).start(auditAppends(peers), internalTopics);
         GroupService groups = coordinators.groups().service(cluster);
         LogViews logViews = new LogViews(node.nodeId(), directory, cluster, coldReads, peers);
-        ShareOffsets shareOffsets =
-                new ShareOffsets(groups, cluster, coordinators.shares().states(), logViews);
-        GroupMonitor watch = groupMonitor(groups, logViews, office.alerts());
+        RaisedAlerts groupAlerts = new RaisedAlerts(node.vertx(), node.clock());
+        GroupMonitor groupMonitor = groupMonitor(groups, logViews, groupAlerts);
         Runnable endUpkeep = new ExpiredTokenCleaner(commands, cluster, node.nodeId(), node.clock())
                 .start(node.vertx(), config.delegationTokens().expiryCheckIntervalMs());
         node.steps().done("delegation token expiration", endUpkeep::run);
-        return new NodeServices(
+        BrokerServices services = new BrokerServices(
                 config,
                 cluster,
+                peers,
                 commands,
                 decisions,
                 topics,
+                internalTopics,
                 configs,
                 new PartitionAdminService(commands, decisions),
                 data,
+                logViews,
                 new HostedLogDirService(node.resources().logs(), directory, cluster, moves, coldReads),
                 new CoordinatorLookup(
                         cluster,
@@ -156,29 +160,44 @@ final class ServiceStartup {
                         config.transactions().stateTopic(),
                         partitions.owners().isolationError()),
                 groups,
-                shares,
-                shareOffsets,
-                watch,
-                mirrors.serve(
-                        commands,
-                        groups,
-                        shareOffsets,
-                        logViews,
-                        coordinators.markers(),
-                        () -> internalTopics.ensure(
-                                InternalTopics.CONSUMER_OFFSETS, config.groups().offsetsTopic())),
-                office,
+                groupMonitor,
+                groupAlerts,
                 coordinators.transactions().service(),
                 coordinators.producerIds(),
                 new TransactionOwners(node.vertx(), cluster, node.nodeId()),
-                schemaRegistryModule,
-                new TableServices(node, cluster, coldReads, tables),
                 quotas(peers),
                 new ClientMetricsStore(node.clock()),
                 disks,
                 auditLog,
-                tiering,
                 partitions.staleAclError());
+
+        DeadLetterServices letters =
+                DeadLetterServices.open(node, cluster, peers, topics, configs, data.produce(), groupAlerts);
+        ShareService shares = coordinators
+                .shares()
+                .serve(peers, internalTopics, data.fetch(), data.offsets(), letters, services.access());
+        ShareOffsets shareOffsets =
+                new ShareOffsets(groups, cluster, coordinators.shares().states(), logViews);
+
+        MirrorService mirrorService = mirrors.serve(
+                commands,
+                groups,
+                shareOffsets,
+                logViews,
+                data.markers(),
+                () -> internalTopics.ensure(
+                        InternalTopics.CONSUMER_OFFSETS, config.groups().offsetsTopic()));
+
+        features.forEach(feature -> feature.start(services));
+        return new FeatureServices(
+                services,
+                shares,
+                shareOffsets,
+                letters,
+                mirrorService,
+                schemaRegistryModule,
+                new TableServices(node, cluster, coldReads, tables),
+                tiering);
     }
 
     private QuotaMeters quotas(EventBusPeerCalls peers) {

@@ -9,6 +9,8 @@ import io.millrace.coordinator.CoordinatorHeap;
 import io.millrace.coordinator.runtime.CoordinatorHosting;
 import io.millrace.coordinator.runtime.CoordinatorKind;
 import io.millrace.coordinator.runtime.Effects;
+import io.millrace.feature.BrokerContext;
+import io.millrace.feature.ShardHosts;
 import io.millrace.feature.queues.coordinator.ShareCoordinator;
 import io.millrace.feature.queues.coordinator.ShareEvent;
 import io.millrace.feature.queues.coordinator.ShareEventCodec;

@@ -3,6 +3,8 @@ package io.millrace.server;
 import io.millrace.common.Clock;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.memory.HeapBudget;
+import io.millrace.feature.BrokerResources;
+import io.millrace.feature.StartupSteps;
 import io.millrace.log.directory.LogManager;
 import io.millrace.log.directory.RestoreDirectories;
 import io.millrace.metadata.ClusterImage;

@@ -4,6 +4,8 @@ import io.millrace.common.config.GroupConfig.InternalTopic;
 import io.millrace.coordinator.runtime.CoordinatorHosting;
 import io.millrace.coordinator.runtime.CoordinatorKind;
 import io.millrace.coordinator.runtime.Effects;
+import io.millrace.feature.BrokerContext;
+import io.millrace.feature.ShardHosts;
 import io.millrace.feature.iceberg.coordinator.TableCoordinator;
 import io.millrace.feature.iceberg.coordinator.TableEvent;
 import io.millrace.feature.iceberg.coordinator.TableEventCodec;

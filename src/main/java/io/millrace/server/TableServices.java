@@ -1,6 +1,7 @@
 package io.millrace.server;
 
 import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.feature.BrokerContext;
 import io.millrace.feature.iceberg.runtime.DataFileReconciler;
 import io.millrace.feature.iceberg.runtime.DataFileReplicator;
 import io.millrace.feature.iceberg.runtime.DataFiles;

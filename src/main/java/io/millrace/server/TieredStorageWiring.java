@@ -1,5 +1,6 @@
 package io.millrace.server;
 
+import io.millrace.feature.BrokerContext;
 import io.millrace.feature.tiering.runtime.MissingRemoteStorageAlert;
 import io.millrace.feature.tiering.runtime.Tiering;
 import io.millrace.kafka.net.SocketWorkers;

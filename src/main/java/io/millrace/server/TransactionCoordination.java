@@ -19,6 +19,8 @@ import io.millrace.coordinator.transaction.service.TransactionEffects;
 import io.millrace.coordinator.transaction.service.TransactionMarkers;
 import io.millrace.coordinator.transaction.service.TransactionService;
 import io.millrace.coordinator.transaction.service.TransactionVerification;
+import io.millrace.feature.BrokerContext;
+import io.millrace.feature.ShardHosts;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.runtime.ImageListener;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.cli.terminal.CapturedConsole;
 import io.millrace.common.SystemClock;
+import io.millrace.server.CommandWiring;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,7 +43,7 @@ class CommandAliasesTest {
 
     private static CommandSpec parse(String line) {
         String[] arguments = line.split(" ");
-        CommandRunner runner = new CommandRunner(
+        CommandRunner runner = CommandWiring.runner(
                 new CapturedConsole("").console(),
                 request -> {
                     throw new AssertionError("parsing must not start a broker");

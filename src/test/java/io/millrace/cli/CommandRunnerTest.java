@@ -8,6 +8,7 @@ import io.millrace.cli.terminal.CapturedConsole;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.SystemClock;
+import io.millrace.server.CommandWiring;
 import io.millrace.testkit.FreePorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -169,6 +170,7 @@ class CommandRunnerTest {
             starts.add(request);
             throw CommandFailure.failed("No node in this test.");
         };
-        return new CommandRunner(captured.console(), starter, SystemClock.INSTANCE).run(commandLine.split(" "));
+        return CommandWiring.runner(captured.console(), starter, SystemClock.INSTANCE)
+                .run(commandLine.split(" "));
     }
 }

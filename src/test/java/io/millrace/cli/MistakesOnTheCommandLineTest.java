@@ -7,6 +7,7 @@ import io.millrace.cli.terminal.CapturedConsole;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.SystemClock;
 import io.millrace.security.access.RoleMember;
+import io.millrace.server.CommandWiring;
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe;
 import java.nio.file.Path;
@@ -64,7 +65,7 @@ class MistakesOnTheCommandLineTest {
         List<String> all = new ArrayList<>(List.of(words));
         all.addAll(address);
         console = new CapturedConsole("");
-        return new CommandRunner(
+        return CommandWiring.runner(
                         console.console(),
                         request -> {
                             throw new AssertionError("no node is to be started");

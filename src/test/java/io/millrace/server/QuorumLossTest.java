@@ -2,7 +2,6 @@ package io.millrace.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.cli.CommandRunner;
 import io.millrace.cli.terminal.CapturedConsole;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.SystemClock;
@@ -151,7 +150,7 @@ class QuorumLossTest {
     /** Runs a command, and returns its error output. */
     private static String run(String line, int expectedExitCode) {
         CapturedConsole console = new CapturedConsole("");
-        int exitCode = new CommandRunner(
+        int exitCode = CommandWiring.runner(
                         console.console(),
                         request -> {
                             throw new AssertionError("no node is to be started");

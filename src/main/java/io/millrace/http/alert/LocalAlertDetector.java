@@ -4,8 +4,6 @@ import io.millrace.common.Clock;
 import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.text.Amounts;
 import io.millrace.coordinator.group.service.GroupDiagnostics;
-import io.millrace.feature.iceberg.runtime.TableAlert;
-import io.millrace.feature.mirror.runtime.MirrorHealthChecks;
 import io.millrace.http.HealthCheck;
 import io.millrace.monitoring.BrokerDiagnostics;
 import io.millrace.monitoring.DiskForecast;
@@ -24,13 +22,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SortedMap;
-import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Detects alerts local to this broker: its disks, the groups and tables it coordinates, its mirrors and its remaining
- * health checks. Thread-safe because its state is.
+ * Detects alerts local to this broker: its disks, the groups it coordinates, its remaining health checks, and
+ * what the features report. Thread-safe because its state is.
  */
 public final class LocalAlertDetector {
     private static final double HOUR_MS = 3_600_000;
@@ -47,13 +44,11 @@ public final class LocalAlertDetector {
             Map.of(HealthCheck.HEAP, "heap_nearly_full", HealthCheck.HEAP_LIMIT, "heap_limit_reached");
 
     private final GroupDiagnostics groups;
-    private final MirrorHealthChecks mirrors;
-    private final Supplier<List<TableAlert>> tables;
+    private final List<AlertSource> sources;
     private final LogDirService logDirs;
     private final NodeHistory history;
     private final LocalReplicas replicas;
     private final LowDiskSpaceState reserve;
-    private final LongFunction<Map<String, String>> remoteStorageErrors;
     private final Supplier<List<HealthCheck>> health;
     private final Clock clock;
     private final LongSupplier nowMs;
@@ -63,30 +58,24 @@ public final class LocalAlertDetector {
     /**
      * Creates the detector.
      *
-     * @param remoteStorageErrors returns the remote storage errors that have lasted at least the given milliseconds, by alert
-     *     name
      * @param nowMs the wall clock
      */
     public LocalAlertDetector(
             GroupDiagnostics groups,
-            MirrorHealthChecks mirrors,
-            Supplier<List<TableAlert>> tables,
+            List<AlertSource> sources,
             LogDirService logDirs,
             BrokerDiagnostics insight,
             LowDiskSpaceState reserve,
-            LongFunction<Map<String, String>> remoteStorageErrors,
             Supplier<List<HealthCheck>> health,
             Clock clock,
             LongSupplier nowMs,
             int nodeId) {
         this.groups = groups;
-        this.mirrors = mirrors;
-        this.tables = tables;
+        this.sources = List.copyOf(sources);
         this.logDirs = logDirs;
         this.history = insight.history();
         this.replicas = insight.replicas();
         this.reserve = reserve;
-        this.remoteStorageErrors = remoteStorageErrors;
         this.health = health;
         this.clock = clock;
         this.nowMs = nowMs;
@@ -102,12 +91,10 @@ public final class LocalAlertDetector {
     Future<JsonArray> detect(long afterMs) {
         return logDirs.describe().map(directories -> {
             List<JsonObject> found = new ArrayList<>();
-            mirrors.activeFindings()
-                    .forEach(finding -> found.add(Alerts.of(finding.kind(), Alerts.WARNING, finding.message())
-                            .put("link", finding.link())));
-            tables.get()
-                    .forEach(finding -> found.add(Alerts.of(finding.kind(), Alerts.WARNING, finding.message())
-                            .put("table", finding.table())));
+            List<LocalAlert> reported = sources.stream()
+                    .flatMap(source -> source.current().stream())
+                    .toList();
+            reported.stream().filter(alert -> !alert.isFailure()).forEach(alert -> found.add(alert.toJson()));
             for (int index = 0; index < directories.size(); index++) {
                 diskAlert(directories.get(index), index).ifPresent(found::add);
             }
@@ -121,9 +108,7 @@ public final class LocalAlertDetector {
                 }
             }
             List<JsonObject> unwell = healthAlerts();
-            remoteStorageErrors
-                    .apply(0)
-                    .forEach((name, sentence) -> unwell.add(Alerts.of(name, Alerts.CRITICAL, sentence)));
+            reported.stream().filter(LocalAlert::isFailure).forEach(alert -> unwell.add(alert.toJson()));
             corruptionAlert().ifPresent(unwell::add);
             found.addAll(unwell);
             long now = clock.nowNanos();
@@ -146,8 +131,10 @@ public final class LocalAlertDetector {
 
     /** Returns an identity that is stable while the condition lasts. */
     private static String name(JsonObject alert) {
-        return Alerts.kind(alert) + " " + alert.getString("path", "") + " " + alert.getString("link", "") + " "
-                + alert.getString("table", "");
+        JsonObject identity = alert.copy();
+        identity.remove("severity");
+        identity.remove("message");
+        return identity.encode();
     }
 
     private List<JsonObject> healthAlerts() {

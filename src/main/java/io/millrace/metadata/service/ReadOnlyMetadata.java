@@ -4,16 +4,19 @@ import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.server.ReadOnlyServices;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
+import picocli.CommandLine.Command;
 
 /**
  * Read-only metadata access: commands that would change the metadata are rejected, and queries are served. Stateless
  * and thread-safe.
  */
 public final class ReadOnlyMetadata implements MetadataCommands {
+    public static final String ERROR_MESSAGE =
+            "This broker rejects changes over HTTP because http.read.only=true is set. Use a Kafka client.";
+
     private final MetadataCommands metadata;
 
     public ReadOnlyMetadata(MetadataCommands metadata) {
@@ -32,7 +35,7 @@ public final class ReadOnlyMetadata implements MetadataCommands {
 
     private static <R> Outcome<R> toResponse(Outcome<Optional<R>> outcome) {
         if (outcome instanceof Outcome.Done<Optional<R>> done && done.value().isEmpty()) {
-            return Outcome.refused(Reason.POLICY_VIOLATION, ReadOnlyServices.ERROR_MESSAGE);
+            return Outcome.refused(Reason.POLICY_VIOLATION, ERROR_MESSAGE);
         }
         return outcome.map(Optional::orElseThrow);
     }

@@ -2,10 +2,10 @@ package io.millrace.cli.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.cli.CommandRunner;
 import io.millrace.cli.terminal.CapturedConsole;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.SystemClock;
+import io.millrace.server.CommandWiring;
 import io.millrace.testkit.HttpNode;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -161,7 +161,7 @@ class ClientConfigErrorsTest {
         List<String> words = new ArrayList<>(List.of(command.split(" ")));
         words.addAll(List.of("--command-config", file.toString()));
         console = new CapturedConsole("");
-        return new CommandRunner(
+        return CommandWiring.runner(
                         console.console(),
                         request -> {
                             throw new AssertionError("no node is to be started");

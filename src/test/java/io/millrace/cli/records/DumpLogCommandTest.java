@@ -2,11 +2,11 @@ package io.millrace.cli.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.cli.CommandRunner;
 import io.millrace.cli.start.NodeStarter;
 import io.millrace.cli.terminal.CapturedConsole;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.SystemClock;
+import io.millrace.server.CommandWiring;
 import io.millrace.testkit.OldFormats;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -156,7 +156,8 @@ class DumpLogCommandTest {
         NodeStarter none = request -> {
             throw new AssertionError("dump-log starts no node");
         };
-        return new CommandRunner(captured.console(), none, SystemClock.INSTANCE).run(line);
+        return CommandWiring.runner(captured.console(), none, SystemClock.INSTANCE)
+                .run(line);
     }
 
     private static byte[] segment() {

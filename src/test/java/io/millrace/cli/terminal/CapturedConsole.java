@@ -2,6 +2,7 @@ package io.millrace.cli.terminal;
 
 import io.millrace.cli.CommandRunner;
 import io.millrace.common.SystemClock;
+import io.millrace.server.CommandWiring;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -36,7 +37,7 @@ public final class CapturedConsole {
 
     /** Runs commands on this console; none of them may start a node. */
     public CommandRunner runner() {
-        return new CommandRunner(
+        return CommandWiring.runner(
                 console(),
                 request -> {
                     throw new AssertionError("nothing is started");

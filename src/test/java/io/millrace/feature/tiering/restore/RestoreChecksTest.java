@@ -3,8 +3,11 @@ package io.millrace.feature.tiering.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.millrace.cli.CommandContext;
 import io.millrace.cli.CommandRunner;
+import io.millrace.cli.start.RestoreCommand;
 import io.millrace.cli.terminal.CapturedConsole;
+import io.millrace.common.Extensions;
 import io.millrace.common.SystemClock;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.feature.tiering.format.ObjectNames;
@@ -221,12 +224,17 @@ class RestoreChecksTest {
         String clusterId = first(".metadata").substring(0, first(".metadata").indexOf('/'));
         console = new CapturedConsole("");
         return new CommandRunner(
-                        console.console(),
+                        new CommandContext(console.console(), SystemClock.INSTANCE, request -> ofNode, Extensions::new),
                         request -> {
                             throw new AssertionError("no node is to be started");
                         },
-                        (request, cluster) -> NodeRestore.plan(ofNode, Map.of(), clusterId, SystemClock.INSTANCE),
-                        SystemClock.INSTANCE)
+                        commands -> commands.addAfter(
+                                "start",
+                                "restore",
+                                () -> new RestoreCommand(
+                                        console.console(),
+                                        (request, cluster) ->
+                                                NodeRestore.plan(ofNode, Map.of(), clusterId, SystemClock.INSTANCE))))
                 .run(Stream.concat(Stream.of("restore", "--yes"), Stream.of(options))
                         .toArray(String[]::new));
     }

@@ -1,4 +1,4 @@
-package io.millrace.server;
+package io.millrace.feature;
 
 import io.millrace.cluster.tls.MemberSockets;
 import io.millrace.log.directory.LogManager;
@@ -14,16 +14,16 @@ import java.util.function.Consumer;
  *
  * @param cluster this broker's cluster membership; empty on a standalone broker
  */
-record BrokerResources(Vertx vertx, ClusterStore store, LogManager logs, Optional<ClusterResources> cluster) {
+public record BrokerResources(Vertx vertx, ClusterStore store, LogManager logs, Optional<ClusterResources> cluster) {
     /**
      * The resources of a clustered broker.
      *
      * @param registration the broker registration of this process
      * @param host the address at which other brokers reach this one
      * @param sockets TLS for inter-broker sockets; empty if they use plaintext
-     * @param leave see {@link ClusterLink#leave}
+     * @param leave makes this broker leave the cluster, for the given reason
      */
-    record ClusterResources(
+    public record ClusterResources(
             BrokerRegistration registration,
             Membership membership,
             String host,

@@ -1,4 +1,4 @@
-package io.millrace.server;
+package io.millrace.feature;
 
 import io.millrace.common.EpochEnd;
 import io.millrace.common.OperationError;
@@ -24,8 +24,12 @@ import io.millrace.feature.queues.partition.SessionlessShareService;
 import io.millrace.feature.queues.partition.ShareFetchParams;
 import io.millrace.feature.queues.partition.SharePartitionStatus;
 import io.millrace.feature.queues.partition.ShareReply;
+import io.millrace.metadata.service.ReadOnlyMetadata;
 import io.millrace.partition.logdir.LogDirService;
+import io.millrace.partition.logdir.LogDirService.LogDirDescription;
+import io.millrace.partition.logdir.LogDirService.ReplicaMove;
 import io.millrace.partition.service.OffsetService;
+import io.millrace.partition.service.OffsetService.OffsetQuery;
 import io.millrace.partition.service.PartitionRef;
 import io.millrace.partition.service.ProduceService;
 import io.vertx.core.Future;
@@ -38,10 +42,8 @@ import java.util.Optional;
 
 /** Read-only views of the services, which reject all mutations. Stateless. */
 public final class ReadOnlyServices {
-    public static final String ERROR_MESSAGE =
-            "This broker rejects changes over HTTP because http.read.only=true is set. Use a Kafka client.";
-
-    private static final OperationError READ_ONLY_ERROR = new OperationError(Reason.POLICY_VIOLATION, ERROR_MESSAGE);
+    private static final OperationError READ_ONLY_ERROR =
+            new OperationError(Reason.POLICY_VIOLATION, ReadOnlyMetadata.ERROR_MESSAGE);
 
     private ReadOnlyServices() {}
 

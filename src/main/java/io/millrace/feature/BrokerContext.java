@@ -1,4 +1,4 @@
-package io.millrace.server;
+package io.millrace.feature;
 
 import io.millrace.common.Clock;
 import io.millrace.common.config.BrokerConfig;
@@ -13,18 +13,18 @@ import java.util.random.RandomGenerator;
  * @param steps where a component registers its shutdown action
  * @param heap limits the state that clients create
  */
-record BrokerContext(
+public record BrokerContext(
         BrokerConfig config,
         Clock clock,
         RandomGenerator random,
         StartupSteps steps,
         BrokerResources resources,
         HeapBudget heap) {
-    Vertx vertx() {
+    public Vertx vertx() {
         return resources.vertx();
     }
 
-    int nodeId() {
+    public int nodeId() {
         return config.nodeId();
     }
 }

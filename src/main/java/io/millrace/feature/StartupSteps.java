@@ -1,4 +1,4 @@
-package io.millrace.server;
+package io.millrace.feature;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
  * The completed startup steps, each with its shutdown action. The actions run in reverse order, and all run even if one
  * fails. Confined to the thread that starts or stops the broker, except for {@link #undoing}.
  */
-final class StartupSteps {
+public final class StartupSteps {
     private static final Logger log = LoggerFactory.getLogger(StartupSteps.class);
 
     private final Deque<Step> done = new ArrayDeque<>();
@@ -19,12 +19,12 @@ final class StartupSteps {
 
     /** The shutdown action of one step. */
     @FunctionalInterface
-    interface ShutdownAction {
+    public interface ShutdownAction {
         void run() throws Exception;
     }
 
     /** Records a completed step and its shutdown action. */
-    void done(String name, ShutdownAction undo) {
+    public void done(String name, ShutdownAction undo) {
         done.push(new Step(name, undo));
     }
 
@@ -33,7 +33,7 @@ final class StartupSteps {
      *
      * @return whether all succeeded; failures are logged
      */
-    boolean undo() {
+    public boolean undo() {
         boolean clean = true;
         while (!done.isEmpty()) {
             Step step = done.pop();
@@ -50,7 +50,7 @@ final class StartupSteps {
     }
 
     /** Returns the name of the step being undone, or an empty string. May be called from any thread. */
-    String undoing() {
+    public String undoing() {
         return undoing;
     }
 }

@@ -1,4 +1,4 @@
-package io.millrace.server;
+package io.millrace.feature;
 
 import io.millrace.coordinator.runtime.CoordinatorHosting;
 import io.millrace.coordinator.runtime.CoordinatorKind;
@@ -6,8 +6,8 @@ import io.millrace.coordinator.runtime.LeadershipCheck;
 import io.millrace.partition.HostedPartitions;
 
 /** The shared runtime for the shards of all coordinator types. Immutable. */
-record ShardHosts(BrokerContext node, HostedPartitions partitions, LeadershipCheck leadershipCheck) {
-    <E> CoordinatorHosting<E> of(CoordinatorKind<E> kind) {
+public record ShardHosts(BrokerContext node, HostedPartitions partitions, LeadershipCheck leadershipCheck) {
+    public <E> CoordinatorHosting<E> of(CoordinatorKind<E> kind) {
         return new CoordinatorHosting<>(node.vertx(), node.clock(), node.nodeId(), partitions, leadershipCheck, kind);
     }
 }

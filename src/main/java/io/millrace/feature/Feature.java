@@ -1,0 +1,30 @@
+package io.millrace.feature;
+
+import io.millrace.cli.CommandContext;
+import io.millrace.cli.CommandTable;
+import io.millrace.common.Extensions;
+import java.util.List;
+
+/**
+ * An optional part of the product. Every command line instantiates all features, so an implementation has no fields and
+ * no logger, and mentions other classes only in method bodies. Stateless.
+ */
+public interface Feature {
+
+    /** Returns the features whose classes this one imports. They must be listed before it. */
+    default List<Class<? extends Feature>> dependencies() {
+        return List.of();
+    }
+
+    /** Adds the feature's top-level commands. */
+    default void addCommands(CommandTable commands, CommandContext context) {}
+
+    /** Provides the extensions that need no running broker. Both commands and brokers see them. */
+    default void provideExtensions(Extensions extensions) {}
+
+    /**
+     * Creates the feature's part of one broker, without starting anything. This is the last chance to provide
+     * extensions to the core coordinators.
+     */
+    BrokerFeature create(FeatureContext context);
+}

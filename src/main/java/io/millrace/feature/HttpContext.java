@@ -1,0 +1,41 @@
+package io.millrace.feature;
+
+import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.http.HttpMemory;
+import io.millrace.http.cluster.ForwardedRequests;
+import io.millrace.http.cluster.RoutedOffsets;
+import io.millrace.http.cluster.RoutedReads;
+import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.records.RecordProducer;
+import io.millrace.metadata.service.ReadOnlyMetadata;
+import io.millrace.monitoring.BrokerDiagnostics;
+import io.vertx.core.WorkerExecutor;
+import java.util.Optional;
+
+/**
+ * The components that HTTP resources are built from. Immutable.
+ *
+ * @param services the services for read requests
+ * @param mutatingServices the services for mutating requests; they reject every change if the HTTP API is read-only
+ * @param forwarded sends a request to the broker that can serve it
+ * @param brokers sends a request to all brokers
+ * @param scanWorkers the thread that decompresses and filters records; it leaves the other CPUs to clients
+ */
+public record HttpContext(
+        BrokerServices services,
+        BrokerServices mutatingServices,
+        BrokerDiagnostics diagnostics,
+        PeerCalls peers,
+        ForwardedRequests forwarded,
+        ScatterGather brokers,
+        RoutedReads reads,
+        RoutedOffsets offsets,
+        RecordProducer producer,
+        HttpMemory memory,
+        WorkerExecutor scanWorkers) {
+
+    /** Returns the message with which to reject changes, or empty if the HTTP API accepts them. */
+    public Optional<String> readOnlyError() {
+        return services.config().http().readOnly() ? Optional.of(ReadOnlyMetadata.ERROR_MESSAGE) : Optional.empty();
+    }
+}

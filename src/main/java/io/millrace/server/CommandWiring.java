@@ -1,0 +1,31 @@
+package io.millrace.server;
+
+import io.millrace.cli.CommandContext;
+import io.millrace.cli.CommandRunner;
+import io.millrace.cli.start.NodeStarter;
+import io.millrace.cli.start.RestoreCommand;
+import io.millrace.cli.terminal.Console;
+import io.millrace.common.Clock;
+
+/** Assembles the command line from the core commands and those of the features. Stateless. */
+public final class CommandWiring {
+
+    private CommandWiring() {}
+
+    /** Creates a runner with all commands. */
+    public static CommandRunner runner(Console console, NodeStarter starter, Clock clock) {
+        // A lambda, because a method reference would load the config classes for every command.
+        CommandContext context =
+                new CommandContext(console, clock, request -> BrokerConfigLoader.load(request), Features::extensions);
+        return new CommandRunner(context, starter, commands -> {
+            commands.addAfter(
+                    "start",
+                    "restore",
+                    () -> new RestoreCommand(
+                            console,
+                            (request, cluster) -> NodeRestore.plan(
+                                    context.configLoader().apply(request), System.getenv(), cluster, clock)));
+            Features.all().forEach(feature -> feature.addCommands(commands, context));
+        });
+    }
+}

@@ -1,0 +1,25 @@
+package io.millrace.server;
+
+import io.millrace.common.Extensions;
+import io.millrace.feature.Feature;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The features of this build. No other class outside a feature's package refers to it. Stateless. */
+public final class Features {
+
+    private Features() {}
+
+    /** Returns the features in startup order: each comes after the features whose extensions it uses. */
+    public static List<Feature> all() {
+        List<Feature> features = new ArrayList<>();
+        return features;
+    }
+
+    /** Returns the extensions that need no running broker. */
+    static Extensions extensions() {
+        Extensions extensions = new Extensions();
+        all().forEach(feature -> feature.provideExtensions(extensions));
+        return extensions;
+    }
+}
