@@ -9,6 +9,7 @@ import io.millrace.cli.cluster.ClusterCommand;
 import io.millrace.cli.cluster.NodeCommand;
 import io.millrace.cli.cluster.PartitionCommand;
 import io.millrace.cli.group.GroupCommand;
+import io.millrace.cli.group.GroupSubcommand;
 import io.millrace.cli.quota.QuotaCommand;
 import io.millrace.cli.records.ConsumeCommand;
 import io.millrace.cli.records.DumpLogCommand;
@@ -30,9 +31,6 @@ import io.millrace.common.Clock;
 import io.millrace.common.logging.LogLevel;
 import io.millrace.common.logging.LogSettings;
 import io.millrace.feature.iceberg.cli.TableCommand;
-import io.millrace.feature.mirror.cli.MigrateCommand;
-import io.millrace.feature.mirror.cli.MirrorCommand;
-import io.millrace.feature.queues.cli.DeadLetterCommand;
 import io.millrace.feature.schemas.cli.SchemaCommand;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -72,12 +70,12 @@ public final class CommandRunner {
         commands.add("schema", () -> SchemaCommand.withSubcommands(console));
         commands.add("quota", () -> QuotaCommand.withSubcommands(console));
         commands.add("user", () -> UserCommand.withSubcommands(console));
-        commands.add("mirror", () -> MirrorCommand.withSubcommands(console, clock));
-        commands.add("migrate", () -> new MigrateCommand(console, clock));
         commands.add("produce", () -> new ProduceCommand(console));
         commands.add("consume", () -> new ConsumeCommand(console, clock));
-        commands.add("group", () -> GroupCommand.withSubcommands(console, clock));
-        commands.add("dead-letter", () -> DeadLetterCommand.withSubcommands(console));
+        commands.add(
+                "group",
+                () -> GroupCommand.withSubcommands(
+                        console, clock, context.extensions().get().all(GroupSubcommand.class)));
         commands.add("transaction", () -> TransactionCommand.withSubcommands(console, clock));
         commands.add("bench", () -> new BenchCommand(console, clock));
         commands.add("dump-log", () -> new DumpLogCommand(console));

@@ -4,7 +4,6 @@ import io.millrace.common.EpochEnd;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.PartitionId;
 import io.millrace.common.TimestampOffset;
 import io.millrace.coordinator.group.command.ConsumerGroupDescribe;
 import io.millrace.coordinator.group.command.DescribeGroup;
@@ -19,11 +18,6 @@ import io.millrace.coordinator.transaction.ProducerIdentity;
 import io.millrace.coordinator.transaction.Transaction;
 import io.millrace.coordinator.transaction.service.TransactionMarkers;
 import io.millrace.coordinator.transaction.service.TransactionService;
-import io.millrace.feature.queues.partition.SessionlessShareRequest;
-import io.millrace.feature.queues.partition.SessionlessShareService;
-import io.millrace.feature.queues.partition.ShareFetchParams;
-import io.millrace.feature.queues.partition.SharePartitionStatus;
-import io.millrace.feature.queues.partition.ShareReply;
 import io.millrace.metadata.service.ReadOnlyMetadata;
 import io.millrace.partition.logdir.LogDirService;
 import io.millrace.partition.logdir.LogDirService.LogDirDescription;
@@ -35,9 +29,7 @@ import io.millrace.partition.service.ProduceService;
 import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Read-only views of the services, which reject all mutations. Stateless. */
@@ -121,42 +113,6 @@ public final class ReadOnlyServices {
             @Override
             public Future<Outcome<ListTransactions.Reply>> list(ListTransactions command) {
                 return transactions.list(command);
-            }
-        };
-    }
-
-    /** Rejects acquiring and acknowledging records. */
-    public static SessionlessShareService shares(SessionlessShareService shares) {
-        return new SessionlessShareService() {
-            @Override
-            public Future<ShareReply> fetchSessionless(
-                    SessionlessShareRequest fetchSessionless, ShareFetchParams wishes) {
-                Map<PartitionId, Optional<OperationError>> refused = new HashMap<>();
-                fetchSessionless
-                        .acknowledgements()
-                        .keySet()
-                        .forEach(place -> refused.put(place, Optional.of(READ_ONLY_ERROR)));
-                return Future.succeededFuture(new ShareReply(0, refused, List.of()));
-            }
-
-            @Override
-            public Future<Outcome<Long>> redrive(String groupId, PartitionId place, List<Long> offsets, int times) {
-                return Future.succeededFuture(rejected());
-            }
-
-            @Override
-            public Future<Long> releaseAll(String groupId, PartitionId place) {
-                return Future.succeededFuture(0L);
-            }
-
-            @Override
-            public Future<List<SharePartitionStatus>> report(String groupId) {
-                return shares.report(groupId);
-            }
-
-            @Override
-            public void leave(String groupId, String memberId) {
-                // No consumer was admitted.
             }
         };
     }

@@ -7,8 +7,6 @@ import io.millrace.common.metrics.Traffic.Counts;
 import io.millrace.feature.BrokerFeature;
 import io.millrace.feature.BrokerServices;
 import io.millrace.feature.HttpContext;
-import io.millrace.feature.mirror.http.MirrorResource;
-import io.millrace.feature.mirror.runtime.MirrorHealthChecks;
 import io.millrace.feature.tiering.http.DeletedTopicResource;
 import io.millrace.feature.tiering.http.StoredTopicResource;
 import io.millrace.feature.tiering.runtime.MissingRemoteStorageAlert;
@@ -66,8 +64,6 @@ import java.util.function.Supplier;
 
 /** Registers the HTTP admin routes used by operators and the console. Used only during broker startup. */
 final class AdminRoutes {
-    /** Shorter than the CLI's request timeout. */
-    private static final long MIRROR_TIMEOUT_MS = 25_000;
 
     private final BrokerConfig config;
     private final Clock clock;
@@ -78,12 +74,10 @@ final class AdminRoutes {
 
     private final BrokerDiagnostics diagnostics;
 
-    private final HttpContext http;
     private final List<BrokerFeature> features;
     private final FeatureServices unmoved;
 
     AdminRoutes(HttpContext http, Clock clock, List<BrokerFeature> features, FeatureServices unmoved) {
-        this.http = http;
         this.config = http.services().config();
         this.clock = clock;
         this.services = http.services();
@@ -130,10 +124,6 @@ final class AdminRoutes {
                         allBrokers,
                         clock,
                         config.nodeId())
-                .addTo(routes);
-
-        ScatterGather patient = new ScatterGather(forwarded, services.cluster(), MIRROR_TIMEOUT_MS);
-        new MirrorResource(unmoved.mirrors(), services.cluster(), allBrokers, patient, http.readOnlyError())
                 .addTo(routes);
         addSecurityRoutes(vertx, routes);
         return state(brokers, diagnostics.totals());
@@ -239,12 +229,6 @@ final class AdminRoutes {
             Supplier<List<HealthCheck>> health,
             BooleanSupplier serves) {
         List<AlertSource> sources = new ArrayList<>();
-        MirrorHealthChecks mirrorChecks = new MirrorHealthChecks(
-                unmoved.mirrors()::links,
-                services.configs().effective().alerts().afterMs());
-        sources.add(() -> mirrorChecks.activeFindings().stream()
-                .map(found -> LocalAlert.warning(found.kind(), found.message(), "link", found.link()))
-                .toList());
         sources.add(() -> unmoved.tables().alerts(clock.nowMs()).stream()
                 .map(found -> LocalAlert.warning(found.kind(), found.message(), "table", found.table()))
                 .toList());

@@ -6,7 +6,6 @@ import io.millrace.feature.BrokerContext;
 import io.millrace.feature.BrokerFeature;
 import io.millrace.feature.BrokerServices;
 import io.millrace.feature.iceberg.runtime.TableMetrics;
-import io.millrace.feature.mirror.runtime.MirrorMetrics;
 import io.millrace.feature.tiering.runtime.TieredStorageMetrics;
 import io.millrace.kafka.net.KafkaEndpoint;
 import io.millrace.log.directory.LogManager;
@@ -91,10 +90,7 @@ final class BrokerMetrics {
                         () -> UnavailablePartitions.of(cluster.image(), quorum()),
                         series * 20,
                         series * 20),
-                new MirrorMetrics(unmoved.mirrors(), series * 20),
                 new TableMetrics(unmoved.tables()::statuses, series * 20),
-                unmoved.letters().metrics(),
-                unmoved.letters().acknowledgements(),
                 new PartitionQueueMetrics(diagnostics.instances()),
                 new TrafficMetrics(directory, series),
                 replicas,

@@ -23,7 +23,6 @@ final class Coordinators {
     private final BlockProducerIds producerIds;
     private final List<CoordinatorLifecycle> inOrder = new ArrayList<>();
     private final TransactionCoordination transactions;
-    private final ShareCoordination shares;
     private final GroupCoordination groups;
     private final SchemaCoordination schemas;
     private final TableCoordination tables;
@@ -37,8 +36,7 @@ final class Coordinators {
         this.producerIds = new BlockProducerIds(
                 cluster, metadata.decisions(), () -> cluster.image().mirrors().firstProducerId());
         this.transactions = new TransactionCoordination(node, hosts, cluster, peers, producerIds);
-        this.shares = new ShareCoordination(node, hosts, cluster);
-        this.groups = new GroupCoordination(node, hosts, transactions.verification(), shares);
+        this.groups = new GroupCoordination(node, hosts, transactions.verification(), context.extensions());
         this.schemas = new SchemaCoordination(node, hosts, cluster);
         this.tables = new TableCoordination(node, hosts, cluster);
         this.markers = groups.markers(transactions.logMarkers());
@@ -47,8 +45,6 @@ final class Coordinators {
                 .flatMap(feature -> feature.coordinators().stream())
                 .toList();
         ofFeatures.stream().filter(CoordinatorLifecycle::beforeGroups).forEach(inOrder::add);
-        inOrder.add(new CoordinatorLifecycle(
-                "the share coordinator", shares.listeners(), shares::start, shares::stop, true));
         inOrder.add(new CoordinatorLifecycle(
                 "the group coordinator", groups.listeners(), groups::start, groups::stop, false));
         inOrder.add(new CoordinatorLifecycle(
@@ -86,10 +82,6 @@ final class Coordinators {
 
     TransactionCoordination transactions() {
         return transactions;
-    }
-
-    ShareCoordination shares() {
-        return shares;
     }
 
     GroupCoordination groups() {

@@ -1,20 +1,10 @@
 package io.millrace.server;
 
 import io.millrace.feature.BrokerServices;
-import io.millrace.feature.mirror.runtime.MirrorService;
-import io.millrace.feature.queues.partition.ShareOffsets;
-import io.millrace.feature.queues.partition.ShareService;
 import io.millrace.feature.schemas.service.SchemaRegistryModule;
 import io.millrace.feature.tiering.runtime.Tiering;
 import java.util.Optional;
 
 /** The services of the features that do not implement {@code Feature} yet. Immutable. */
 record FeatureServices(
-        BrokerServices core,
-        ShareService shares,
-        ShareOffsets shareOffsets,
-        DeadLetterServices letters,
-        MirrorService mirrors,
-        SchemaRegistryModule schemas,
-        TableServices tables,
-        Optional<Tiering> tiering) {}
+        BrokerServices core, SchemaRegistryModule schemas, TableServices tables, Optional<Tiering> tiering) {}

@@ -13,6 +13,8 @@ public final class Features {
     /** Returns the features in startup order: each comes after the features whose extensions it uses. */
     public static List<Feature> all() {
         List<Feature> features = new ArrayList<>();
+        features.add(new io.millrace.feature.queues.QueuesFeature());
+        features.add(new io.millrace.feature.mirror.MirrorFeature());
         return features;
     }
 

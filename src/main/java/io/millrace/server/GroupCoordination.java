@@ -1,14 +1,18 @@
 package io.millrace.server;
 
 import io.millrace.common.Clock;
+import io.millrace.common.Extensions;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.GroupConfig;
+import io.millrace.common.config.GroupOverrides;
+import io.millrace.common.config.ShareConfig;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.memory.HeapUse;
 import io.millrace.coordinator.CoordinatorHeap;
 import io.millrace.coordinator.group.GroupCoordinator;
 import io.millrace.coordinator.group.common.GroupSettings;
 import io.millrace.coordinator.group.common.MigrationPolicy;
+import io.millrace.coordinator.group.common.ShareTimings;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.GroupEventCodec;
 import io.millrace.coordinator.group.monitor.AlertRules;
@@ -21,6 +25,8 @@ import io.millrace.coordinator.group.service.ImageStreamsSettings;
 import io.millrace.coordinator.group.service.ImageTopicCatalog;
 import io.millrace.coordinator.group.service.LogViews;
 import io.millrace.coordinator.group.service.RaisedAlerts;
+import io.millrace.coordinator.group.service.ShareStateEffects;
+import io.millrace.coordinator.group.service.ShareStateLifecycle;
 import io.millrace.coordinator.runtime.CoordinatorHosting;
 import io.millrace.coordinator.runtime.CoordinatorKind;
 import io.millrace.coordinator.transaction.service.GroupTransactionMarkers;
@@ -35,6 +41,7 @@ import io.millrace.metadata.runtime.ImageListener;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.Map;
 
 /** Wires the group coordinator of a broker. Used only during broker startup. */
 final class GroupCoordination {
@@ -48,7 +55,7 @@ final class GroupCoordination {
     private final CoordinatorHosting<GroupEvent> hosting;
 
     GroupCoordination(
-            BrokerContext node, ShardHosts hosts, TransactionVerification transactions, ShareCoordination shares) {
+            BrokerContext node, ShardHosts hosts, TransactionVerification transactions, Extensions extensions) {
         BrokerConfig config = node.config();
         this.vertx = node.vertx();
         this.clock = node.clock();
@@ -57,18 +64,26 @@ final class GroupCoordination {
         this.timings = new ImageGroupTimings(config);
         this.streams = new ImageStreamsSettings(config);
         GroupSettings settings = settings(this.config, config.shares().maxSize(), config.streamsGroupMaxSize());
+        ShareTimings shareTimings = extensions.find(ShareTimings.class).orElseGet(() -> defaultShareTimings(config));
+        ShareStateLifecycle shareStates =
+                extensions.find(ShareStateLifecycle.class).orElse(ShareStateLifecycle.UNSUPPORTED);
         CoordinatorHeap ofShards =
                 new CoordinatorHeap(heap.account(HeapUse.GROUPS), GroupCoordinator.RESERVED_PERCENT, node.clock());
         CoordinatorKind<GroupEvent> kind = new CoordinatorKind<>(
                 InternalTopics.CONSUMER_OFFSETS,
-                () -> new GroupCoordinator(
-                        settings, timings, shares.settings(), streams, topics, node.random(), ofShards),
+                () -> new GroupCoordinator(settings, timings, shareTimings, streams, topics, node.random(), ofShards),
                 new GroupEventCodec(),
-                shares.effects(new OffsetTransactionEffects(transactions)),
+                new ShareStateEffects(shareStates, new OffsetTransactionEffects(transactions)),
                 this.config.commitTimeoutMs(),
                 this.config.loadBufferBytes());
         this.hosting = hosts.of(kind);
         hosting.reserveForFailover(ofShards);
+    }
+
+    /** A broker that does not serve share consumers still expires the members that it loads. */
+    private static ShareTimings defaultShareTimings(BrokerConfig config) {
+        ShareConfig share = GroupOverrides.of(config, Map.of()).share();
+        return ShareTimings.fixed(share.sessionTimeoutMs(), share.heartbeatIntervalMs(), share.assignmentIntervalMs());
     }
 
     private static GroupSettings settings(GroupConfig config, int maxShareSize, int maxStreamsSize) {

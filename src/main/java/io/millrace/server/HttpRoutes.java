@@ -3,20 +3,19 @@ package io.millrace.server;
 import io.millrace.cli.terminal.BuildVersion;
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.Clock;
+import io.millrace.common.Extensions;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.feature.BrokerFeature;
 import io.millrace.feature.BrokerServices;
 import io.millrace.feature.FeatureContext;
 import io.millrace.feature.HttpContext;
-import io.millrace.feature.ReadOnlyServices;
 import io.millrace.feature.iceberg.http.CatalogResource;
 import io.millrace.feature.iceberg.http.FileResource;
 import io.millrace.feature.iceberg.http.TableKeys;
 import io.millrace.feature.iceberg.http.TableResource;
 import io.millrace.feature.iceberg.http.TableSchemaAccess;
-import io.millrace.feature.queues.http.dlq.DeadLetterRoutes;
-import io.millrace.feature.queues.http.share.ShareGroupResource;
 import io.millrace.feature.schemas.http.SchemaResource;
+import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.feature.search.query.RecordLookup;
 import io.millrace.feature.search.query.SearchResource;
 import io.millrace.http.HealthCheck;
@@ -29,11 +28,11 @@ import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.RoutedAppends;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
-import io.millrace.http.cluster.RoutedShares;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.console.ConsoleRoutes;
 import io.millrace.http.consumers.ConsumerHub;
 import io.millrace.http.consumers.ConsumerResource;
+import io.millrace.http.consumers.ConsumerType;
 import io.millrace.http.consumers.InternalConsumerClient;
 import io.millrace.http.decoding.RecordEncoder;
 import io.millrace.http.proxy.ProduceResource;
@@ -74,6 +73,7 @@ final class HttpRoutes {
 
     private final BrokerDiagnostics diagnostics;
 
+    private final Extensions extensions;
     private final List<BrokerFeature> features;
     private final FeatureServices unmoved;
 
@@ -89,6 +89,7 @@ final class HttpRoutes {
         this.random = context.broker().random();
         this.memory = memory;
         this.diagnostics = diagnostics;
+        this.extensions = context.extensions();
         this.features = features;
         this.unmoved = unmoved;
         this.services = services;
@@ -126,6 +127,7 @@ final class HttpRoutes {
                 producer,
                 memory,
                 searchers);
+        extensions.provide(SchemaLookup.class, unmoved.schemas().lookup());
         features.forEach(feature -> feature.addRoutes(routes, http));
 
         SchemaResource registry = new SchemaResource(
@@ -147,41 +149,8 @@ final class HttpRoutes {
 
         addSearchRoutes(vertx, routes, reads, offsets, producer, searchers);
 
-        RoutedShares shares = new RoutedShares(
-                config.http().readOnly() ? ReadOnlyServices.shares(unmoved.shares()) : unmoved.shares(),
-                services.cluster(),
-                peers,
-                nodeId);
-        InternalConsumerClient calls = consumers(vertx, routes, reads, offsets, forwarded, nodes, shares);
+        InternalConsumerClient calls = consumers(vertx, routes, reads, offsets, forwarded, nodes);
 
-        new ShareGroupResource(
-                        unmoved.shares(),
-                        unmoved.shareOffsets(),
-                        services.cluster(),
-                        services.coordinators(),
-                        forwarded,
-                        nodes,
-                        http.readOnlyError())
-                .addTo(routes);
-        new DeadLetterRoutes(new DeadLetterRoutes.Dependencies(
-                        vertx,
-                        clock,
-                        searchers,
-                        memory,
-                        services.cluster(),
-                        unmoved.letters().topics(),
-                        unmoved.letters().writer(),
-                        mutatingServices.groups(),
-                        unmoved.shareOffsets().states(),
-                        services.coordinators(),
-                        reads,
-                        offsets,
-                        shares,
-                        unmoved.schemas().lookup(),
-                        new RecordProducer(appends, services.configs(), clock),
-                        forwarded,
-                        nodes))
-                .addTo(routes);
         new TopicStreamResource(
                         vertx,
                         services.cluster(),
@@ -197,7 +166,7 @@ final class HttpRoutes {
         metrics.addTo(routes);
         new ClusterStream(vertx, state, serves).addTo(routes);
         new ConsoleRoutes(vertx).addTo(routes);
-        Future.all(appends.serve(), reads.serve(), offsets.serve(), shares.serve(), forwarded.serve())
+        Future.all(appends.serve(), reads.serve(), offsets.serve(), forwarded.serve())
                 .await();
         return OpenApi.buildWithSpec(routes, BuildVersion.text());
     }
@@ -273,8 +242,7 @@ final class HttpRoutes {
             RoutedReads reads,
             RoutedOffsets offsets,
             ForwardedRequests forwarded,
-            ScatterGather nodes,
-            RoutedShares shares) {
+            ScatterGather nodes) {
         ConsumerHub hub = new ConsumerHub(
                 new ConsumerHub.Dependencies(
                         vertx,
@@ -286,9 +254,8 @@ final class HttpRoutes {
                         offsets,
                         nodes,
                         unmoved.schemas().lookup(),
-                        memory,
-                        shares,
-                        group -> unmoved.shares().configOf(group).sessionTimeoutMs()),
+                        memory),
+                extensions.all(ConsumerType.Factory.class),
                 config.http().maxConsumers(),
                 config.http().consumerTimeoutMs());
         hub.start();

@@ -7,7 +7,6 @@ import io.millrace.common.config.DelegationTokenConfig;
 import io.millrace.feature.BrokerContext;
 import io.millrace.feature.BrokerFeature;
 import io.millrace.feature.BrokerServices;
-import io.millrace.feature.queues.kafka.ShareApis;
 import io.millrace.kafka.api.ApiTable;
 import io.millrace.kafka.api.access.AccessApis;
 import io.millrace.kafka.api.admin.AdminApis;
@@ -49,7 +48,7 @@ final class KafkaApiWiring {
         this.cluster = services.cluster();
     }
 
-    ApiTable build(BrokerContext broker, List<BrokerFeature> features, FeatureServices unmoved) {
+    ApiTable build(BrokerContext broker, List<BrokerFeature> features) {
         Clock clock = broker.clock();
         RandomGenerator random = broker.random();
         ApiTable.Builder apis = ApiTable.builder();
@@ -68,8 +67,6 @@ final class KafkaApiWiring {
                 new UserService(services.metadata(), cluster),
                 new QuotaService(services.metadata(), cluster));
         GroupApis.addTo(apis, services.coordinators(), services.groups(), cluster);
-        ShareApis.addTo(
-                apis, services.groups(), unmoved.shares(), unmoved.shareOffsets(), cluster, config.fetchMaxBytes());
         StreamsApis.addTo(apis, services.groups(), services.topics(), this::supportsStreamsGroups);
         TransactionApis.addTo(
                 apis, services.transactions(), services.producerIds(), services.transactionOwners()::recordOwner);

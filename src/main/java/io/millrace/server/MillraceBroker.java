@@ -216,7 +216,6 @@ public final class MillraceBroker implements RunningNode {
         List<BrokerFeature> features =
                 Features.all().stream().map(feature -> feature.create(context)).toList();
         Coordinators coordinators = new Coordinators(context, metadata, peers, features);
-        Mirrors mirrors = new Mirrors(node, metadata, open.directory());
 
         partitions.start();
         member.ifPresent(ClusterMember::startReplication);
@@ -230,7 +229,6 @@ public final class MillraceBroker implements RunningNode {
         features.forEach(feature -> feature.listenersBeforePartitions().forEach(metadata::subscribe));
         partitions.subscribe();
         coordinators.subscribe();
-        mirrors.subscribe();
         features.forEach(feature -> feature.listeners().forEach(metadata::subscribe));
         member.ifPresent(ClusterMember::subscribe);
         metadata.start();
@@ -240,13 +238,13 @@ public final class MillraceBroker implements RunningNode {
         partitions.stopReadsFirst();
 
         FeatureServices unmoved = new ServiceStartup(
-                        context, metadata, partitions, coordinators, mirrors, auditLog, deletedTables)
+                        context, metadata, partitions, coordinators, auditLog, deletedTables)
                 .start(features);
         BrokerServices services = unmoved.core();
         auditLog.setAuthorizer(services.access());
         Housekeeping housekeeping = partitions.housekeeping();
         initialCredentials = InitialUser.create(config, services);
-        ApiTable apis = new KafkaApiWiring(services).build(node, features, unmoved);
+        ApiTable apis = new KafkaApiWiring(services).build(node, features);
         KafkaListeners kafka = new KafkaListeners(node, metadata, security, apis, services.quotas(), connections);
         addresses.addAll(kafka.start());
         housekeeping.start();

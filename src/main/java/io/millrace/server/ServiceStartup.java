@@ -16,9 +16,6 @@ import io.millrace.feature.ReadServices;
 import io.millrace.feature.iceberg.runtime.DeletedTopics;
 import io.millrace.feature.iceberg.runtime.TableEndOffsetSync;
 import io.millrace.feature.iceberg.runtime.TableShards;
-import io.millrace.feature.mirror.runtime.MirrorService;
-import io.millrace.feature.queues.partition.ShareOffsets;
-import io.millrace.feature.queues.partition.ShareService;
 import io.millrace.feature.schemas.service.SchemaRegistryModule;
 import io.millrace.feature.tiering.runtime.Tiering;
 import io.millrace.http.cluster.RoutedAppends;
@@ -73,7 +70,6 @@ final class ServiceStartup {
     private final HostedPartitions directory;
     private final BlockingPool coldReads;
     private final Coordinators coordinators;
-    private final Mirrors mirrors;
     private final AuditLog auditLog;
     private final DeletedTopics deletedTables;
     private final Optional<Tiering> tiering;
@@ -83,12 +79,10 @@ final class ServiceStartup {
             NodeMetadata metadata,
             NodePartitions partitions,
             Coordinators coordinators,
-            Mirrors mirrors,
             AuditLog auditLog,
             DeletedTopics deletedTables)
             throws IOException {
         this.deletedTables = deletedTables;
-        this.mirrors = mirrors;
         this.auditLog = auditLog;
         this.node = context.broker();
         this.config = node.config();
@@ -171,33 +165,9 @@ final class ServiceStartup {
                 auditLog,
                 partitions.staleAclError());
 
-        DeadLetterServices letters =
-                DeadLetterServices.open(node, cluster, peers, topics, configs, data.produce(), groupAlerts);
-        ShareService shares = coordinators
-                .shares()
-                .serve(peers, internalTopics, data.fetch(), data.offsets(), letters, services.access());
-        ShareOffsets shareOffsets =
-                new ShareOffsets(groups, cluster, coordinators.shares().states(), logViews);
-
-        MirrorService mirrorService = mirrors.serve(
-                commands,
-                groups,
-                shareOffsets,
-                logViews,
-                data.markers(),
-                () -> internalTopics.ensure(
-                        InternalTopics.CONSUMER_OFFSETS, config.groups().offsetsTopic()));
-
         features.forEach(feature -> feature.start(services));
         return new FeatureServices(
-                services,
-                shares,
-                shareOffsets,
-                letters,
-                mirrorService,
-                schemaRegistryModule,
-                new TableServices(node, cluster, coldReads, tables),
-                tiering);
+                services, schemaRegistryModule, new TableServices(node, cluster, coldReads, tables), tiering);
     }
 
     private QuotaMeters quotas(EventBusPeerCalls peers) {

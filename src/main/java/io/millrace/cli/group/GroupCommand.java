@@ -2,6 +2,7 @@ package io.millrace.cli.group;
 
 import io.millrace.cli.terminal.Console;
 import io.millrace.common.Clock;
+import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -17,16 +18,17 @@ public final class GroupCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    public static CommandLine withSubcommands(Console console, Clock clock) {
-        return new CommandLine(new GroupCommand())
+    public static CommandLine withSubcommands(Console console, Clock clock, List<GroupSubcommand> more) {
+        CommandLine line = new CommandLine(new GroupCommand())
                 .addSubcommand("list", new GroupListCommand(console))
                 .addSubcommand("describe", new GroupDescribeCommand(console, clock))
                 .addSubcommand("members", new GroupMembersCommand(console))
                 .addSubcommand("tasks", new GroupTasksCommand(console))
                 .addSubcommand("history", new GroupHistoryCommand(console))
-                .addSubcommand("reset-offsets", new GroupResetOffsetsCommand(console, clock))
-                .addSubcommand("dead-letter", new GroupDeadLetterCommand(console))
-                .addSubcommand("delete", new GroupDeleteCommand(console));
+                .addSubcommand("reset-offsets", new GroupResetOffsetsCommand(console, clock));
+        more.forEach(
+                command -> line.addSubcommand(command.name(), command.factory().apply(console)));
+        return line.addSubcommand("delete", new GroupDeleteCommand(console));
     }
 
     @Override

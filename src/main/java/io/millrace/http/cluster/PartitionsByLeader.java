@@ -1,5 +1,6 @@
 package io.millrace.http.cluster;
 
+import io.millrace.common.PartitionId;
 import io.millrace.common.TopicId;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.PartitionRegistration;
@@ -17,7 +18,7 @@ import java.util.function.BiFunction;
  * The indexes of a request's partitions, grouped by leader. Unknown and leaderless partitions are assigned to the local
  * broker, which produces the error. Immutable once built.
  */
-record PartitionsByLeader(Map<Integer, List<Integer>> indexesByNode) {
+public record PartitionsByLeader(Map<Integer, List<Integer>> indexesByNode) {
     static PartitionsByLeader of(ClusterImage image, int ownNodeId, List<RequestedPartition> places) {
         Map<Integer, List<Integer>> groups = new LinkedHashMap<>();
         for (int index = 0; index < places.size(); index++) {
@@ -50,6 +51,11 @@ record PartitionsByLeader(Map<Integer, List<Integer>> indexesByNode) {
 
     /** A partition named in a request. */
     record RequestedPartition(TopicId topicId, String topic, int partition) {}
+
+    /** Returns the broker to which a request for the partition is sent. */
+    public static int leaderOf(ClusterImage image, int ownNodeId, PartitionId partition) {
+        return leaderOf(image, ownNodeId, new RequestedPartition(partition.topicId(), "", partition.partition()));
+    }
 
     static int leaderOf(ClusterImage image, int ownNodeId, RequestedPartition place) {
         return (place.topicId().equals(TopicId.ZERO) ? image.topic(place.topic()) : image.topic(place.topicId()))

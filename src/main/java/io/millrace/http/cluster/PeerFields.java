@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Codecs for fields that several inter-broker messages share. Stateless. */
-final class PeerFields {
+public final class PeerFields {
     /** A larger count indicates an invalid message. */
     private static final int MAX_COUNT = 1_000_000;
 
@@ -21,15 +21,15 @@ final class PeerFields {
 
     private PeerFields() {}
 
-    static void writeText(DataOutput out, String text) throws IOException {
+    public static void writeText(DataOutput out, String text) throws IOException {
         writeBytes(out, ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    static String readText(DataInput in) throws IOException {
+    public static String readText(DataInput in) throws IOException {
         return new String(readBytes(in), StandardCharsets.UTF_8);
     }
 
-    static void writeBytes(DataOutput out, ByteBuffer bytes) throws IOException {
+    public static void writeBytes(DataOutput out, ByteBuffer bytes) throws IOException {
         out.writeInt(bytes.remaining());
         if (bytes.hasArray()) {
             out.write(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
@@ -40,29 +40,29 @@ final class PeerFields {
         }
     }
 
-    static byte[] readBytes(DataInput in) throws IOException {
+    public static byte[] readBytes(DataInput in) throws IOException {
         byte[] bytes = new byte[bounded(in.readInt(), MAX_BYTES)];
         in.readFully(bytes);
         return bytes;
     }
 
-    static void writeTopicId(DataOutput out, TopicId id) throws IOException {
+    public static void writeTopicId(DataOutput out, TopicId id) throws IOException {
         out.writeLong(id.mostSignificantBits());
         out.writeLong(id.leastSignificantBits());
     }
 
-    static TopicId readTopicId(DataInput in) throws IOException {
+    public static TopicId readTopicId(DataInput in) throws IOException {
         return new TopicId(in.readLong(), in.readLong());
     }
 
-    static <T> void writeList(DataOutput out, List<T> list, PeerCodec<T> codec) throws IOException {
+    public static <T> void writeList(DataOutput out, List<T> list, PeerCodec<T> codec) throws IOException {
         out.writeInt(list.size());
         for (T element : list) {
             codec.write(out, element);
         }
     }
 
-    static <T> List<T> readList(DataInput in, PeerCodec<T> codec) throws IOException {
+    public static <T> List<T> readList(DataInput in, PeerCodec<T> codec) throws IOException {
         int count = bounded(in.readInt(), MAX_COUNT);
         List<T> list = new ArrayList<>();
         for (int index = 0; index < count; index++) {
@@ -79,7 +79,7 @@ final class PeerFields {
     }
 
     /** A list whose elements are written by {@code codec}. */
-    static <T> PeerCodec<List<T>> listOf(PeerCodec<T> codec) {
+    public static <T> PeerCodec<List<T>> listOf(PeerCodec<T> codec) {
         return new PeerCodec<>() {
             @Override
             public void write(DataOutput out, List<T> list) throws IOException {
@@ -94,7 +94,7 @@ final class PeerFields {
     }
 
     /** An outcome whose value is written by {@code codec}. */
-    static <T> PeerCodec<Outcome<T>> outcomeOf(PeerCodec<T> codec) {
+    public static <T> PeerCodec<Outcome<T>> outcomeOf(PeerCodec<T> codec) {
         return new PeerCodec<>() {
             @Override
             public void write(DataOutput out, Outcome<T> outcome) throws IOException {

@@ -2,7 +2,6 @@ package io.millrace.http.consumers;
 
 import io.millrace.common.Clock;
 import io.millrace.coordinator.group.service.GroupService;
-import io.millrace.feature.queues.http.share.ShareHub;
 import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
@@ -14,7 +13,6 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
-import io.millrace.http.cluster.RoutedShares;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.cluster.ScatterGather.Responses;
 import io.millrace.metadata.ClusterView;
@@ -29,10 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.BiFunction;
-import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,6 +42,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ConsumerHub {
     private static final Logger log = LoggerFactory.getLogger(ConsumerHub.class);
+    private static final String DEFAULT_TYPE = "consumer";
     private static final long CHECK_MS = 500;
     private static final long STREAM_IDLE_TIMEOUT_MS = 45_000;
     private static final int SNAPSHOT_LOAD_ATTEMPTS = 20;
@@ -65,15 +64,11 @@ public final class ConsumerHub {
     private final long idleTimeoutMs;
     private final ConsumerSnapshots snapshots;
     private final Map<Key, Consumer> consumers = new HashMap<>();
-    private final ShareHub shares;
+    private final List<ConsumerType> otherTypes;
 
     private record Key(String groupId, String name) {}
 
-    /**
-     * The hub's dependencies. Immutable.
-     *
-     * @param shareSessionMs the session timeout of share group members
-     */
+    /** The hub's dependencies. Immutable. */
     public record Dependencies(
             Vertx vertx,
             Clock clock,
@@ -84,12 +79,10 @@ public final class ConsumerHub {
             RoutedOffsets offsets,
             ScatterGather nodes,
             SchemaLookup schemas,
-            HttpMemory memory,
-            RoutedShares shares,
-            ToIntFunction<String> shareSessionMs) {}
+            HttpMemory memory) {}
 
     /** Creates a hub with its own context. */
-    public ConsumerHub(Dependencies ports, int maxConsumers, long idleTimeoutMs) {
+    public ConsumerHub(Dependencies ports, List<ConsumerType.Factory> types, int maxConsumers, long idleTimeoutMs) {
         this.vertx = ports.vertx();
         this.context = vertx.getOrCreateContext();
         this.clock = ports.clock();
@@ -108,19 +101,22 @@ public final class ConsumerHub {
                 memory.clientStateHeap(),
                 this::isLive);
         this.idleTimeoutMs = idleTimeoutMs;
-        this.shares = new ShareHub(
-                groups, cluster, ports.shares(), schemas, memory, ports.shareSessionMs(), this::clock, snapshots);
+        this.otherTypes = types.stream().map(type -> type.create(snapshots)).toList();
     }
 
-    /** Returns a handler that runs on the hub's context, with a separate handler for share consumers. */
-    ApiHandler onHub(ApiHandler handler, BiFunction<ApiRequest, Long, Future<ApiReply>> ofShares) {
-        return onHub(request -> shares.has(request.pathParameter("group"), request.pathParameter("name"))
-                ? ofShares.apply(request, nowMs())
-                : handler.handle(request));
+    List<ConsumerType> otherTypes() {
+        return otherTypes;
     }
 
-    ShareHub shares() {
-        return shares;
+    /** Returns a handler that runs on the hub's context, with a separate handler for consumers of other types. */
+    ApiHandler onHub(ApiHandler handler, ConsumerType.Handler ofOtherTypes) {
+        return onHub(request -> otherTypeOf(request.pathParameter("group"), request.pathParameter("name"))
+                .map(type -> ofOtherTypes.handle(type, request, nowMs()))
+                .orElseGet(() -> handler.handle(request)));
+    }
+
+    private Optional<ConsumerType> otherTypeOf(String groupId, String name) {
+        return otherTypes.stream().filter(type -> type.has(groupId, name)).findFirst();
     }
 
     /** Starts the periodic consumer heartbeats. */
@@ -190,12 +186,27 @@ public final class ConsumerHub {
         return Future.succeededFuture(request).compose(handler::handle);
     }
 
-    /** Creates a share consumer and returns its name. */
-    String createShareConsumer(String groupId, JsonObject settings) {
+    /** Creates a consumer of the type that the settings select, and returns its name. */
+    String createOfAnyType(String groupId, JsonObject settings) {
+        Optional<ConsumerType> selected = otherTypes.stream()
+                .filter(type -> type.name().equals(settings.getValue("type")))
+                .findFirst();
+        if (selected.isEmpty()) {
+            return create(groupId, settings).name;
+        }
         requireCapacity();
         requireFree(groupId, settings.getValue("name") instanceof String name ? name : "");
         String memberId = new UUID(random.nextLong(), random.nextLong()).toString();
-        return shares.create(groupId, settings, memberId, nowMs());
+        return selected.get().create(groupId, settings, memberId, nowMs());
+    }
+
+    private void requireDefaultType(JsonObject settings) {
+        if (settings.getValue("type") instanceof String type && !type.equals(DEFAULT_TYPE)) {
+            String valid = Stream.concat(
+                            Stream.of(DEFAULT_TYPE), otherTypes.stream().map(ConsumerType::name))
+                    .collect(Collectors.joining(", "));
+            throw ConsumerSettings.invalidConfig("Unknown consumer type '" + type + "'. Valid values: " + valid + ".");
+        }
     }
 
     /** Rejects a request that creates a consumer or gives it topics, unless there is heap for that. */
@@ -208,7 +219,8 @@ public final class ConsumerHub {
     }
 
     private boolean isLive(String groupId, String name) {
-        return consumers.containsKey(new Key(groupId, name)) || shares.has(groupId, name);
+        return consumers.containsKey(new Key(groupId, name))
+                || otherTypeOf(groupId, name).isPresent();
     }
 
     private void requireFree(String groupId, String name) {
@@ -221,6 +233,7 @@ public final class ConsumerHub {
     }
 
     Consumer create(String groupId, JsonObject settings) {
+        requireDefaultType(settings);
         UUID memberId = new UUID(random.nextLong(), random.nextLong());
         ConsumerSettings wanted = ConsumerSettings.read(JsonFields.read(settings.toBuffer()));
         String name = wanted.name().orElse("consumer-" + memberId);
@@ -231,7 +244,7 @@ public final class ConsumerHub {
     }
 
     private void requireCapacity() {
-        if (consumers.size() + shares.size() >= maxConsumers) {
+        if (consumers.size() + otherTypes.stream().mapToInt(ConsumerType::size).sum() >= maxConsumers) {
             throw new RequestRejectedException(
                     ProblemCode.TOO_MANY_CONSUMERS,
                     "This broker has reached the consumer limit, http.consumers.max (" + maxConsumers
@@ -304,7 +317,7 @@ public final class ConsumerHub {
      */
     void discardMoved(String groupId, String name) {
         consumers.remove(new Key(groupId, name));
-        shares.onMoved(groupId, name);
+        otherTypes.forEach(type -> type.onMoved(groupId, name));
     }
 
     PollDeadline clock(long timeoutMs) {
@@ -323,7 +336,7 @@ public final class ConsumerHub {
 
     private void check() {
         long nowMs = nowMs();
-        shares.check(nowMs, nowMs - idleTimeoutMs);
+        otherTypes.forEach(type -> type.check(nowMs, nowMs - idleTimeoutMs));
         List<Consumer> idle = new ArrayList<>();
         for (Consumer consumer : List.copyOf(consumers.values())) { // Copied because gone() removes entries.
             if (!consumer.polling() && nowMs - consumer.lastUsedMs > idleTimeoutMsOf(consumer)) {

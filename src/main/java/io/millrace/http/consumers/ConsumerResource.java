@@ -9,7 +9,6 @@ import static io.millrace.security.access.Operation.READ;
 
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.service.GroupService;
-import io.millrace.feature.queues.http.share.ShareHub;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
@@ -41,13 +40,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * Serves the consumer API of the Kafka REST proxies. Requests are forwarded to the group coordinator. Thread-safe
  * because handlers run on the hub's context.
  */
 public final class ConsumerResource {
-    private static final String INSTANCE = "/consumers/{group}/instances/{name}";
+    /** The path of a consumer. */
+    public static final String INSTANCE = "/consumers/{group}/instances/{name}";
+
     private static final int DEFAULT_MAX_BYTES = 1 << 20;
     private static final int MAX_BYTES = 16 << 20;
     private static final int MAX_TIMEOUT_MS = 60_000;
@@ -80,23 +83,23 @@ public final class ConsumerResource {
         routes.post("/consumers/{group}", onGroup(READ), owned("consumer-create", this::create))
                 .body(ConsumerSettings.BODY)
                 .operationId("createConsumer")
-                .delete(INSTANCE, onGroup(READ), owned("consumer-delete", this::delete, hub.shares()::delete))
+                .delete(INSTANCE, onGroup(READ), owned("consumer-delete", this::delete, ConsumerType::delete))
                 .operationId("deleteConsumer")
                 .post(
                         INSTANCE + "/subscription",
                         onGroup(READ),
-                        owned("consumer-subscribe", this::subscribe, this::subscribeShared))
+                        owned("consumer-subscribe", this::subscribe, this::subscribeOtherType))
                 .body(object().with("topics", listOf(text())).with("topic_pattern", text()))
                 .operationId("subscribe")
                 .get(
                         INSTANCE + "/subscription",
                         onGroup(READ),
-                        owned("consumer-subscription", this::subscription, hub.shares()::subscription))
+                        owned("consumer-subscription", this::subscription, ConsumerType::subscription))
                 .operationId("listSubscriptions")
                 .delete(
                         INSTANCE + "/subscription",
                         onGroup(READ),
-                        owned("consumer-unsubscribe", this::unsubscribe, hub.shares()::unsubscribe))
+                        owned("consumer-unsubscribe", this::unsubscribe, ConsumerType::unsubscribe))
                 .operationId("unsubscribe")
                 .post(INSTANCE + "/assignments", onGroup(READ), positioned("consumer-assign", this::assign))
                 .body(places)
@@ -105,18 +108,13 @@ public final class ConsumerResource {
                 .get(
                         INSTANCE + "/records",
                         onGroup(READ),
-                        owned("consumer-records", this::records, hub.shares()::records),
+                        owned("consumer-records", this::records, ConsumerType::records),
                         "timeout",
                         "max_bytes")
                 .operationId("poll")
-                .onUndelivered(owned("consumer-undelivered", this::undelivered, hub.shares()::undelivered))
-                .post(
-                        INSTANCE + "/acknowledgements",
-                        onGroup(READ),
-                        owned("consumer-acknowledge", this::notShared, hub.shares()::acknowledge))
-                .body(ShareHub.ACKNOWLEDGEMENTS)
-                .operationId("acknowledge")
-                .post(INSTANCE + "/offsets", onGroup(READ), positioned("consumer-commit", positions::commit))
+                .onUndelivered(owned("consumer-undelivered", this::undelivered, ConsumerType::undelivered));
+        hub.otherTypes().forEach(type -> type.addRoutes(routes, this));
+        routes.post(INSTANCE + "/offsets", onGroup(READ), positioned("consumer-commit", positions::commit))
                 .body(offsets)
                 .operationId("commit")
                 .get(
@@ -147,20 +145,34 @@ public final class ConsumerResource {
         return new InternalConsumerClient(handlers);
     }
 
-    private ApiHandler owned(String name, ApiHandler handler, BiFunction<ApiRequest, Long, Future<ApiReply>> ofShares) {
-        return byOwner(name, hub.onHub(handler, ofShares));
+    /**
+     * Returns the handler of an operation that only one consumer type supports. Called during broker startup.
+     *
+     * @param name the handler's inter-broker name
+     * @param unsupported returns the error message for an existing consumer of another type, given its name
+     */
+    public ApiHandler onlyFor(
+            ConsumerType supported,
+            String name,
+            BiFunction<ApiRequest, Long, Future<ApiReply>> handler,
+            UnaryOperator<String> unsupported) {
+        Function<String, Future<ApiReply>> reject = consumer -> Future.failedFuture(
+                new RequestRejectedException(ProblemCode.ILLEGAL_STATE, unsupported.apply(consumer)));
+        return owned(
+                name,
+                request -> reject.apply(hub.find(request).name),
+                (type, request, nowMs) -> type.equals(supported)
+                        ? handler.apply(request, nowMs)
+                        : reject.apply(request.pathParameter("name")));
     }
 
-    /** Wraps an operation that share consumers do not support. */
+    private ApiHandler owned(String name, ApiHandler handler, ConsumerType.Handler ofOtherTypes) {
+        return byOwner(name, hub.onHub(handler, ofOtherTypes));
+    }
+
+    /** Wraps an operation that only consumers which commit offsets support. */
     private ApiHandler positioned(String name, ApiHandler handler) {
-        return owned(name, handler, (request, nowMs) -> ShareHub.noPositions(request));
-    }
-
-    private Future<ApiReply> notShared(ApiRequest request) {
-        throw new RequestRejectedException(
-                ProblemCode.ILLEGAL_STATE,
-                "Consumer '" + hub.find(request).name
-                        + "' commits offsets. Only consumers created with \"type\":\"share\" can acknowledge records.");
+        return owned(name, handler, ConsumerType::rejectOffsetRequest);
     }
 
     private ApiHandler owned(String name, ApiHandler handler) {
@@ -183,9 +195,7 @@ public final class ConsumerResource {
         hub.requireHeap(request, "create a consumer");
         String base = BaseUri.of(request);
         String group = request.pathParameter("group");
-        JsonObject wanted = request.json().whole();
-        boolean shares = ShareHub.TYPE.equals(wanted.getValue("type"));
-        String name = shares ? hub.createShareConsumer(group, wanted) : hub.create(group, wanted).name;
+        String name = hub.createOfAnyType(group, request.json().whole());
         String encoded = URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
         return reply(new JsonObject().put("instance_id", name).put("base_uri", base + "/instances/" + encoded));
     }
@@ -194,9 +204,9 @@ public final class ConsumerResource {
         return hub.remove(hub.find(request)).map(done -> ApiReply.noContent());
     }
 
-    private Future<ApiReply> subscribeShared(ApiRequest request, long nowMs) {
+    private Future<ApiReply> subscribeOtherType(ConsumerType type, ApiRequest request, long nowMs) {
         hub.requireHeap(request, "subscribe a consumer");
-        return hub.shares().subscribe(request, nowMs);
+        return type.subscribe(request, nowMs);
     }
 
     /** As with Kafka's consumer, subscribing to an empty list unsubscribes. */

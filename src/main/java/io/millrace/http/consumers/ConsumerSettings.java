@@ -60,9 +60,7 @@ record ConsumerSettings(
         name.filter(text -> text.isEmpty() || text.length() > MAX_NAME_CHARS).ifPresent(text -> {
             throw invalidConfig("name must be 1 to " + MAX_NAME_CHARS + " characters long.");
         });
-        body.text("type").filter(type -> !type.equals("consumer")).ifPresent(type -> {
-            throw invalidConfig("Unknown consumer type '" + type + "'. Valid values: consumer, share.");
-        });
+        body.text("type"); // Validated by the hub, which knows the types.
         body.text("id"); // Distinguished the proxy instances of a cluster. The name is enough here, because any broker
         // serves any consumer.
         ConsumerSettings settings = new ConsumerSettings(
@@ -115,11 +113,11 @@ record ConsumerSettings(
     }
 
     /** Uses the wording of Kafka's clients, which the REST proxies pass on to theirs. */
-    private static RequestRejectedException invalidConfig(String key, String value, String expected) {
+    static RequestRejectedException invalidConfig(String key, String value, String expected) {
         return invalidConfig("Invalid value " + value + " for configuration " + key + ": " + expected);
     }
 
-    private static RequestRejectedException invalidConfig(String detail) {
+    static RequestRejectedException invalidConfig(String detail) {
         return new RequestRejectedException(ProblemCode.BAD_CONSUMER_CONFIG, detail);
     }
 }

@@ -1,7 +1,6 @@
 package io.millrace.http.consumers;
 
 import io.millrace.common.memory.HeapAccount;
-import io.millrace.feature.queues.http.share.ShareHub;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.cluster.ScatterGather;
@@ -24,7 +23,7 @@ import java.util.function.BiPredicate;
  * <p>Owned by the hub's context. Bounded by count and by {@code heap.http.max.bytes}; the least recently written
  * snapshots are evicted first.
  */
-final class ConsumerSnapshots implements ShareHub.Snapshots {
+final class ConsumerSnapshots implements SnapshotStore {
     private static final String HANDLER = "consumer-note";
     private static final String SEARCH = "consumer-note-search";
     private static final String ALL = "consumer-notes";
@@ -174,13 +173,11 @@ final class ConsumerSnapshots implements ShareHub.Snapshots {
         }
     }
 
-    /** Broadcasts a consumer's snapshot without waiting. If it is lost, the client has to create a new consumer. */
     @Override
     public void write(JsonObject note) {
         broadcast(note);
     }
 
-    /** Removes a consumer's snapshot from every broker. */
     @Override
     public void forget(String groupId, String name) {
         broadcast(new JsonObject().put("group", groupId).put("name", name).put("closed", true));

@@ -6,25 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.millrace.cluster.rpc.EventBusPeerCalls;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.PartitionId;
 import io.millrace.common.SystemClock;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.memory.HeapUse;
 import io.millrace.coordinator.group.command.GroupCommand;
 import io.millrace.coordinator.group.command.ListGroups;
 import io.millrace.coordinator.group.service.GroupService;
-import io.millrace.feature.queues.partition.SessionlessShareRequest;
-import io.millrace.feature.queues.partition.SessionlessShareService;
-import io.millrace.feature.queues.partition.ShareFetchParams;
-import io.millrace.feature.queues.partition.SharePartitionStatus;
-import io.millrace.feature.queues.partition.ShareReply;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.HttpMemory;
+import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
-import io.millrace.http.cluster.RoutedShares;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.BrokerRegistration.State;
@@ -73,31 +67,75 @@ class ConsumerHubTest {
         }
     }
 
-    private static final class NobodyShares implements SessionlessShareService {
+    /** A consumer type that only keeps snapshots. */
+    private record SnapshotOnly(SnapshotStore snapshots) implements ConsumerType {
         @Override
-        public Future<ShareReply> fetchSessionless(SessionlessShareRequest fetchSessionless, ShareFetchParams wishes) {
-            throw new UnsupportedOperationException("not asked here");
+        public String name() {
+            return "other";
         }
 
         @Override
-        public Future<Outcome<Long>> redrive(String groupId, PartitionId place, List<Long> offsets, int times) {
-            throw new UnsupportedOperationException("not asked here");
+        public void addRoutes(RouteTable.Builder routes, ConsumerResource resource) {}
+
+        @Override
+        public int size() {
+            return 0;
         }
 
         @Override
-        public Future<Long> releaseAll(String groupId, PartitionId place) {
-            throw new UnsupportedOperationException("not asked here");
+        public boolean has(String groupId, String name) {
+            return snapshots
+                    .find(groupId, name)
+                    .filter(snapshot -> name().equals(snapshot.getString("type")))
+                    .isPresent();
         }
 
         @Override
-        public Future<List<SharePartitionStatus>> report(String groupId) {
-            throw new UnsupportedOperationException("not asked here");
+        public String create(String groupId, JsonObject settings, String memberId, long nowMs) {
+            snapshots.write(settings.copy().put("group", groupId));
+            return settings.getString("name");
         }
 
         @Override
-        public void leave(String groupId, String memberId) {
-            throw new UnsupportedOperationException("not asked here");
+        public Future<ApiReply> delete(ApiRequest request, long nowMs) {
+            throw new UnsupportedOperationException();
         }
+
+        @Override
+        public Future<ApiReply> subscribe(ApiRequest request, long nowMs) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Future<ApiReply> subscription(ApiRequest request, long nowMs) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Future<ApiReply> unsubscribe(ApiRequest request, long nowMs) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Future<ApiReply> records(ApiRequest request, long nowMs) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Future<ApiReply> undelivered(ApiRequest request, long nowMs) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Future<ApiReply> rejectOffsetRequest(ApiRequest request, long nowMs) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void onMoved(String groupId, String name) {}
+
+        @Override
+        public void check(long nowMs, long idleSinceMs) {}
     }
 
     private final HttpMemory memory =
@@ -126,10 +164,8 @@ class ConsumerHubTest {
                 new RoutedOffsets(data, cluster, peers, nodeId),
                 new ScatterGather(forwarded, cluster, 60_000),
                 new NoSchemas(),
-                memory,
-                new RoutedShares(new NobodyShares(), cluster, peers, nodeId),
-                group -> 45_000);
-        return new ConsumerHub(ports, 10, 60_000);
+                memory);
+        return new ConsumerHub(ports, List.of(SnapshotOnly::new), 10, 60_000);
     }
 
     private static MetadataChange registered(int nodeId) {
@@ -180,12 +216,8 @@ class ConsumerHubTest {
         ApiRequest any = new ApiRequest(HttpMethod.POST, "/", Map.of(), Map.of(), Map.of(), Buffer.buffer());
         old.onHub(request -> createAll(old)).handle(any).await();
         old.onHub(request -> {
-                    old.shares()
-                            .create(
-                                    "g",
-                                    new JsonObject().put("type", "share").put("name", "s"),
-                                    "member",
-                                    SystemClock.INSTANCE.monotonicMs());
+                    old.createOfAnyType(
+                            "g", new JsonObject().put("type", "other").put("name", "s"));
                     return Future.succeededFuture(ApiReply.noContent());
                 })
                 .handle(any)
@@ -197,8 +229,14 @@ class ConsumerHubTest {
 
         Await.until("it remembers what others do", () -> young.hasSnapshot("g", "c0") && young.hasSnapshot("g", "s"));
         assertThat(found(young, "c1")).isEqualTo("c1");
-        assertThat(found(young, "s")).isEqualTo("shared");
+        assertThat(found(young, "s")).isEqualTo("other");
         assertThatThrownBy(() -> found(young, "nobody")).hasMessageContaining("'nobody' does not exist");
+    }
+
+    @Test
+    void listsTheValidTypesForAnUnknownOne() {
+        assertThatThrownBy(() -> hub(1).createOfAnyType("g", new JsonObject().put("type", "x")))
+                .hasMessageContaining("Unknown consumer type 'x'. Valid values: consumer, other.");
     }
 
     private static String found(ConsumerHub hub, String name) {
@@ -206,8 +244,8 @@ class ConsumerHubTest {
         return hub.onHub(
                         request -> Future.succeededFuture(
                                 ApiReply.json(new JsonObject().put("found", hub.find(request).name))),
-                        (request, nowMs) ->
-                                Future.succeededFuture(ApiReply.json(new JsonObject().put("found", "shared"))))
+                        (type, request, nowMs) ->
+                                Future.succeededFuture(ApiReply.json(new JsonObject().put("found", type.name()))))
                 .handle(new ApiRequest(HttpMethod.GET, "/", path, Map.of(), Map.of(), Buffer.buffer()))
                 .await()
                 .body()

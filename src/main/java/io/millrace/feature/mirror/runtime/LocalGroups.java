@@ -8,10 +8,10 @@ import io.millrace.coordinator.group.command.ListGroups;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.coordinator.group.service.ShareStartOffsets;
 import io.millrace.coordinator.runtime.ShardHash;
 import io.millrace.feature.mirror.runtime.MirrorSource.RemoteGroup;
 import io.millrace.feature.mirror.runtime.MirrorSource.RemoteOffset;
-import io.millrace.feature.queues.partition.ShareOffsets;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.MirrorLink;
@@ -46,9 +46,9 @@ final class LocalGroups {
     private final int nodeId;
     private final ClusterView cluster;
     private final GroupService groups;
-    private final ShareOffsets shares;
+    private final ShareStartOffsets shares;
 
-    LocalGroups(int nodeId, ClusterView cluster, GroupService groups, ShareOffsets shares) {
+    LocalGroups(int nodeId, ClusterView cluster, GroupService groups, ShareStartOffsets shares) {
         this.nodeId = nodeId;
         this.cluster = cluster;
         this.groups = groups;
@@ -101,12 +101,7 @@ final class LocalGroups {
     /** The committed offsets of a group; none if it does not exist. Fails if they cannot be read. */
     Future<Map<TopicPartition, Long>> read(RemoteGroup group) {
         Future<Outcome<Map<TopicPartition, Long>>> read = group.isShare()
-                ? shares.all(group.id())
-                        .map(outcome -> outcome.map(starts -> starts.stream()
-                                .filter(start -> start.startOffset() >= 0)
-                                .collect(Collectors.toMap(
-                                        ShareOffsets.PartitionOffset::partition,
-                                        ShareOffsets.PartitionOffset::startOffset))))
+                ? shares.startOffsets(group.id())
                 : groups.submit(group.id(), new OffsetFetch(group.id(), Optional.empty(), -1, false, Optional.empty()))
                         .map(outcome -> outcome.map(reply -> reply.offsets().stream()
                                 .filter(committed -> committed.offset() >= 0)

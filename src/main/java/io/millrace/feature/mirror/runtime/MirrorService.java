@@ -4,10 +4,10 @@ import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.coordinator.group.service.LogViews;
+import io.millrace.coordinator.group.service.ShareStartOffsets;
 import io.millrace.coordinator.transaction.service.TransactionMarkers;
 import io.millrace.feature.mirror.controller.MirrorDecisions;
 import io.millrace.feature.mirror.runtime.OpenLinks.OpenLink;
-import io.millrace.feature.queues.partition.ShareOffsets;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
@@ -70,7 +70,7 @@ public final class MirrorService {
             RandomGenerator random,
             HostedPartitions directory,
             GroupService groups,
-            ShareOffsets shares,
+            ShareStartOffsets shares,
             LogViews logs,
             TransactionMarkers markers,
             Supplier<Future<?>> offsetsTopic,

@@ -10,6 +10,7 @@ import io.millrace.coordinator.group.command.ShareGroupDescribe;
 import io.millrace.coordinator.group.event.ShareGroupEvent.SharedTopic;
 import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.coordinator.group.service.LogViews;
+import io.millrace.coordinator.group.service.ShareStartOffsets;
 import io.millrace.feature.queues.coordinator.ShareCommand;
 import io.millrace.feature.queues.coordinator.ShareKey;
 import io.millrace.feature.queues.coordinator.ShareState;
@@ -21,9 +22,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Describes, alters and deletes share group offsets. Thread-safe because it has no mutable state. */
-public final class ShareOffsets {
+public final class ShareOffsets implements ShareStartOffsets {
     private final GroupService groups;
     private final ClusterView cluster;
     private final ShareStateStore states;
@@ -34,11 +36,6 @@ public final class ShareOffsets {
         this.cluster = cluster;
         this.states = states;
         this.logs = logs;
-    }
-
-    /** Returns the store that persists share group state. */
-    public ShareStateStore states() {
-        return states;
     }
 
     /**
@@ -113,11 +110,15 @@ public final class ShareOffsets {
                         : new PartitionOffset(partition, topicId, ShareState.UNSET, 0, -1));
     }
 
-    /**
-     * Resets the offsets of an empty group. Acknowledgements against the previous state are fenced.
-     *
-     * @return the result for each partition, in the same order; the whole request is rejected if the group has members
-     */
+    @Override
+    public Future<Outcome<Map<TopicPartition, Long>>> startOffsets(String groupId) {
+        return all(groupId)
+                .map(outcome -> outcome.map(offsets -> offsets.stream()
+                        .filter(offset -> offset.startOffset() >= 0)
+                        .collect(Collectors.toMap(PartitionOffset::partition, PartitionOffset::startOffset))));
+    }
+
+    @Override
     public Future<Outcome<Map<TopicPartition, Optional<OperationError>>>> alter(
             String groupId, Map<TopicPartition, Long> offsets) {
         return groups.submit(groupId, new AlterSharedTopics(groupId, List.of(), List.of()))

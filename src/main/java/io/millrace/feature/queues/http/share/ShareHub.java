@@ -4,15 +4,18 @@ import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.BodySchema;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.JsonFields;
 import io.millrace.http.MediaTypes;
 import io.millrace.http.PollDeadline;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RoutePermission;
-import io.millrace.http.cluster.RoutedShares;
+import io.millrace.http.RouteTable;
+import io.millrace.http.consumers.ConsumerResource;
+import io.millrace.http.consumers.ConsumerType;
+import io.millrace.http.consumers.SnapshotStore;
 import io.millrace.metadata.ClusterView;
 import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
@@ -22,7 +25,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.ToIntFunction;
 import org.slf4j.Logger;
@@ -32,12 +34,9 @@ import org.slf4j.LoggerFactory;
  * Hosts the HTTP share consumers on this broker and handles their requests. Owned by the context of the main consumer
  * hub, which limits their number.
  */
-public final class ShareHub {
+public final class ShareHub implements ConsumerType {
     /** The consumer type that clients specify. */
-    public static final String TYPE = "share";
-
-    /** The body of an acknowledgement request. */
-    public static final BodySchema ACKNOWLEDGEMENTS = AcknowledgementParser.BODY;
+    static final String TYPE = "share";
 
     private static final Logger log = LoggerFactory.getLogger(ShareHub.class);
     private static final int DEFAULT_MAX_BYTES = 1 << 20;
@@ -53,19 +52,10 @@ public final class ShareHub {
     private final HttpMemory memory;
     private final ToIntFunction<String> sessionMs;
     private final LongFunction<PollDeadline> clocks;
-    private final Snapshots snapshots;
+    private final SnapshotStore snapshots;
     private final Map<Key, ShareConsumer> consumers = new HashMap<>();
 
     private record Key(String groupId, String name) {}
-
-    /** The consumer snapshots that are replicated to every broker. */
-    public interface Snapshots {
-        void write(JsonObject note);
-
-        void forget(String groupId, String name);
-
-        Optional<JsonObject> find(String groupId, String name);
-    }
 
     /**
      * Creates an empty hub.
@@ -81,7 +71,7 @@ public final class ShareHub {
             HttpMemory memory,
             ToIntFunction<String> sessionMs,
             LongFunction<PollDeadline> clocks,
-            Snapshots snapshots) {
+            SnapshotStore snapshots) {
         this.groups = groups;
         this.cluster = cluster;
         this.shares = shares;
@@ -92,11 +82,32 @@ public final class ShareHub {
         this.snapshots = snapshots;
     }
 
+    @Override
+    public void addRoutes(RouteTable.Builder routes, ConsumerResource resource) {
+        routes.post(
+                        ConsumerResource.INSTANCE + "/acknowledgements",
+                        RequiredPermissions.onGroup(Operation.READ),
+                        resource.onlyFor(
+                                this,
+                                "consumer-acknowledge",
+                                this::acknowledge,
+                                name -> "Consumer '" + name
+                                        + "' commits offsets. Only consumers created with \"type\":\"share\" can acknowledge records."))
+                .body(AcknowledgementParser.BODY)
+                .operationId("acknowledge");
+    }
+
+    @Override
+    public String name() {
+        return TYPE;
+    }
+
+    @Override
     public int size() {
         return consumers.size();
     }
 
-    /** Returns whether the share consumer exists here or can be restored from another broker. */
+    @Override
     public boolean has(String groupId, String name) {
         return consumers.containsKey(new Key(groupId, name))
                 || snapshots
@@ -105,7 +116,7 @@ public final class ShareHub {
                         .isPresent();
     }
 
-    /** Creates a consumer and returns its name. */
+    @Override
     public String create(String groupId, JsonObject settings, String memberId, long nowMs) {
         String name =
                 ShareSettings.read(JsonFields.read(settings.toBuffer())).name().orElse("consumer-" + memberId);
@@ -151,6 +162,7 @@ public final class ShareHub {
         return consumer;
     }
 
+    @Override
     public Future<ApiReply> delete(ApiRequest request, long nowMs) {
         return remove(find(request, nowMs)).map(done -> ApiReply.noContent());
     }
@@ -161,12 +173,13 @@ public final class ShareHub {
         return consumer.close();
     }
 
-    /** Discards a consumer that has moved to another broker. */
+    @Override
     public void onMoved(String groupId, String name) {
         consumers.remove(new Key(groupId, name));
     }
 
     /** Share groups subscribe by topic name only. */
+    @Override
     public Future<ApiReply> subscribe(ApiRequest request, long nowMs) {
         ShareConsumer consumer = find(request, nowMs);
         JsonFields body = request.json();
@@ -186,6 +199,7 @@ public final class ShareHub {
         return consumer.begin(clocks.apply(ASSIGNMENT_TIMEOUT_MS)).map(done -> ApiReply.noContent());
     }
 
+    @Override
     public Future<ApiReply> unsubscribe(ApiRequest request, long nowMs) {
         ShareConsumer consumer = find(request, nowMs);
         return consumer.unsubscribe().map(done -> {
@@ -194,6 +208,7 @@ public final class ShareHub {
         });
     }
 
+    @Override
     public Future<ApiReply> subscription(ApiRequest request, long nowMs) {
         ShareMembership membership = find(request, nowMs).membership;
         Map<String, JsonArray> byTopic = new HashMap<>();
@@ -213,6 +228,7 @@ public final class ShareHub {
     }
 
     /** Returns records with their delivery counts. The client must acknowledge them. */
+    @Override
     public Future<ApiReply> records(ApiRequest request, long nowMs) {
         ShareConsumer consumer = find(request, nowMs);
         int maxBytes = (int) request.queryNumber("max_bytes", DEFAULT_MAX_BYTES, 1, MAX_BYTES);
@@ -226,13 +242,13 @@ public final class ShareHub {
                 .map(found -> ApiReply.of(200, consumer.settings.format().mediaType(), found.end()));
     }
 
-    /** Handles a poll response that did not reach the client. */
+    @Override
     public Future<ApiReply> undelivered(ApiRequest request, long nowMs) {
         find(request, nowMs).undelivered(request.header(ApiRequest.REQUEST_ID_HEADER));
         return Future.succeededFuture(ApiReply.noContent());
     }
 
-    public Future<ApiReply> acknowledge(ApiRequest request, long nowMs) {
+    private Future<ApiReply> acknowledge(ApiRequest request, long nowMs) {
         ShareConsumer consumer = find(request, nowMs);
         return consumer.acknowledge(
                         request.permissions(),
@@ -240,7 +256,7 @@ public final class ShareHub {
                 .compose(lockMs -> reply(new JsonObject().put("lock_ms", lockMs)));
     }
 
-    /** Sends the consumers' heartbeats, and closes those idle since the given time. */
+    @Override
     public void check(long nowMs, long idleSinceMs) {
         for (ShareConsumer consumer : List.copyOf(consumers.values())) {
             if (!consumer.polling() && consumer.lastUsedMs < idleSinceMs) {
@@ -272,8 +288,8 @@ public final class ShareHub {
         return Future.succeededFuture(ApiReply.of(200, MediaTypes.KAFKA_V2, body.toBuffer()));
     }
 
-    /** Rejects an operation that requires consumer positions. */
-    public static Future<ApiReply> noPositions(ApiRequest request) {
+    @Override
+    public Future<ApiReply> rejectOffsetRequest(ApiRequest request, long nowMs) {
         throw new RequestRejectedException(
                 ProblemCode.ILLEGAL_STATE,
                 "Consumer '" + request.pathParameter("name")

@@ -1,4 +1,4 @@
-package io.millrace.http.cluster;
+package io.millrace.feature.queues.http.share;
 
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.OperationError;
@@ -12,7 +12,7 @@ import io.millrace.feature.queues.partition.SessionlessShareService;
 import io.millrace.feature.queues.partition.ShareFetchParams;
 import io.millrace.feature.queues.partition.ShareFetchResult;
 import io.millrace.feature.queues.partition.ShareReply;
-import io.millrace.http.cluster.PartitionsByLeader.RequestedPartition;
+import io.millrace.http.cluster.PartitionsByLeader;
 import io.millrace.log.record.RecordSlice;
 import io.millrace.metadata.ClusterView;
 import io.vertx.core.Future;
@@ -165,8 +165,7 @@ public final class RoutedShares {
     private Map<Integer, List<PartitionId>> byLeader(List<PartitionId> places) {
         Map<Integer, List<PartitionId>> leaders = new LinkedHashMap<>();
         for (PartitionId place : places) {
-            int leader = PartitionsByLeader.leaderOf(
-                    cluster.image(), nodeId, new RequestedPartition(place.topicId(), "", place.partition()));
+            int leader = PartitionsByLeader.leaderOf(cluster.image(), nodeId, place);
             leaders.computeIfAbsent(leader, node -> new ArrayList<>()).add(place);
         }
         return leaders;

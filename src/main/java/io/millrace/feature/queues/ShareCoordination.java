@@ -1,4 +1,4 @@
-package io.millrace.server;
+package io.millrace.feature.queues;
 
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.Clock;
@@ -10,12 +10,12 @@ import io.millrace.coordinator.runtime.CoordinatorHosting;
 import io.millrace.coordinator.runtime.CoordinatorKind;
 import io.millrace.coordinator.runtime.Effects;
 import io.millrace.feature.BrokerContext;
+import io.millrace.feature.BrokerServices;
 import io.millrace.feature.ShardHosts;
 import io.millrace.feature.queues.coordinator.ShareCoordinator;
 import io.millrace.feature.queues.coordinator.ShareEvent;
 import io.millrace.feature.queues.coordinator.ShareEventCodec;
 import io.millrace.feature.queues.partition.RoutedShareStates;
-import io.millrace.feature.queues.partition.ShareEffects;
 import io.millrace.feature.queues.partition.ShareService;
 import io.millrace.feature.queues.partition.ShareServices;
 import io.millrace.feature.queues.partition.ShareSettings;
@@ -24,10 +24,7 @@ import io.millrace.feature.queues.partition.ShareStateTrimmer;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.runtime.ImageListener;
-import io.millrace.metadata.service.InternalTopicService;
-import io.millrace.partition.service.FetchService;
 import io.millrace.partition.service.OffsetService;
-import io.millrace.security.access.AclAuthorizer;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
@@ -89,24 +86,16 @@ final class ShareCoordination {
         return settings;
     }
 
-    /** Handles the group coordinator's share group effects and delegates the rest to {@code others}. */
-    Effects effects(Effects others) {
-        return new ShareEffects(this::states, others);
-    }
-
     ShareStateStore states() {
         return Objects.requireNonNull(states, "the share coordinator has not started yet");
     }
 
     /** Starts serving share consumers. */
-    ShareService serve(
-            PeerCalls peers,
-            InternalTopicService topics,
-            FetchService fetches,
-            OffsetService offsets,
-            DeadLetterServices office,
-            AclAuthorizer access) {
-        RoutedShareStates routed = new RoutedShareStates(vertx, clock, peers, topics, config.stateTopic());
+    ShareService serve(BrokerServices core, DeadLetterServices deadLetters) {
+        PeerCalls peers = core.peers();
+        OffsetService offsets = core.data().offsets();
+        RoutedShareStates routed =
+                new RoutedShareStates(vertx, clock, peers, core.internalTopics(), config.stateTopic());
         states = routed;
         RoutedShareStates.serve(peers, cluster, hosting.directory()).await();
         ShareServices services = new ShareServices(
@@ -114,14 +103,14 @@ final class ShareCoordination {
                 clock,
                 broker.nodeId(),
                 cluster,
-                access,
-                fetches,
+                core.access(),
+                core.data().fetch(),
                 offsets,
                 routed,
                 settings,
-                office.writer(),
-                office.alerts(),
-                office.acknowledgements(),
+                deadLetters.writer(),
+                core.groupAlerts(),
+                deadLetters.acknowledgements(),
                 heap);
         new ShareStateTrimmer(hosting.directory(), offsets, MAX_STATE_RECORDS).start(vertx);
         return ShareService.start(services, broker.networkInstances(), config.maxSessions())

@@ -1,4 +1,4 @@
-package io.millrace.http.cluster;
+package io.millrace.feature.queues.http.share;
 
 import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
@@ -8,10 +8,11 @@ import io.millrace.common.PartitionId;
 import io.millrace.feature.queues.coordinator.Acknowledgement;
 import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
 import io.millrace.feature.queues.coordinator.AcquiredRun;
+import io.millrace.feature.queues.http.share.RoutedShares.AcquiredPartition;
+import io.millrace.feature.queues.http.share.RoutedShares.Visited;
 import io.millrace.feature.queues.partition.SessionlessShareRequest;
 import io.millrace.feature.queues.partition.ShareFetchParams;
-import io.millrace.http.cluster.RoutedShares.AcquiredPartition;
-import io.millrace.http.cluster.RoutedShares.Visited;
+import io.millrace.http.cluster.PeerFields;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.millrace.cli.group;
+package io.millrace.feature.queues.cli;
 
 import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.NodeOptions;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
                     + " past them.",
             "Shows the plan, and changes nothing unless you add --execute."
         })
-final class GroupDeadLetterCommand implements Callable<Integer> {
+public final class GroupDeadLetterCommand implements Callable<Integer> {
     private final Console console;
 
     @Parameters(index = "0", paramLabel = "group", description = "Group ID.")
@@ -55,7 +55,7 @@ final class GroupDeadLetterCommand implements Callable<Integer> {
     @Option(names = "--execute", description = "Apply the plan. Without this option, the command is a dry run.")
     private boolean execute;
 
-    GroupDeadLetterCommand(Console console) {
+    public GroupDeadLetterCommand(Console console) {
         this.console = console;
     }
 

@@ -1,8 +1,9 @@
-package io.millrace.http.cluster;
+package io.millrace.feature.queues.http.share;
 
 import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
 import io.millrace.common.PartitionId;
+import io.millrace.http.cluster.PeerFields;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;

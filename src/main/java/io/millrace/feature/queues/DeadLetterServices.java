@@ -1,0 +1,32 @@
+package io.millrace.feature.queues;
+
+import io.millrace.common.Clock;
+import io.millrace.feature.BrokerServices;
+import io.millrace.feature.queues.dlq.DeadLetterMetrics;
+import io.millrace.feature.queues.dlq.DeadLetterTopics;
+import io.millrace.feature.queues.dlq.DeadLetterWriter;
+import io.millrace.feature.queues.partition.AcknowledgementMetrics;
+import io.millrace.http.cluster.RoutedAppends;
+
+/** The components of a broker that write DLQ records and count share consumer acknowledgements. Immutable. */
+record DeadLetterServices(
+        DeadLetterTopics topics,
+        DeadLetterWriter writer,
+        DeadLetterMetrics metrics,
+        AcknowledgementMetrics acknowledgements) {
+    static DeadLetterServices open(BrokerServices services, Clock clock) {
+        RoutedAppends appends = RoutedAppends.forInternalWrites(
+                services.data().produce(),
+                services.cluster(),
+                services.peers(),
+                services.config().nodeId());
+        appends.serve().await();
+        DeadLetterTopics topics = new DeadLetterTopics(services.cluster(), services.topics(), services.configs());
+        DeadLetterMetrics metrics = new DeadLetterMetrics();
+        return new DeadLetterServices(
+                topics,
+                new DeadLetterWriter(topics, appends::append, clock, metrics),
+                metrics,
+                new AcknowledgementMetrics());
+    }
+}

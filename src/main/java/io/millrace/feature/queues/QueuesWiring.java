@@ -1,0 +1,140 @@
+package io.millrace.feature.queues;
+
+import io.millrace.common.metrics.MetricsSource;
+import io.millrace.coordinator.group.common.ShareTimings;
+import io.millrace.coordinator.group.service.ShareStartOffsets;
+import io.millrace.coordinator.group.service.ShareStateLifecycle;
+import io.millrace.feature.BrokerContext;
+import io.millrace.feature.BrokerFeature;
+import io.millrace.feature.BrokerServices;
+import io.millrace.feature.CoordinatorLifecycle;
+import io.millrace.feature.FeatureContext;
+import io.millrace.feature.HttpContext;
+import io.millrace.feature.queues.http.dlq.DeadLetterRoutes;
+import io.millrace.feature.queues.http.share.ReadOnlyShareService;
+import io.millrace.feature.queues.http.share.RoutedShares;
+import io.millrace.feature.queues.http.share.ShareGroupResource;
+import io.millrace.feature.queues.http.share.ShareHub;
+import io.millrace.feature.queues.kafka.ShareApis;
+import io.millrace.feature.queues.partition.ShareOffsets;
+import io.millrace.feature.queues.partition.ShareService;
+import io.millrace.feature.queues.partition.ShareStateLifecycleHandler;
+import io.millrace.feature.schemas.service.SchemaLookup;
+import io.millrace.http.PollDeadline;
+import io.millrace.http.RouteTable;
+import io.millrace.http.consumers.ConsumerType;
+import io.millrace.kafka.api.ApiTable;
+import io.millrace.metadata.ClusterView;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Wires share consumers and dead-letter queues on a broker. Confined to the startup thread. */
+final class QueuesWiring implements BrokerFeature {
+    private final FeatureContext context;
+    private final BrokerContext broker;
+    private final ShareCoordination coordination;
+    private @Nullable Started started;
+
+    private record Started(
+            BrokerServices core, ShareService shares, ShareOffsets offsets, DeadLetterServices deadLetters) {}
+
+    QueuesWiring(FeatureContext context) {
+        this.context = context;
+        this.broker = context.broker();
+        this.coordination = new ShareCoordination(broker, context.shardHosts(), context.controller());
+        context.extensions().provide(ShareTimings.class, coordination.settings());
+        context.extensions().provide(ShareStateLifecycle.class, new ShareStateLifecycleHandler(coordination::states));
+    }
+
+    @Override
+    public List<CoordinatorLifecycle> coordinators() {
+        return List.of(new CoordinatorLifecycle(
+                "the share coordinator", coordination.listeners(), coordination::start, coordination::stop, true));
+    }
+
+    @Override
+    public void start(BrokerServices services) {
+        DeadLetterServices deadLetters = DeadLetterServices.open(services, broker.clock());
+        ShareService shares = coordination.serve(services, deadLetters);
+        ShareOffsets offsets =
+                new ShareOffsets(services.groups(), services.cluster(), coordination.states(), services.logViews());
+        context.extensions().provide(ShareStartOffsets.class, offsets);
+        started = new Started(services, shares, offsets, deadLetters);
+    }
+
+    @Override
+    public void addApis(ApiTable.Builder apis) {
+        BrokerServices core = started().core();
+        ShareApis.addTo(
+                apis,
+                core.groups(),
+                started().shares(),
+                started().offsets(),
+                core.cluster(),
+                core.config().fetchMaxBytes());
+    }
+
+    @Override
+    public List<MetricsSource> metrics() {
+        DeadLetterServices deadLetters = started().deadLetters();
+        return List.of(deadLetters.metrics(), deadLetters.acknowledgements());
+    }
+
+    @Override
+    public void addRoutes(RouteTable.Builder routes, HttpContext http) {
+        ShareService shares = started().shares();
+        ClusterView cluster = http.services().cluster();
+        SchemaLookup schemas = context.extensions().require(SchemaLookup.class);
+        RoutedShares routed = new RoutedShares(
+                http.readOnlyError().isPresent() ? new ReadOnlyShareService(shares) : shares,
+                cluster,
+                http.peers(),
+                broker.nodeId());
+        context.extensions()
+                .provide(
+                        ConsumerType.Factory.class,
+                        snapshots -> new ShareHub(
+                                http.mutatingServices().groups(),
+                                cluster,
+                                routed,
+                                schemas,
+                                http.memory(),
+                                group -> shares.configOf(group).sessionTimeoutMs(),
+                                timeoutMs -> new PollDeadline(broker.vertx(), broker.clock(), timeoutMs),
+                                snapshots));
+        new ShareGroupResource(
+                        shares,
+                        started().offsets(),
+                        cluster,
+                        http.services().coordinators(),
+                        http.forwarded(),
+                        http.brokers(),
+                        http.readOnlyError())
+                .addTo(routes);
+        new DeadLetterRoutes(new DeadLetterRoutes.Dependencies(
+                        broker.vertx(),
+                        broker.clock(),
+                        http.scanWorkers(),
+                        http.memory(),
+                        cluster,
+                        started().deadLetters().topics(),
+                        started().deadLetters().writer(),
+                        http.mutatingServices().groups(),
+                        coordination.states(),
+                        http.services().coordinators(),
+                        http.reads(),
+                        http.offsets(),
+                        routed,
+                        schemas,
+                        http.producer(),
+                        http.forwarded(),
+                        http.brokers()))
+                .addTo(routes);
+        routed.serve().await();
+    }
+
+    private Started started() {
+        return Objects.requireNonNull(started, "queues have not started yet");
+    }
+}
