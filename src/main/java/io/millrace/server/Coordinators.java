@@ -1,6 +1,10 @@
 package io.millrace.server;
 
 import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.common.Extensions;
+import io.millrace.coordinator.InternalTopicCodec;
+import io.millrace.coordinator.group.event.GroupEventCodec;
+import io.millrace.coordinator.transaction.TransactionEventCodec;
 import io.millrace.coordinator.transaction.service.BlockProducerIds;
 import io.millrace.coordinator.transaction.service.TransactionMarkers;
 import io.millrace.feature.BrokerContext;
@@ -8,6 +12,8 @@ import io.millrace.feature.BrokerFeature;
 import io.millrace.feature.CoordinatorLifecycle;
 import io.millrace.feature.FeatureContext;
 import io.millrace.feature.ShardHosts;
+import io.millrace.feature.queues.coordinator.ShareEventCodec;
+import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.runtime.ControllerVerticle;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +46,17 @@ final class Coordinators {
         this.schemas = new SchemaCoordination(node, hosts, cluster);
         this.tables = new TableCoordination(node, hosts, cluster);
         this.markers = groups.markers(transactions.logMarkers());
+
+        Extensions extensions = context.extensions();
+        extensions.provide(
+                InternalTopicCodec.class,
+                new InternalTopicCodec(InternalTopics.CONSUMER_OFFSETS, new GroupEventCodec()));
+        extensions.provide(
+                InternalTopicCodec.class,
+                new InternalTopicCodec(InternalTopics.TRANSACTION_STATE, new TransactionEventCodec()));
+        extensions.provide(
+                InternalTopicCodec.class,
+                new InternalTopicCodec(InternalTopics.SHARE_GROUP_STATE, new ShareEventCodec()));
 
         List<CoordinatorLifecycle> ofFeatures = features.stream()
                 .flatMap(feature -> feature.coordinators().stream())

@@ -15,6 +15,7 @@ public final class Features {
         List<Feature> features = new ArrayList<>();
         features.add(new io.millrace.feature.queues.QueuesFeature());
         features.add(new io.millrace.feature.mirror.MirrorFeature());
+        features.add(new io.millrace.feature.search.SearchFeature());
         return features;
     }
 

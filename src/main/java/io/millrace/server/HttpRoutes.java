@@ -16,8 +16,6 @@ import io.millrace.feature.iceberg.http.TableResource;
 import io.millrace.feature.iceberg.http.TableSchemaAccess;
 import io.millrace.feature.schemas.http.SchemaResource;
 import io.millrace.feature.schemas.service.SchemaLookup;
-import io.millrace.feature.search.query.RecordLookup;
-import io.millrace.feature.search.query.SearchResource;
 import io.millrace.http.HealthCheck;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.OpenApi;
@@ -147,8 +145,6 @@ final class HttpRoutes {
                 offsets,
                 new RecordEncoder(unmoved.schemas().lookup(), registry::register, encoders));
 
-        addSearchRoutes(vertx, routes, reads, offsets, producer, searchers);
-
         InternalConsumerClient calls = consumers(vertx, routes, reads, offsets, forwarded, nodes);
 
         new TopicStreamResource(
@@ -212,28 +208,6 @@ final class HttpRoutes {
                         unmoved.schemas().lookup(),
                         memory)
                 .addTo(routes);
-    }
-
-    private void addSearchRoutes(
-            Vertx vertx,
-            RouteTable.Builder routes,
-            RoutedReads reads,
-            RoutedOffsets offsets,
-            RecordProducer producer,
-            WorkerExecutor workers) {
-        new SearchResource(
-                        vertx,
-                        workers,
-                        clock,
-                        services.cluster(),
-                        reads,
-                        offsets,
-                        producer,
-                        unmoved.schemas().lookup(),
-                        memory,
-                        config.http().maxSearches())
-                .addTo(routes);
-        new RecordLookup(services.cluster(), reads, unmoved.schemas().lookup(), workers, clock).addTo(routes);
     }
 
     private InternalConsumerClient consumers(

@@ -4,31 +4,31 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.EventCodec;
-import io.millrace.coordinator.group.event.GroupEventCodec;
-import io.millrace.coordinator.transaction.TransactionEventCodec;
-import io.millrace.feature.queues.coordinator.ShareEventCodec;
+import io.millrace.coordinator.InternalTopicCodec;
 import io.millrace.log.filter.CandidateRecord;
-import io.millrace.metadata.InternalTopics;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.lang.reflect.RecordComponent;
 import java.nio.ByteBuffer;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Decodes the records of internal topics to JSON, as the events that the coordinators read from them. Stateless. */
-final class InternalRecordDecoder {
-    private static final Map<String, EventCodec<?>> CODECS = Map.of(
-            InternalTopics.CONSUMER_OFFSETS, new GroupEventCodec(),
-            InternalTopics.TRANSACTION_STATE, new TransactionEventCodec(),
-            InternalTopics.SHARE_GROUP_STATE, new ShareEventCodec());
+/** Decodes the records of internal topics to JSON, as the events that the coordinators read from them. Immutable. */
+public final class InternalRecordDecoder {
+    static final InternalRecordDecoder NONE = new InternalRecordDecoder(List.of());
 
-    private InternalRecordDecoder() {}
+    private final Map<String, EventCodec<?>> codecs = new HashMap<>();
+
+    public InternalRecordDecoder(List<InternalTopicCodec> known) {
+        known.forEach(entry -> codecs.put(entry.topic(), entry.codec()));
+    }
 
     /** Decodes a record. Returns empty for user topics and unknown record types. */
-    static Optional<String> decode(String topic, CandidateRecord record) {
-        EventCodec<?> codec = CODECS.get(topic);
+    Optional<String> decode(String topic, CandidateRecord record) {
+        EventCodec<?> codec = codecs.get(topic);
         ByteBuffer key = record.key();
         if (codec == null || key == null) {
             return Optional.empty();

@@ -32,31 +32,38 @@ public final class RecordView extends RecordJson {
 
     private final List<FieldPath> extractedFields;
     private final String topic;
+    private final InternalRecordDecoder internalRecords;
 
-    private RecordView(int maxPayloadBytes, int maxHeaders, List<FieldPath> extractedFields, String topic) {
+    private RecordView(
+            int maxPayloadBytes,
+            int maxHeaders,
+            List<FieldPath> extractedFields,
+            String topic,
+            InternalRecordDecoder internalRecords) {
         this.maxPayloadBytes = maxPayloadBytes;
         this.maxHeaders = maxHeaders;
         this.extractedFields = extractedFields;
         this.topic = topic;
+        this.internalRecords = internalRecords;
     }
 
     /** Limits values to this many bytes, and keys and headers to a quarter of that. */
     public static RecordView truncatedTo(int maxPayloadBytes) {
-        return new RecordView(maxPayloadBytes, MAX_HEADERS, List.of(), "");
+        return new RecordView(maxPayloadBytes, MAX_HEADERS, List.of(), "", InternalRecordDecoder.NONE);
     }
 
     public static RecordView untruncated() {
-        return new RecordView(Integer.MAX_VALUE, Integer.MAX_VALUE, List.of(), "");
+        return new RecordView(Integer.MAX_VALUE, Integer.MAX_VALUE, List.of(), "", InternalRecordDecoder.NONE);
     }
 
     /** Also extracts the given JSON fields, even if the payload is truncated. */
     public RecordView withFields(List<FieldPath> fields) {
-        return new RecordView(maxPayloadBytes, maxHeaders, fields, topic);
+        return new RecordView(maxPayloadBytes, maxHeaders, fields, topic, internalRecords);
     }
 
     /** Also decodes the records if this is an internal topic. */
-    public RecordView forTopic(String topicName) {
-        return new RecordView(maxPayloadBytes, maxHeaders, extractedFields, topicName);
+    public RecordView forTopic(String topicName, InternalRecordDecoder decoder) {
+        return new RecordView(maxPayloadBytes, maxHeaders, extractedFields, topicName, decoder);
     }
 
     @Override
@@ -72,7 +79,7 @@ public final class RecordView extends RecordJson {
         }
         headers(json, record.headers(), shortBytes);
         batch(json, batch, record);
-        Optional<String> meaning = InternalRecordDecoder.decode(topic, record);
+        Optional<String> meaning = internalRecords.decode(topic, record);
         if (meaning.isPresent()) {
             json.writeStringField("meaning", meaning.get());
         }

@@ -5,6 +5,7 @@ import static io.millrace.http.RequiredPermissions.toViewTopic;
 import io.millrace.common.Clock;
 import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.feature.schemas.type.JsonForm;
+import io.millrace.feature.search.output.InternalRecordDecoder;
 import io.millrace.feature.search.output.MatchWriter;
 import io.millrace.feature.search.output.RecordView;
 import io.millrace.http.ApiReply;
@@ -39,14 +40,21 @@ public final class RecordLookup {
     private static final int REMOTE_READ_TIMEOUT_MS = 10_000;
 
     private final ClusterView cluster;
+    private final InternalRecordDecoder internalRecords;
     private final RoutedReads reads;
     private final SchemaLookup schemas;
     private final WorkerExecutor workers;
     private final Clock clock;
 
     public RecordLookup(
-            ClusterView cluster, RoutedReads reads, SchemaLookup schemas, WorkerExecutor workers, Clock clock) {
+            ClusterView cluster,
+            InternalRecordDecoder internalRecords,
+            RoutedReads reads,
+            SchemaLookup schemas,
+            WorkerExecutor workers,
+            Clock clock) {
         this.cluster = cluster;
+        this.internalRecords = internalRecords;
         this.reads = reads;
         this.schemas = schemas;
         this.workers = workers;
@@ -81,7 +89,7 @@ public final class RecordLookup {
         RecordView view = (request.queryParameter("max_bytes").isEmpty()
                         ? RecordView.untruncated()
                         : RecordView.truncatedTo((int) request.queryNumber("max_bytes", 0, 16, MAX_REPLY_BYTES)))
-                .forTopic(name);
+                .forTopic(name, internalRecords);
         PartitionRead read = new PartitionRead(topic.id(), name, partition, offset, 1, -1, -1);
         SchemaLookup seen = SubjectAccess.visibleSchemas(schemas, request.permissions());
         RecordMask mask = RecordMask.of(request.permissions(), cluster, topic);

@@ -9,6 +9,7 @@ import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.feature.schemas.type.JsonForm;
 import io.millrace.feature.search.output.CsvLine;
 import io.millrace.feature.search.output.ExportLine;
+import io.millrace.feature.search.output.InternalRecordDecoder;
 import io.millrace.feature.search.output.MatchWriter;
 import io.millrace.feature.search.output.RecordBytes;
 import io.millrace.feature.search.output.RecordView;
@@ -57,6 +58,7 @@ public final class SearchResource {
     private static final Logger log = LoggerFactory.getLogger(SearchResource.class);
 
     private final ClusterView cluster;
+    private final InternalRecordDecoder internalRecords;
     private final Search.Dependencies dependencies;
     private final RecordProducer producer;
     private final SchemaLookup schemas;
@@ -78,6 +80,7 @@ public final class SearchResource {
             WorkerExecutor workers,
             Clock clock,
             ClusterView cluster,
+            InternalRecordDecoder internalRecords,
             RoutedReads reads,
             RoutedOffsets offsets,
             RecordProducer producer,
@@ -85,6 +88,7 @@ public final class SearchResource {
             HttpMemory memory,
             int maxSearches) {
         this.cluster = cluster;
+        this.internalRecords = internalRecords;
         this.dependencies = new Search.Dependencies(vertx, workers, clock, reads, offsets);
         this.producer = producer;
         this.schemas = schemas;
@@ -154,7 +158,7 @@ public final class SearchResource {
      */
     private record Output(MatchWriter writer, SearchSink sink, boolean isForReaders) {}
 
-    private static Output responseOutput(SearchRequest request, HttpServerResponse response) {
+    private Output responseOutput(SearchRequest request, HttpServerResponse response) {
         String name = request.topic().name();
         if (request.export() == SearchRequest.Export.CSV) {
             CsvLine table = new CsvLine(request.fields());
@@ -164,7 +168,7 @@ public final class SearchResource {
                 ? new Output(new ExportLine(), ExportSearchSink.jsonLines(response, name), true)
                 : new Output(
                         RecordView.truncatedTo(request.maxPayloadBytes())
-                                .forTopic(name)
+                                .forTopic(name, internalRecords)
                                 .withFields(request.fields()),
                         new SseSearchSink(response),
                         true);

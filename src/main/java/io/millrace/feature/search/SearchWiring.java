@@ -1,0 +1,47 @@
+package io.millrace.feature.search;
+
+import io.millrace.common.Extensions;
+import io.millrace.coordinator.InternalTopicCodec;
+import io.millrace.feature.BrokerContext;
+import io.millrace.feature.BrokerFeature;
+import io.millrace.feature.FeatureContext;
+import io.millrace.feature.HttpContext;
+import io.millrace.feature.schemas.service.SchemaLookup;
+import io.millrace.feature.search.output.InternalRecordDecoder;
+import io.millrace.feature.search.query.RecordLookup;
+import io.millrace.feature.search.query.SearchResource;
+import io.millrace.http.RouteTable;
+import io.millrace.metadata.ClusterView;
+
+/** Wires the search routes of a broker. Used only during broker startup. */
+final class SearchWiring implements BrokerFeature {
+    private final BrokerContext broker;
+    private final Extensions extensions;
+
+    SearchWiring(FeatureContext context) {
+        this.broker = context.broker();
+        this.extensions = context.extensions();
+    }
+
+    @Override
+    public void addRoutes(RouteTable.Builder routes, HttpContext http) {
+        ClusterView cluster = http.services().cluster();
+        InternalRecordDecoder internalRecords = new InternalRecordDecoder(extensions.all(InternalTopicCodec.class));
+        SchemaLookup schemas = extensions.require(SchemaLookup.class);
+        new SearchResource(
+                        broker.vertx(),
+                        http.scanWorkers(),
+                        broker.clock(),
+                        cluster,
+                        internalRecords,
+                        http.reads(),
+                        http.offsets(),
+                        http.producer(),
+                        schemas,
+                        http.memory(),
+                        broker.config().http().maxSearches())
+                .addTo(routes);
+        new RecordLookup(cluster, internalRecords, http.reads(), schemas, http.scanWorkers(), broker.clock())
+                .addTo(routes);
+    }
+}
