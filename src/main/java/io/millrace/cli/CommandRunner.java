@@ -14,6 +14,7 @@ import io.millrace.cli.quota.QuotaCommand;
 import io.millrace.cli.records.ConsumeCommand;
 import io.millrace.cli.records.DumpLogCommand;
 import io.millrace.cli.records.ProduceCommand;
+import io.millrace.cli.records.RecordSerdes;
 import io.millrace.cli.role.RoleCommand;
 import io.millrace.cli.start.DevClusterCommand;
 import io.millrace.cli.start.LoadClassesCommand;
@@ -31,12 +32,12 @@ import io.millrace.common.Clock;
 import io.millrace.common.logging.LogLevel;
 import io.millrace.common.logging.LogSettings;
 import io.millrace.feature.iceberg.cli.TableCommand;
-import io.millrace.feature.schemas.cli.SchemaCommand;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -67,11 +68,12 @@ public final class CommandRunner {
         commands.add("table", () -> TableCommand.withSubcommands(console));
         commands.add("acl", () -> AclCommand.withSubcommands(console));
         commands.add("role", () -> RoleCommand.withSubcommands(console));
-        commands.add("schema", () -> SchemaCommand.withSubcommands(console));
         commands.add("quota", () -> QuotaCommand.withSubcommands(console));
         commands.add("user", () -> UserCommand.withSubcommands(console));
-        commands.add("produce", () -> new ProduceCommand(console));
-        commands.add("consume", () -> new ConsumeCommand(console, clock));
+        Supplier<RecordSerdes> serdes =
+                () -> context.extensions().get().find(RecordSerdes.class).orElse(RecordSerdes.UNAVAILABLE);
+        commands.add("produce", () -> new ProduceCommand(console, serdes));
+        commands.add("consume", () -> new ConsumeCommand(console, clock, serdes));
         commands.add(
                 "group",
                 () -> GroupCommand.withSubcommands(

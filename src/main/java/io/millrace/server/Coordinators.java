@@ -30,7 +30,6 @@ final class Coordinators {
     private final List<CoordinatorLifecycle> inOrder = new ArrayList<>();
     private final TransactionCoordination transactions;
     private final GroupCoordination groups;
-    private final SchemaCoordination schemas;
     private final TableCoordination tables;
     private final TransactionMarkers markers;
 
@@ -43,7 +42,6 @@ final class Coordinators {
                 cluster, metadata.decisions(), () -> cluster.image().mirrors().firstProducerId());
         this.transactions = new TransactionCoordination(node, hosts, cluster, peers, producerIds);
         this.groups = new GroupCoordination(node, hosts, transactions.verification(), context.extensions());
-        this.schemas = new SchemaCoordination(node, hosts, cluster);
         this.tables = new TableCoordination(node, hosts, cluster);
         this.markers = groups.markers(transactions.logMarkers());
 
@@ -70,8 +68,6 @@ final class Coordinators {
                 () -> transactions.start(markers),
                 transactions::stop,
                 false));
-        inOrder.add(new CoordinatorLifecycle(
-                "the schema registry", List.of(schemas.listener()), schemas::start, schemas::stop, false));
         inOrder.add(new CoordinatorLifecycle(
                 "the table coordinator", List.of(tables.listener()), tables::start, tables::stop, false));
         ofFeatures.stream().filter(coordinator -> !coordinator.beforeGroups()).forEach(inOrder::add);
@@ -107,10 +103,6 @@ final class Coordinators {
 
     TableCoordination tables() {
         return tables;
-    }
-
-    SchemaCoordination schemas() {
-        return schemas;
     }
 
     /** Returns the writer of transaction markers for all partitions that this broker leads. */

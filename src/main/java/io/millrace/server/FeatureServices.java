@@ -1,10 +1,8 @@
 package io.millrace.server;
 
 import io.millrace.feature.BrokerServices;
-import io.millrace.feature.schemas.service.SchemaRegistryModule;
 import io.millrace.feature.tiering.runtime.Tiering;
 import java.util.Optional;
 
 /** The services of the features that do not implement {@code Feature} yet. Immutable. */
-record FeatureServices(
-        BrokerServices core, SchemaRegistryModule schemas, TableServices tables, Optional<Tiering> tiering) {}
+record FeatureServices(BrokerServices core, TableServices tables, Optional<Tiering> tiering) {}

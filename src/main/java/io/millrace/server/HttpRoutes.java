@@ -14,7 +14,6 @@ import io.millrace.feature.iceberg.http.FileResource;
 import io.millrace.feature.iceberg.http.TableKeys;
 import io.millrace.feature.iceberg.http.TableResource;
 import io.millrace.feature.iceberg.http.TableSchemaAccess;
-import io.millrace.feature.schemas.http.SchemaResource;
 import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.http.HealthCheck;
 import io.millrace.http.HttpMemory;
@@ -32,7 +31,7 @@ import io.millrace.http.consumers.ConsumerHub;
 import io.millrace.http.consumers.ConsumerResource;
 import io.millrace.http.consumers.ConsumerType;
 import io.millrace.http.consumers.InternalConsumerClient;
-import io.millrace.http.decoding.RecordEncoder;
+import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.proxy.ProduceResource;
 import io.millrace.http.proxy.RecordResource;
 import io.millrace.http.proxy.TopicResource;
@@ -125,37 +124,14 @@ final class HttpRoutes {
                 producer,
                 memory,
                 searchers);
-        extensions.provide(SchemaLookup.class, unmoved.schemas().lookup());
         features.forEach(feature -> feature.addRoutes(routes, http));
 
-        SchemaResource registry = new SchemaResource(
-                vertx,
-                clock,
-                unmoved.schemas(),
-                forwarded,
-                config.http().readOnly(),
-                services.cluster().image().clusterId(),
-                BuildVersion.text());
-        registry.addTo(routes);
-        WorkerExecutor encoders = vertx.createSharedWorkerExecutor("millrace-encoding", 1);
-        addClientRoutes(
-                routes,
-                producer,
-                reads,
-                offsets,
-                new RecordEncoder(unmoved.schemas().lookup(), registry::register, encoders));
+        PayloadCodec codec = extensions.find(PayloadCodec.class).orElse(PayloadCodec.plain());
+        addClientRoutes(routes, producer, reads, offsets, codec);
 
-        InternalConsumerClient calls = consumers(vertx, routes, reads, offsets, forwarded, nodes);
+        InternalConsumerClient calls = consumers(vertx, routes, reads, offsets, forwarded, nodes, codec);
 
-        new TopicStreamResource(
-                        vertx,
-                        services.cluster(),
-                        reads,
-                        offsets,
-                        calls,
-                        unmoved.schemas().lookup(),
-                        memory)
-                .addTo(routes);
+        new TopicStreamResource(vertx, services.cluster(), reads, offsets, calls, codec, memory).addTo(routes);
         addTableRoutes(vertx, routes, peers, reads, offsets, forwarded, nodes);
         Supplier<JsonObject> state = new AdminRoutes(http, clock, features, unmoved)
                 .addTo(vertx, routes, offsets, forwarded, nodes, health, serves);
@@ -176,13 +152,13 @@ final class HttpRoutes {
             RoutedOffsets offsets,
             ForwardedRequests forwarded,
             ScatterGather nodes) {
-        TableServices.Components tables =
-                unmoved.tables().open(peers, reads, offsets, unmoved.schemas().lookup(), services.configs());
+        TableServices.Components tables = unmoved.tables()
+                .open(peers, reads, offsets, extensions.require(SchemaLookup.class), services.configs());
         UserService accounts = new UserService(services.metadata(), services.cluster());
         Supplier<Future<String>> secret = () ->
                 accounts.ensureSharedSecret().map(shared -> accounts.users().secret());
         TableKeys keys = new TableKeys(secret, services.access(), services.staleAclError(), clock);
-        TableSchemaAccess schemas = new TableSchemaAccess(unmoved.schemas().lookup(), services.cluster());
+        TableSchemaAccess schemas = new TableSchemaAccess(extensions.require(SchemaLookup.class), services.cluster());
         new CatalogResource(tables.tables(), services.cluster(), forwarded, nodes, keys, schemas).addTo(routes);
         new TableResource(vertx, tables.tables(), services.cluster(), forwarded, nodes, schemas).addTo(routes);
         new FileResource(tables.tables(), tables.files(), forwarded, memory, keys, schemas).addTo(routes);
@@ -193,21 +169,15 @@ final class HttpRoutes {
             RecordProducer producer,
             RoutedReads reads,
             RoutedOffsets offsets,
-            RecordEncoder encoding) {
+            PayloadCodec codec) {
         TopicAutoCreation named =
                 new TopicAutoCreation(services.cluster(), mutatingServices.topics(), services.configs());
         new BulkResource(named, producer, memory, config.http().maxBodyBytes()).addTo(routes);
         new TopicResource(
                         services.cluster(), mutatingServices.topics(), services.configs(), offsets, BuildVersion.text())
                 .addTo(routes);
-        new ProduceResource(named, producer, encoding).addTo(routes);
-        new RecordResource(
-                        new TopicViews(services.cluster()),
-                        reads,
-                        offsets,
-                        unmoved.schemas().lookup(),
-                        memory)
-                .addTo(routes);
+        new ProduceResource(named, producer, codec).addTo(routes);
+        new RecordResource(new TopicViews(services.cluster()), reads, offsets, codec, memory).addTo(routes);
     }
 
     private InternalConsumerClient consumers(
@@ -216,7 +186,8 @@ final class HttpRoutes {
             RoutedReads reads,
             RoutedOffsets offsets,
             ForwardedRequests forwarded,
-            ScatterGather nodes) {
+            ScatterGather nodes,
+            PayloadCodec codec) {
         ConsumerHub hub = new ConsumerHub(
                 new ConsumerHub.Dependencies(
                         vertx,
@@ -227,7 +198,7 @@ final class HttpRoutes {
                         reads,
                         offsets,
                         nodes,
-                        unmoved.schemas().lookup(),
+                        codec,
                         memory),
                 extensions.all(ConsumerType.Factory.class),
                 config.http().maxConsumers(),

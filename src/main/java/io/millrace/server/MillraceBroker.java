@@ -19,7 +19,6 @@ import io.millrace.feature.FeatureContext;
 import io.millrace.feature.ShardHosts;
 import io.millrace.feature.StartupSteps;
 import io.millrace.feature.iceberg.runtime.DeletedTopics;
-import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.http.RouteTable;
 import io.millrace.kafka.api.ApiTable;
 import io.millrace.kafka.net.GuardedTransport;
@@ -242,7 +241,6 @@ public final class MillraceBroker implements RunningNode {
                         context, metadata, partitions, coordinators, auditLog, deletedTables)
                 .start(features);
         BrokerServices services = unmoved.core();
-        context.extensions().provide(SchemaLookup.class, unmoved.schemas().lookup());
         auditLog.setAuthorizer(services.access());
         Housekeeping housekeeping = partitions.housekeeping();
         initialCredentials = InitialUser.create(config, services);

@@ -2,6 +2,7 @@ package io.millrace.server;
 
 import io.millrace.cluster.quota.QuotaExchange;
 import io.millrace.cluster.rpc.EventBusPeerCalls;
+import io.millrace.common.Extensions;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.coordinator.group.service.GroupMonitor;
 import io.millrace.coordinator.group.service.GroupService;
@@ -16,7 +17,6 @@ import io.millrace.feature.ReadServices;
 import io.millrace.feature.iceberg.runtime.DeletedTopics;
 import io.millrace.feature.iceberg.runtime.TableEndOffsetSync;
 import io.millrace.feature.iceberg.runtime.TableShards;
-import io.millrace.feature.schemas.service.SchemaRegistryModule;
 import io.millrace.feature.tiering.runtime.Tiering;
 import io.millrace.http.cluster.RoutedAppends;
 import io.millrace.kafka.api.data.DataApis;
@@ -63,6 +63,7 @@ final class ServiceStartup {
     private static final long QUOTA_WINDOW_MS = 10_000;
 
     private final BrokerContext node;
+    private final Extensions extensions;
     private final BrokerConfig config;
     private final NodeMetadata metadata;
     private final ControllerVerticle cluster;
@@ -85,6 +86,7 @@ final class ServiceStartup {
         this.deletedTables = deletedTables;
         this.auditLog = auditLog;
         this.node = context.broker();
+        this.extensions = context.extensions();
         this.config = node.config();
         this.metadata = metadata;
         this.cluster = metadata.controller();
@@ -108,7 +110,6 @@ final class ServiceStartup {
                 new InternalTopicService(cluster, topics, config.cluster().expectedClusterSize());
         TableShards tables = coordinators.tables().shards(internalTopics);
         FetchService fetches = fetches();
-        SchemaRegistryModule schemaRegistryModule = coordinators.schemas().serve(peers, internalTopics, fetches);
         DiskSpaceMonitor disks = diskSpaceMonitor(peers);
         Runnable endTableEnds = new TableEndOffsetSync(
                         node.vertx(),
@@ -123,7 +124,8 @@ final class ServiceStartup {
         node.steps().done("the retention holds for tables", endTableEnds::run);
         ReadServices reads = new ReadServices(peers, internalTopics, fetches, disks);
         features.forEach(feature -> feature.prepareWrites(reads));
-        DataApis.Services data = data(fetches, schemaRegistryModule.validation(), disks.lowSpaceState());
+        ProduceValidator validator = extensions.find(ProduceValidator.class).orElse(ProduceValidator.UNAVAILABLE);
+        DataApis.Services data = data(fetches, validator, disks.lowSpaceState());
         ReplicaMoves moves = partitions.moves();
         ConfigService configs = new ConfigService(commands, decisions, cluster, config);
         new AuditLogWiring(node, auditLog).start(auditAppends(peers), internalTopics);
@@ -166,8 +168,7 @@ final class ServiceStartup {
                 partitions.staleAclError());
 
         features.forEach(feature -> feature.start(services));
-        return new FeatureServices(
-                services, schemaRegistryModule, new TableServices(node, cluster, coldReads, tables), tiering);
+        return new FeatureServices(services, new TableServices(node, cluster, coldReads, tables), tiering);
     }
 
     private QuotaMeters quotas(EventBusPeerCalls peers) {
@@ -205,7 +206,7 @@ final class ServiceStartup {
                 tiering.map(Tiering::reads));
     }
 
-    private DataApis.Services data(FetchService fetches, ProduceValidator schemas, LowDiskSpaceState reserve) {
+    private DataApis.Services data(FetchService fetches, ProduceValidator validator, LowDiskSpaceState reserve) {
         Vertx vertx = node.vertx();
         return new DataApis.Services(
                 new HostedProduceService(
@@ -215,7 +216,7 @@ final class ServiceStartup {
                         partitions.owners(),
                         cluster,
                         coordinators.transactions().verification(),
-                        schemas,
+                        validator,
                         reserve,
                         partitions.staleAclError()),
                 new StaleAclFetchGuard(fetches, partitions.staleAclError(), vertx),

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.PartitionInfo;
@@ -40,6 +41,7 @@ import picocli.CommandLine.Parameters;
 public final class ConsumeCommand implements Callable<Integer> {
     private final Console console;
     private final Clock clock;
+    private final Supplier<RecordSerdes> serdes;
 
     @Mixin
     private ClientOptions client = new ClientOptions();
@@ -120,9 +122,11 @@ public final class ConsumeCommand implements Callable<Integer> {
             description = "Use isolation.level=read_committed, which omits records of open and aborted transactions.")
     private boolean readCommitted;
 
-    public ConsumeCommand(Console console, Clock clock) {
+    /** Creates the command. It asks for {@code serdes} only if {@code --decode} is given. */
+    public ConsumeCommand(Console console, Clock clock, Supplier<RecordSerdes> serdes) {
         this.console = console;
         this.clock = clock;
+        this.serdes = serdes;
     }
 
     @Override
@@ -208,8 +212,8 @@ public final class ConsumeCommand implements Callable<Integer> {
         if (!decode) {
             return printer;
         }
-        RecordSchemas schemas = new RecordSchemas(new SchemaClient(client.http(http)), console);
-        return record -> printer.print(schemas.decoded(record));
+        var decoder = serdes.get().decoder(client.http(http), console);
+        return record -> printer.print(decoder.apply(record));
     }
 
     private void read(KafkaConsumer<byte[], byte[]> consumer, ReadPlan plan, RecordPrinter printer) throws IOException {

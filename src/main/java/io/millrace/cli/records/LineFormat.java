@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Parses an input line into a key and a value. Immutable. */
-final class LineFormat {
+public final class LineFormat {
     private final Optional<byte[]> keySeparator;
     private final Optional<byte[]> nullMarker;
     private final Optional<byte[]> fixedKey;
@@ -20,7 +20,7 @@ final class LineFormat {
 
     /** Key and value of one record; either may be null. */
     @SuppressWarnings("ArrayRecordComponent") // Only passed to the producer; never compared.
-    record KeyValue(byte @Nullable [] key, byte @Nullable [] value) {}
+    public record KeyValue(byte @Nullable [] key, byte @Nullable [] value) {}
 
     /**
      * Splits a line at the first separator. If a separator is configured, every line must contain it.
@@ -56,7 +56,7 @@ final class LineFormat {
         return -1;
     }
 
-    static String shortened(byte[] line) {
+    public static String shortened(byte[] line) {
         String text = new String(line, StandardCharsets.UTF_8);
         return text.length() <= 60 ? text : text.substring(0, 60) + "...";
     }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -46,11 +47,7 @@ public final class ProduceCommand implements Callable<Integer> {
     private static final int MAX_RECORD_BYTES = 32 << 20;
 
     private final Console console;
-
-    /** Encodes the bytes of a line as the bytes of a record. */
-    private interface Encoding {
-        LineFormat.KeyValue encode(LineFormat.KeyValue line, String where);
-    }
+    private final Supplier<RecordSerdes> serdes;
 
     @Mixin
     private ClientOptions client = new ClientOptions();
@@ -121,8 +118,10 @@ public final class ProduceCommand implements Callable<Integer> {
             description = "Timestamp for every record, in epoch milliseconds. Default: the current time.")
     private Optional<Long> timestampMs = Optional.empty();
 
-    public ProduceCommand(Console console) {
+    /** Creates the command. It asks for {@code serdes} only if {@code --encode} is given. */
+    public ProduceCommand(Console console, Supplier<RecordSerdes> serdes) {
         this.console = console;
+        this.serdes = serdes;
     }
 
     @Override
@@ -147,9 +146,8 @@ public final class ProduceCommand implements Callable<Integer> {
                         new KafkaProducer<>(properties(), new ByteArraySerializer(), new ByteArraySerializer())) {
             requirePartition(producer);
             LineFormat format = new LineFormat(keySeparator, nullMarker, key);
-            Encoding encoding = encode
-                    ? new SchemaEncoder(new SchemaClient(client.http(http)), topic)::encode
-                    : (line, where) -> line;
+            RecordSerdes.Encoder encoding =
+                    encode ? serdes.get().encoder(client.http(http), topic) : (line, where) -> line;
             int number = 0;
             for (String value : values) {
                 String where = "Value " + ++number;

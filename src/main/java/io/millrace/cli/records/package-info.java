@@ -1,6 +1,5 @@
 /**
- * The commands about records: {@code produce}, {@code consume} and {@code dump-log}. May use cli.client, cli.terminal,
- * common, common.logging, log.record, feature.schemas.type and feature.schemas.format.
+ * The commands about records: {@code produce}, {@code consume} and {@code dump-log}.
  */
 @NullMarked
 package io.millrace.cli.records;

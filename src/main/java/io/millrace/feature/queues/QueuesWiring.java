@@ -19,10 +19,10 @@ import io.millrace.feature.queues.kafka.ShareApis;
 import io.millrace.feature.queues.partition.ShareOffsets;
 import io.millrace.feature.queues.partition.ShareService;
 import io.millrace.feature.queues.partition.ShareStateLifecycleHandler;
-import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.http.PollDeadline;
 import io.millrace.http.RouteTable;
 import io.millrace.http.consumers.ConsumerType;
+import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.kafka.api.ApiTable;
 import io.millrace.metadata.ClusterView;
 import java.util.List;
@@ -85,7 +85,7 @@ final class QueuesWiring implements BrokerFeature {
     public void addRoutes(RouteTable.Builder routes, HttpContext http) {
         ShareService shares = started().shares();
         ClusterView cluster = http.services().cluster();
-        SchemaLookup schemas = context.extensions().require(SchemaLookup.class);
+        PayloadCodec codec = context.extensions().find(PayloadCodec.class).orElse(PayloadCodec.plain());
         RoutedShares routed = new RoutedShares(
                 http.readOnlyError().isPresent() ? new ReadOnlyShareService(shares) : shares,
                 cluster,
@@ -98,7 +98,7 @@ final class QueuesWiring implements BrokerFeature {
                                 http.mutatingServices().groups(),
                                 cluster,
                                 routed,
-                                schemas,
+                                codec,
                                 http.memory(),
                                 group -> shares.configOf(group).sessionTimeoutMs(),
                                 timeoutMs -> new PollDeadline(broker.vertx(), broker.clock(), timeoutMs),
@@ -126,7 +126,7 @@ final class QueuesWiring implements BrokerFeature {
                         http.reads(),
                         http.offsets(),
                         routed,
-                        schemas,
+                        codec,
                         http.producer(),
                         http.forwarded(),
                         http.brokers()))

@@ -6,11 +6,11 @@ import io.millrace.feature.BrokerContext;
 import io.millrace.feature.BrokerFeature;
 import io.millrace.feature.FeatureContext;
 import io.millrace.feature.HttpContext;
-import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.feature.search.output.InternalRecordDecoder;
 import io.millrace.feature.search.query.RecordLookup;
 import io.millrace.feature.search.query.SearchResource;
 import io.millrace.http.RouteTable;
+import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.metadata.ClusterView;
 
 /** Wires the search routes of a broker. Used only during broker startup. */
@@ -27,7 +27,7 @@ final class SearchWiring implements BrokerFeature {
     public void addRoutes(RouteTable.Builder routes, HttpContext http) {
         ClusterView cluster = http.services().cluster();
         InternalRecordDecoder internalRecords = new InternalRecordDecoder(extensions.all(InternalTopicCodec.class));
-        SchemaLookup schemas = extensions.require(SchemaLookup.class);
+        PayloadCodec codec = extensions.find(PayloadCodec.class).orElse(PayloadCodec.plain());
         new SearchResource(
                         broker.vertx(),
                         http.scanWorkers(),
@@ -37,11 +37,11 @@ final class SearchWiring implements BrokerFeature {
                         http.reads(),
                         http.offsets(),
                         http.producer(),
-                        schemas,
+                        codec,
                         http.memory(),
                         broker.config().http().maxSearches())
                 .addTo(routes);
-        new RecordLookup(cluster, internalRecords, http.reads(), schemas, http.scanWorkers(), broker.clock())
+        new RecordLookup(cluster, internalRecords, http.reads(), codec, http.scanWorkers(), broker.clock())
                 .addTo(routes);
     }
 }

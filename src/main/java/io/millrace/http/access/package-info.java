@@ -1,5 +1,5 @@
 /**
- * Checks the permissions that a route {@link io.millrace.http.RequiredPermissions}, and maps schema permissions to topic permissions.
+ * Checks the permissions that a route {@link io.millrace.http.RequiredPermissions}.
  * Any other resource that a request accesses is authorized at the point of access, through {@link
  * io.millrace.http.CallerPermissions}.
  */

@@ -2,7 +2,6 @@ package io.millrace.http.consumers;
 
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.service.GroupService;
-import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.JsonFields;
@@ -12,6 +11,7 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
+import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.decoding.RecordFormatConverter;
 import io.millrace.http.records.RecordArray;
 import io.millrace.metadata.ClusterView;
@@ -70,7 +70,7 @@ final class Consumer {
             GroupService groups,
             RoutedReads reads,
             RoutedOffsets offsets,
-            SchemaLookup schemas,
+            PayloadCodec codec,
             HttpMemory memory) {
         this.groupId = groupId;
         this.name = name;
@@ -85,7 +85,7 @@ final class Consumer {
                 settings,
                 positions,
                 reads,
-                new RecordFormatConverter(schemas.restrictedTo(membership::canSee), settings.format()),
+                new RecordFormatConverter(codec.restrictedTo(membership::canSee), settings.format()),
                 memory);
     }
 

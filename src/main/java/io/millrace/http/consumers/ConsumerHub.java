@@ -2,7 +2,6 @@ package io.millrace.http.consumers;
 
 import io.millrace.common.Clock;
 import io.millrace.coordinator.group.service.GroupService;
-import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
@@ -15,6 +14,7 @@ import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.cluster.ScatterGather.Responses;
+import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.metadata.ClusterView;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -58,7 +58,7 @@ public final class ConsumerHub {
     private final ClusterView cluster;
     private final RoutedReads reads;
     private final RoutedOffsets offsets;
-    private final SchemaLookup schemas;
+    private final PayloadCodec codec;
     private final HttpMemory memory;
     private final int maxConsumers;
     private final long idleTimeoutMs;
@@ -78,7 +78,7 @@ public final class ConsumerHub {
             RoutedReads reads,
             RoutedOffsets offsets,
             ScatterGather nodes,
-            SchemaLookup schemas,
+            PayloadCodec codec,
             HttpMemory memory) {}
 
     /** Creates a hub with its own context. */
@@ -91,7 +91,7 @@ public final class ConsumerHub {
         this.cluster = ports.cluster();
         this.reads = ports.reads();
         this.offsets = ports.offsets();
-        this.schemas = ports.schemas();
+        this.codec = ports.codec();
         this.memory = ports.memory();
         this.maxConsumers = maxConsumers;
         this.snapshots = new ConsumerSnapshots(
@@ -256,7 +256,7 @@ public final class ConsumerHub {
         requireCapacity();
         GroupMembership membership = new GroupMembership(groups, cluster, groupId, memberId, name);
         Consumer consumer =
-                new Consumer(groupId, name, settings, membership, cluster, groups, reads, offsets, schemas, memory);
+                new Consumer(groupId, name, settings, membership, cluster, groups, reads, offsets, codec, memory);
         consumer.lastUsedMs = nowMs();
         consumers.put(new Key(groupId, name), consumer);
         return consumer;

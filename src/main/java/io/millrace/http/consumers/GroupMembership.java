@@ -7,11 +7,9 @@ import io.millrace.coordinator.group.command.ConsumerGroupHeartbeat;
 import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.coordinator.group.event.TopicPartitions;
 import io.millrace.coordinator.group.service.GroupService;
-import io.millrace.feature.schemas.coordinator.SubjectName;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.Problems;
 import io.millrace.http.RoutePermission;
-import io.millrace.http.access.SubjectAccess;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.security.access.Operation;
@@ -95,9 +93,9 @@ final class GroupMembership {
         callerPermissions = caller;
     }
 
-    /** Returns whether a subject's schemas are visible to the client. */
-    boolean canSee(SubjectName subject) {
-        return SubjectAccess.canSee(callerPermissions, subject);
+    /** Returns whether a topic, and therefore its schemas, is visible to the client. */
+    boolean canSee(String topic) {
+        return callerPermissions.canSeeTopic(topic);
     }
 
     /** Changes the subscription, effective with the next heartbeat. */

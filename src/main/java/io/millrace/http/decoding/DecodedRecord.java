@@ -1,6 +1,5 @@
 package io.millrace.http.decoding;
 
-import io.millrace.feature.schemas.type.WireFormat;
 import io.millrace.log.filter.CandidateRecord;
 import io.millrace.log.record.RecordHeader;
 import java.nio.ByteBuffer;
@@ -27,7 +26,7 @@ public final class DecodedRecord implements CandidateRecord {
 
     /** Returns the decoded record, or throws {@link SchemaNotLoadedException} if a schema must be fetched first. */
     public static DecodedRecord orSchemaNeeded(CandidateRecord original, PayloadDecoder decoding) {
-        decoding.missing(original.key(), original.value(), original.headers())
+        decoding.missingFor(original.key(), original.value(), original.headers())
                 .findFirst()
                 .ifPresent(tag -> {
                     throw new SchemaNotLoadedException(tag);
@@ -41,14 +40,13 @@ public final class DecodedRecord implements CandidateRecord {
     }
 
     public DecodedPayload decodedKey() {
-        DecodedPayload known = key == null ? decoding.decode(original.key(), headers, WireFormat.KEY_HEADER) : key;
+        DecodedPayload known = key == null ? decoding.decode(original.key(), headers, PayloadRole.KEY) : key;
         key = known;
         return known;
     }
 
     public DecodedPayload decodedValue() {
-        DecodedPayload known =
-                value == null ? decoding.decode(original.value(), headers, WireFormat.VALUE_HEADER) : value;
+        DecodedPayload known = value == null ? decoding.decode(original.value(), headers, PayloadRole.VALUE) : value;
         value = known;
         return known;
     }

@@ -1,8 +1,7 @@
 package io.millrace.http.decoding;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.millrace.feature.schemas.type.ParsedSchema;
-import io.millrace.feature.schemas.type.SchemaTag;
+import io.millrace.log.record.SchemaTag;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -11,10 +10,11 @@ import java.util.Optional;
 /**
  * Describes the writer schema of a key or value. Immutable.
  *
- * @param schema empty if no schema has this ID
+ * @param type the schema format, such as AVRO; empty if no schema has this ID
+ * @param name the fully qualified name of the record or message, if it has one
  * @param problem the reason why the payload was not decoded, if it was not
  */
-public record PayloadSchema(SchemaTag tag, Optional<ParsedSchema> schema, Optional<String> problem) {
+public record PayloadSchema(SchemaTag tag, Optional<String> type, Optional<String> name, Optional<String> problem) {
     /** Returns the fields to report, by name. */
     public Map<String, Object> fields() {
         Map<String, Object> fields = new LinkedHashMap<>();
@@ -23,11 +23,9 @@ public record PayloadSchema(SchemaTag tag, Optional<ParsedSchema> schema, Option
         } else if (tag instanceof SchemaTag.Guid named) {
             fields.put("guid", named.guid().toString());
         }
-        schema.ifPresent(known -> {
-            fields.put("type", known.type().name());
-            known.name().ifPresent(name -> fields.put("name", name));
-        });
-        problem.ifPresent(sentence -> fields.put("problem", sentence));
+        type.ifPresent(known -> fields.put("type", known));
+        name.ifPresent(known -> fields.put("name", known));
+        problem.ifPresent(message -> fields.put("problem", message));
         return fields;
     }
 

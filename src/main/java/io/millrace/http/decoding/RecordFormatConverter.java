@@ -1,9 +1,5 @@
 package io.millrace.http.decoding;
 
-import io.millrace.feature.schemas.service.SchemaLookup;
-import io.millrace.feature.schemas.type.JsonForm;
-import io.millrace.feature.schemas.type.SchemaTag;
-import io.millrace.feature.schemas.type.WireFormat;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.records.EmbeddedFormat;
@@ -11,6 +7,7 @@ import io.millrace.http.records.OutgoingRecord;
 import io.millrace.log.filter.PayloadFormat;
 import io.millrace.log.filter.Payloads;
 import io.millrace.log.record.RecordHeader;
+import io.millrace.log.record.SchemaTag;
 import io.vertx.core.Future;
 import io.vertx.core.json.Json;
 import java.nio.ByteBuffer;
@@ -27,9 +24,9 @@ public final class RecordFormatConverter {
     private final boolean hasSchemas;
     private final PayloadDecoder payloads;
 
-    public RecordFormatConverter(SchemaLookup schemas, EmbeddedFormat format) {
+    public RecordFormatConverter(PayloadCodec codec, EmbeddedFormat format) {
         this.hasSchemas = format.hasSchema();
-        this.payloads = new PayloadDecoder(schemas, JsonForm.TYPED);
+        this.payloads = codec.formatDecoder(format);
     }
 
     /** Returns the converted record, or throws {@link SchemaNotLoadedException} if a schema must be fetched first. */
@@ -40,19 +37,19 @@ public final class RecordFormatConverter {
                         record.partition(),
                         record.offset(),
                         record.timestampMs(),
-                        decoded(record, record.key(), WireFormat.KEY_HEADER),
-                        decoded(record, record.value(), WireFormat.VALUE_HEADER),
+                        decoded(record, record.key(), PayloadRole.KEY),
+                        decoded(record, record.value(), PayloadRole.VALUE),
                         record.headers())
                 : record;
     }
 
-    private @Nullable ByteBuffer decoded(OutgoingRecord record, @Nullable ByteBuffer payload, String header) {
+    private @Nullable ByteBuffer decoded(OutgoingRecord record, @Nullable ByteBuffer payload, PayloadRole role) {
         List<RecordHeader> headers = record.headers();
-        Optional<SchemaTag> missing = payloads.missing(payload, headers, header);
+        Optional<SchemaTag> missing = payloads.missing(payload, headers, role);
         if (missing.isPresent()) {
             throw new SchemaNotLoadedException(missing.get());
         }
-        DecodedPayload decoded = payloads.decode(payload, headers, header);
+        DecodedPayload decoded = payloads.decode(payload, headers, role);
         Optional<String> problem = decoded.schema().flatMap(PayloadSchema::problem);
         if (problem.isPresent()) {
             throw new RequestRejectedException(
@@ -88,12 +85,12 @@ public final class RecordFormatConverter {
 
     /** Returns the schemas that must be {@linkplain #fetch(Collection) fetched} for a record. */
     public Stream<SchemaTag> missing(OutgoingRecord record) {
-        return hasSchemas ? payloads.missing(record.key(), record.value(), record.headers()) : Stream.empty();
+        return hasSchemas ? payloads.missingFor(record.key(), record.value(), record.headers()) : Stream.empty();
     }
 
     /** Fetches schemas. If there are too many, the rest are left for the next call. */
     public Future<Void> fetch(Collection<SchemaTag> tags) {
-        return payloads.fetch(tags.stream());
+        return payloads.fetchAll(tags.stream());
     }
 
     public Future<Void> fetch(SchemaNotLoadedException needed) {

@@ -16,7 +16,7 @@ public record SchemaFields(Choice key, Choice value) {
     private static final JsonFactory JSON = new JsonFactory();
 
     /** A schema given by ID or inline. If both are empty, the subject's latest version is used. */
-    record Choice(Optional<Integer> id, Optional<String> text) {
+    public record Choice(Optional<Integer> id, Optional<String> text) {
         static final Choice NONE = new Choice(Optional.empty(), Optional.empty());
     }
 

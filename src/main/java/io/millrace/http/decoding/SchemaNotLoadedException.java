@@ -1,6 +1,6 @@
 package io.millrace.http.decoding;
 
-import io.millrace.feature.schemas.type.SchemaTag;
+import io.millrace.log.record.SchemaTag;
 
 /** Signals that a record cannot be decoded until its schema is fetched. Caught by the code that fetches schemas. */
 public final class SchemaNotLoadedException extends RuntimeException {

@@ -1,6 +1,6 @@
 /**
  * Converts record keys and values between JSON and their schema-encoded bytes, for all HTTP code that returns or
- * accepts records. May use common, log.filter, http, http.records, log.record, feature.schemas.type, feature.schemas.format and feature.schemas.service.
+ * accepts records. {@link io.millrace.http.decoding.PayloadCodec} is the interface that a schema registry implements.
  */
 @NullMarked
 package io.millrace.http.decoding;

@@ -18,9 +18,8 @@ import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.StrimziValidation;
-import io.millrace.http.access.SubjectAccess;
 import io.millrace.http.decoding.EncodedRecords;
-import io.millrace.http.decoding.RecordEncoder;
+import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.decoding.SchemaFields;
 import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.http.records.IncomingRecord;
@@ -42,10 +41,10 @@ public final class ProduceResource {
 
     private final TopicAutoCreation topics;
     private final RecordProducer producer;
-    private final RecordEncoder encoding;
+    private final PayloadCodec codec;
 
-    public ProduceResource(TopicAutoCreation topics, RecordProducer producer, RecordEncoder encoding) {
-        this.encoding = encoding;
+    public ProduceResource(TopicAutoCreation topics, RecordProducer producer, PayloadCodec codec) {
+        this.codec = codec;
         this.topics = topics;
         this.producer = producer;
     }
@@ -90,7 +89,7 @@ public final class ProduceResource {
         String name = request.pathParameter("topic");
         return topics.findOrCreate(name, () -> request.permissions().requireCreation(name))
                 .map(Problems::valueOf)
-                .compose(topic -> encoding.with(all -> SubjectAccess.visibleSchemas(all, request.permissions()))
+                .compose(topic -> codec.visibleTo(request.permissions())
                         .encode(topic.name(), format, schemas, records)
                         .compose(encoded -> produce(topic, encoded, request.errorFormat(), async)));
     }

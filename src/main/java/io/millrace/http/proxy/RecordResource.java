@@ -3,7 +3,6 @@ package io.millrace.http.proxy;
 import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.READ;
 
-import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.HttpMemory;
@@ -11,9 +10,9 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
-import io.millrace.http.access.SubjectAccess;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
+import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.decoding.RecordFormatConverter;
 import io.millrace.http.decoding.SchemaNotLoadedException;
 import io.millrace.http.records.EmbeddedFormat;
@@ -41,12 +40,12 @@ public final class RecordResource {
     private final TopicViews views;
     private final RoutedReads reads;
     private final RoutedOffsets offsets;
-    private final SchemaLookup schemas;
+    private final PayloadCodec codec;
     private final HttpMemory memory;
 
     public RecordResource(
-            TopicViews views, RoutedReads reads, RoutedOffsets offsets, SchemaLookup schemas, HttpMemory memory) {
-        this.schemas = schemas;
+            TopicViews views, RoutedReads reads, RoutedOffsets offsets, PayloadCodec codec, HttpMemory memory) {
+        this.codec = codec;
         this.memory = memory;
         this.views = views;
         this.reads = reads;
@@ -81,8 +80,7 @@ public final class RecordResource {
                     timeoutMs,
                     List.of(new PartitionRead(
                             topic.id(), topic.name(), partition.partition(), offset, maxBytes, -1, -1)));
-            RecordFormatConverter reading =
-                    new RecordFormatConverter(SubjectAccess.visibleSchemas(schemas, request.permissions()), format);
+            RecordFormatConverter reading = new RecordFormatConverter(codec.visibleTo(request.permissions()), format);
             return reading.withSchemas(() -> reads.read(command, memory, outcomes -> {
                 FetchedRecordExtractor unpacking = new FetchedRecordExtractor(
                         place.topic(), place.partition(), offset, Problems.valueOf(outcomes.get(0)));

@@ -3,7 +3,6 @@ package io.millrace.http.stream;
 import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.READ;
 
-import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.ProblemCode;
@@ -12,10 +11,10 @@ import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.StreamRoute;
 import io.millrace.http.WebSocketCloser;
-import io.millrace.http.access.SubjectAccess;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.consumers.InternalConsumerClient;
+import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.decoding.RecordFormatConverter;
 import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.metadata.ClusterView;
@@ -51,7 +50,7 @@ public final class TopicStreamResource {
     private final RoutedReads reads;
     private final RoutedOffsets offsets;
     private final InternalConsumerClient consumers;
-    private final SchemaLookup schemas;
+    private final PayloadCodec codec;
     private final HttpMemory memory;
 
     public TopicStreamResource(
@@ -60,9 +59,9 @@ public final class TopicStreamResource {
             RoutedReads reads,
             RoutedOffsets offsets,
             InternalConsumerClient consumers,
-            SchemaLookup schemas,
+            PayloadCodec codec,
             HttpMemory memory) {
-        this.schemas = schemas;
+        this.codec = codec;
         this.consumers = consumers;
         this.vertx = vertx;
         this.cluster = cluster;
@@ -96,7 +95,7 @@ public final class TopicStreamResource {
 
     private void open(RoutingContext context) {
         TopicRegistration topic = topic(context.pathParam("topic"), StreamRoute.permissions(context));
-        SchemaLookup seen = SubjectAccess.visibleSchemas(schemas, StreamRoute.permissions(context));
+        PayloadCodec seen = codec.visibleTo(StreamRoute.permissions(context));
         String format = context.queryParams().get("format");
         EmbeddedFormat embedded = format == null ? EmbeddedFormat.TEXT : EmbeddedFormat.named(format);
         Optional<String> group = group(context.queryParams()::get);
@@ -110,7 +109,8 @@ public final class TopicStreamResource {
         if (group.isEmpty()) {
             StreamStart start =
                     StreamStart.of(context.queryParams(), context.request().getHeader("Last-Event-ID"), topic);
-            follow = sink -> follow(topic, start, sink, new RecordFormatConverter(seen, embedded), embedded, heapBytes);
+            RecordFormatConverter converter = new RecordFormatConverter(seen, embedded);
+            follow = sink -> follow(topic, start, sink, converter, embedded, heapBytes);
         } else {
             String from = resetPolicy(context.queryParams());
             follow = sink -> share(

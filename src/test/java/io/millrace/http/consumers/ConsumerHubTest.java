@@ -20,6 +20,7 @@ import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.BrokerRegistration.State;
 import io.millrace.metadata.ClusterState;
@@ -29,7 +30,6 @@ import io.millrace.metadata.MetadataChange.BrokerRegistered;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.FakeDataServices;
-import io.millrace.testkit.NoSchemas;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -163,7 +163,7 @@ class ConsumerHubTest {
                 new RoutedReads(data, cluster, peers, nodeId, SystemClock.INSTANCE),
                 new RoutedOffsets(data, cluster, peers, nodeId),
                 new ScatterGather(forwarded, cluster, 60_000),
-                new NoSchemas(),
+                PayloadCodec.plain(),
                 memory);
         return new ConsumerHub(ports, List.of(SnapshotOnly::new), 10, 60_000);
     }

@@ -2,12 +2,12 @@ package io.millrace.feature.iceberg.http;
 
 import io.millrace.feature.iceberg.coordinator.TopicTable;
 import io.millrace.feature.iceberg.table.SourceSchemas;
+import io.millrace.feature.schemas.http.SubjectAccess;
 import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RoutePermission;
-import io.millrace.http.access.SubjectAccess;
 import io.millrace.metadata.ClusterView;
 import io.millrace.security.access.Access;
 import io.millrace.security.access.Operation;

@@ -5,7 +5,7 @@ import io.millrace.common.Outcome;
 import io.millrace.feature.iceberg.table.rows.RowSchemas;
 import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.feature.schemas.type.ParsedSchema;
-import io.millrace.feature.schemas.type.SchemaTag;
+import io.millrace.log.record.SchemaTag;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import java.io.IOException;

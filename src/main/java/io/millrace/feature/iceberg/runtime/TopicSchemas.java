@@ -3,7 +3,7 @@ package io.millrace.feature.iceberg.runtime;
 import io.millrace.common.Outcome;
 import io.millrace.feature.iceberg.table.rows.RowSchemas;
 import io.millrace.feature.schemas.type.ParsedSchema;
-import io.millrace.feature.schemas.type.SchemaTag;
+import io.millrace.log.record.SchemaTag;
 import java.io.IOException;
 import java.util.Optional;
 

@@ -1,6 +1,7 @@
 package io.millrace.feature.schemas.coordinator;
 
 import java.util.Comparator;
+import java.util.List;
 
 /**
  * A subject name qualified by its context. It is written {@code orders-value} in the default context and {@code
@@ -17,6 +18,9 @@ public record SubjectName(String context, String name) implements Comparable<Sub
 
     /** The global scope, used when no more specific value is set. */
     public static final SubjectName GLOBAL = new SubjectName(".__GLOBAL", "");
+
+    /** The suffixes that follow the topic name in a subject name. */
+    private static final List<String> SUFFIXES = List.of("-value", "-key");
 
     private static final String CONTEXT_START = ":.";
     private static final char CONTEXT_END = ':';
@@ -42,6 +46,16 @@ public record SubjectName(String context, String name) implements Comparable<Sub
     /** Returns the fully qualified name, even in the default context. */
     public String qualifiedName() {
         return CONTEXT_END + context + CONTEXT_END + name;
+    }
+
+    /** Returns the topic whose permissions apply to this subject. Called for every decoded record. */
+    public String topic() {
+        for (String suffix : SUFFIXES) {
+            if (name.endsWith(suffix) && name.length() > suffix.length()) {
+                return name.substring(0, name.length() - suffix.length());
+            }
+        }
+        return name;
     }
 
     /** Returns the scope of this subject's context. */

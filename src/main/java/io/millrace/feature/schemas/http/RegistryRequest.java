@@ -8,7 +8,6 @@ import io.millrace.http.ApiRequest;
 import io.millrace.http.JsonSyntaxError;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
-import io.millrace.http.access.SubjectAccess;
 import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -11,7 +11,6 @@ import io.millrace.http.ApiReply;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
-import io.millrace.http.access.SubjectAccess;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

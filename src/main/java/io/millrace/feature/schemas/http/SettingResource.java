@@ -23,7 +23,6 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
-import io.millrace.http.access.SubjectAccess;
 import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;

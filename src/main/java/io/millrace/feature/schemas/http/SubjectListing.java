@@ -10,7 +10,6 @@ import io.millrace.feature.schemas.service.SchemaService;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.RouteTable;
-import io.millrace.http.access.SubjectAccess;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -13,7 +13,6 @@ import io.millrace.feature.schemas.service.SchemaService;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.access.SubjectAccess;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import java.util.List;

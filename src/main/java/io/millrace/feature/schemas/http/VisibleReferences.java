@@ -8,7 +8,6 @@ import io.millrace.feature.schemas.type.SchemaReference;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
-import io.millrace.http.access.SubjectAccess;
 import io.millrace.security.access.Access;
 import io.vertx.core.Future;
 import java.util.HashSet;

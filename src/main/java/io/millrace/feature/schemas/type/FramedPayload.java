@@ -1,5 +1,6 @@
 package io.millrace.feature.schemas.type;
 
+import io.millrace.log.record.SchemaTag;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 

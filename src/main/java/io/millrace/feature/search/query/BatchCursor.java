@@ -1,7 +1,6 @@
 package io.millrace.feature.search.query;
 
 import io.millrace.common.Clock;
-import io.millrace.feature.schemas.type.SchemaTag;
 import io.millrace.feature.search.output.MatchWriter;
 import io.millrace.http.cluster.InMemoryFetchResult;
 import io.millrace.http.decoding.SchemaNotLoadedException;
@@ -12,6 +11,7 @@ import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordHeader;
 import io.millrace.log.record.RecordReader;
+import io.millrace.log.record.SchemaTag;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

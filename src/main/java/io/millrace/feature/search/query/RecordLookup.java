@@ -3,8 +3,6 @@ package io.millrace.feature.search.query;
 import static io.millrace.http.RequiredPermissions.toViewTopic;
 
 import io.millrace.common.Clock;
-import io.millrace.feature.schemas.service.SchemaLookup;
-import io.millrace.feature.schemas.type.JsonForm;
 import io.millrace.feature.search.output.InternalRecordDecoder;
 import io.millrace.feature.search.output.MatchWriter;
 import io.millrace.feature.search.output.RecordView;
@@ -14,12 +12,10 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
-import io.millrace.http.access.SubjectAccess;
 import io.millrace.http.cluster.InMemoryFetchResult;
 import io.millrace.http.cluster.RoutedReads;
-import io.millrace.http.decoding.PayloadDecoder;
+import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.decoding.SchemaNotLoadedException;
-import io.millrace.http.decoding.TopicSchemas;
 import io.millrace.http.masking.RecordMask;
 import io.millrace.log.filter.RecordFilter;
 import io.millrace.metadata.ClusterView;
@@ -42,7 +38,7 @@ public final class RecordLookup {
     private final ClusterView cluster;
     private final InternalRecordDecoder internalRecords;
     private final RoutedReads reads;
-    private final SchemaLookup schemas;
+    private final PayloadCodec codec;
     private final WorkerExecutor workers;
     private final Clock clock;
 
@@ -50,13 +46,13 @@ public final class RecordLookup {
             ClusterView cluster,
             InternalRecordDecoder internalRecords,
             RoutedReads reads,
-            SchemaLookup schemas,
+            PayloadCodec codec,
             WorkerExecutor workers,
             Clock clock) {
         this.cluster = cluster;
         this.internalRecords = internalRecords;
         this.reads = reads;
-        this.schemas = schemas;
+        this.codec = codec;
         this.workers = workers;
         this.clock = clock;
     }
@@ -91,13 +87,11 @@ public final class RecordLookup {
                         : RecordView.truncatedTo((int) request.queryNumber("max_bytes", 0, 16, MAX_REPLY_BYTES)))
                 .forTopic(name, internalRecords);
         PartitionRead read = new PartitionRead(topic.id(), name, partition, offset, 1, -1, -1);
-        SchemaLookup seen = SubjectAccess.visibleSchemas(schemas, request.permissions());
+        PayloadCodec seen = codec.visibleTo(request.permissions());
         RecordMask mask = RecordMask.of(request.permissions(), cluster, topic);
         boolean decodes = mask.hidesFields() || (request.queryFlag("decode") && !InternalTopics.contains(name));
         Future<Optional<RecordDecoding>> decoding = decodes
-                ? TopicSchemas.of(seen, topic.overrides())
-                        .map(ofTopic -> Optional.of(
-                                new RecordDecoding(new PayloadDecoder(seen, JsonForm.PLAIN, ofTopic), mask)))
+                ? seen.displayDecoder(topic.overrides()).map(decoder -> Optional.of(new RecordDecoding(decoder, mask)))
                 : Future.succeededFuture(Optional.empty());
         return decoding.compose(known -> find(read)
                 .compose(found ->

@@ -1,7 +1,6 @@
 package io.millrace.feature.search.query;
 
 import io.millrace.common.Clock;
-import io.millrace.feature.schemas.type.SchemaTag;
 import io.millrace.feature.search.output.MatchWriter;
 import io.millrace.feature.search.query.SearchReadBuffer.BufferedRead;
 import io.millrace.feature.search.query.SearchReads.Gap;
@@ -14,6 +13,7 @@ import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.decoding.PayloadDecoder;
 import io.millrace.log.filter.RecordFilter;
+import io.millrace.log.record.SchemaTag;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.json.JsonObject;

@@ -5,8 +5,6 @@ import static io.millrace.http.RequiredPermissions.toViewTopic;
 import static io.millrace.security.access.Operation.READ;
 
 import io.millrace.common.Clock;
-import io.millrace.feature.schemas.service.SchemaLookup;
-import io.millrace.feature.schemas.type.JsonForm;
 import io.millrace.feature.search.output.CsvLine;
 import io.millrace.feature.search.output.ExportLine;
 import io.millrace.feature.search.output.InternalRecordDecoder;
@@ -23,11 +21,10 @@ import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.StreamRoute;
-import io.millrace.http.access.SubjectAccess;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
+import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.decoding.PayloadDecoder;
-import io.millrace.http.decoding.TopicSchemas;
 import io.millrace.http.masking.RecordMask;
 import io.millrace.http.records.RecordProducer;
 import io.millrace.log.filter.FilterCompilation;
@@ -44,6 +41,7 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -61,7 +59,7 @@ public final class SearchResource {
     private final InternalRecordDecoder internalRecords;
     private final Search.Dependencies dependencies;
     private final RecordProducer producer;
-    private final SchemaLookup schemas;
+    private final PayloadCodec codec;
     private final HttpMemory memory;
     private final int maxSearches;
     private final AtomicInteger searches = new AtomicInteger();
@@ -72,7 +70,7 @@ public final class SearchResource {
      * @param workers decompress and filter records off the event loops
      * @param producer writes records that are copied to another topic; rejects them if the broker's HTTP API is
      *     read-only
-     * @param schemas used to decode keys and values on request
+     * @param codec used to decode keys and values on request
      * @param maxSearches the maximum number of concurrent searches
      */
     public SearchResource(
@@ -84,14 +82,14 @@ public final class SearchResource {
             RoutedReads reads,
             RoutedOffsets offsets,
             RecordProducer producer,
-            SchemaLookup schemas,
+            PayloadCodec codec,
             HttpMemory memory,
             int maxSearches) {
         this.cluster = cluster;
         this.internalRecords = internalRecords;
         this.dependencies = new Search.Dependencies(vertx, workers, clock, reads, offsets);
         this.producer = producer;
-        this.schemas = schemas;
+        this.codec = codec;
         this.memory = memory;
         this.maxSearches = maxSearches;
     }
@@ -210,18 +208,17 @@ public final class SearchResource {
         boolean decodes = request.decode() || mask.hidesFields();
         SearchPermit place = acquirePermit();
         response.closeHandler(gone -> place.release());
-        SchemaLookup seen = SubjectAccess.visibleSchemas(schemas, StreamRoute.permissions(context));
-        Future<TopicSchemas> ofTopic = decodes
-                ? TopicSchemas.of(seen, request.topic().overrides())
-                : Future.succeededFuture(TopicSchemas.NONE);
+        PayloadCodec seen = codec.visibleTo(StreamRoute.permissions(context));
+        Future<PayloadDecoder> decoder =
+                seen.displayDecoder(decodes ? request.topic().overrides() : Map.of());
         Future<RecordFilter> filter =
                 dependencies.workers().executeBlocking(() -> filter(request, first, last, mask), false);
-        Future.all(filter, plans, ofTopic)
+        Future.all(filter, plans, decoder)
                 .onSuccess(ready -> begin(
                         request,
                         filter.result(),
                         plans.result(),
-                        new RecordDecoding(new PayloadDecoder(seen, JsonForm.PLAIN, ofTopic.result()), mask),
+                        new RecordDecoding(decoder.result(), mask),
                         decodes,
                         context,
                         output,

@@ -2,6 +2,7 @@ package io.millrace.feature.schemas.type;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.log.record.SchemaTag;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;

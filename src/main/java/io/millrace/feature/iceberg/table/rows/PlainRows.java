@@ -3,8 +3,8 @@ package io.millrace.feature.iceberg.table.rows;
 import io.millrace.feature.schemas.type.Cell;
 import io.millrace.feature.schemas.type.FramedPayload;
 import io.millrace.feature.schemas.type.RowFormat;
-import io.millrace.feature.schemas.type.SchemaTag;
 import io.millrace.feature.schemas.type.Shape;
+import io.millrace.log.record.SchemaTag;
 import java.nio.ByteBuffer;
 
 /** The row formats of keys and values without a schema. */

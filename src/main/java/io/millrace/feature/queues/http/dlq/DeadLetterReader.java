@@ -2,14 +2,12 @@ package io.millrace.feature.queues.http.dlq;
 
 import io.millrace.common.Clock;
 import io.millrace.feature.queues.dlq.DeadLetterHeaders;
-import io.millrace.feature.schemas.service.SchemaLookup;
-import io.millrace.feature.schemas.type.JsonForm;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.Problems;
-import io.millrace.http.access.SubjectAccess;
 import io.millrace.http.cluster.InMemoryFetchResult;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
+import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.decoding.PayloadDecoder;
 import io.millrace.http.records.FetchedRecordExtractor;
 import io.millrace.metadata.TopicRegistration;
@@ -41,7 +39,7 @@ final class DeadLetterReader {
 
     private final RoutedReads reads;
     private final RoutedOffsets offsets;
-    private final SchemaLookup schemas;
+    private final PayloadCodec codec;
     private final Vertx vertx;
     private final Clock clock;
     private final WorkerExecutor workers;
@@ -49,13 +47,13 @@ final class DeadLetterReader {
     DeadLetterReader(
             RoutedReads reads,
             RoutedOffsets offsets,
-            SchemaLookup schemas,
+            PayloadCodec codec,
             Vertx vertx,
             Clock clock,
             WorkerExecutor workers) {
         this.reads = reads;
         this.offsets = offsets;
-        this.schemas = schemas;
+        this.codec = codec;
         this.vertx = vertx;
         this.clock = clock;
         this.workers = workers;
@@ -92,7 +90,7 @@ final class DeadLetterReader {
 
     /** Creates a schema decoder for displaying or filtering records. Each reader needs its own. */
     PayloadDecoder newDecoder(CallerPermissions callerPermissions) {
-        return new PayloadDecoder(SubjectAccess.visibleSchemas(schemas, callerPermissions), JsonForm.PLAIN);
+        return codec.visibleTo(callerPermissions).displayDecoder();
     }
 
     /** Reads the next chunk from an offset, skipping records that are not DLQ records. */

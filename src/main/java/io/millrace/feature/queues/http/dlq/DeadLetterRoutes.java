@@ -6,13 +6,13 @@ import io.millrace.feature.queues.dlq.DeadLetterTopics;
 import io.millrace.feature.queues.dlq.DeadLetterWriter;
 import io.millrace.feature.queues.http.share.RoutedShares;
 import io.millrace.feature.queues.partition.ShareStateStore;
-import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.records.RecordProducer;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.service.CoordinatorLookup;
@@ -29,7 +29,7 @@ public final class DeadLetterRoutes {
      * The dependencies of the routes. Immutable.
      *
      * @param clock the wall clock
-     * @param schemas used to decode the keys and values of DLQ records
+     * @param codec used to decode the keys and values of DLQ records
      * @param groups rejects commits if the broker's HTTP API is read-only
      */
     public record Dependencies(
@@ -46,7 +46,7 @@ public final class DeadLetterRoutes {
             RoutedReads reads,
             RoutedOffsets offsets,
             RoutedShares shares,
-            SchemaLookup schemas,
+            PayloadCodec codec,
             RecordProducer producer,
             ForwardedRequests forwarded,
             ScatterGather nodes) {}
@@ -54,7 +54,7 @@ public final class DeadLetterRoutes {
     public DeadLetterRoutes(Dependencies ports) {
         DeadLetterTopicLookup topics = new DeadLetterTopicLookup(ports.cluster(), ports.topics(), ports.nodes());
         DeadLetterReader reads = new DeadLetterReader(
-                ports.reads(), ports.offsets(), ports.schemas(), ports.vertx(), ports.clock(), ports.workers());
+                ports.reads(), ports.offsets(), ports.codec(), ports.vertx(), ports.clock(), ports.workers());
         DeadLetterScanRequests deadLetterScanRequests =
                 new DeadLetterScanRequests(ports.memory(), ports.clock()::monotonicMs);
         DeadLetterLedger ledger = new DeadLetterLedger(

@@ -8,7 +8,6 @@ import io.millrace.feature.queues.http.share.RoutedShares.AcquiredPartition;
 import io.millrace.feature.queues.http.share.RoutedShares.Visited;
 import io.millrace.feature.queues.partition.SessionlessShareRequest;
 import io.millrace.feature.queues.partition.ShareFetchParams;
-import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.http.AsyncLoop;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.HttpMemory;
@@ -17,7 +16,7 @@ import io.millrace.http.PollDeadline;
 import io.millrace.http.PollSequencer;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
-import io.millrace.http.access.SubjectAccess;
+import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.decoding.RecordFormatConverter;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -70,14 +69,14 @@ final class ShareConsumer {
             JsonObject wanted,
             ShareMembership membership,
             RoutedShares shares,
-            SchemaLookup schemas,
+            PayloadCodec codec,
             HttpMemory memory) {
         this.groupId = groupId;
         this.name = name;
         this.wanted = wanted;
         this.settings = ShareSettings.read(JsonFields.read(wanted.toBuffer()));
         this.converter = new RecordFormatConverter(
-                schemas.restrictedTo(subject -> SubjectAccess.canSee(lastReader, subject)), settings.format());
+                codec.restrictedTo(topic -> lastReader.canSeeTopic(topic)), settings.format());
         this.membership = membership;
         this.shares = shares;
         this.memory = memory;

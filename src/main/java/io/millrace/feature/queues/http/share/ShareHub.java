@@ -1,7 +1,6 @@
 package io.millrace.feature.queues.http.share;
 
 import io.millrace.coordinator.group.service.GroupService;
-import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.HttpMemory;
@@ -16,6 +15,7 @@ import io.millrace.http.RouteTable;
 import io.millrace.http.consumers.ConsumerResource;
 import io.millrace.http.consumers.ConsumerType;
 import io.millrace.http.consumers.SnapshotStore;
+import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.metadata.ClusterView;
 import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
@@ -48,7 +48,7 @@ public final class ShareHub implements ConsumerType {
     private final GroupService groups;
     private final ClusterView cluster;
     private final RoutedShares shares;
-    private final SchemaLookup schemas;
+    private final PayloadCodec codec;
     private final HttpMemory memory;
     private final ToIntFunction<String> sessionMs;
     private final LongFunction<PollDeadline> clocks;
@@ -67,7 +67,7 @@ public final class ShareHub implements ConsumerType {
             GroupService groups,
             ClusterView cluster,
             RoutedShares shares,
-            SchemaLookup schemas,
+            PayloadCodec codec,
             HttpMemory memory,
             ToIntFunction<String> sessionMs,
             LongFunction<PollDeadline> clocks,
@@ -75,7 +75,7 @@ public final class ShareHub implements ConsumerType {
         this.groups = groups;
         this.cluster = cluster;
         this.shares = shares;
-        this.schemas = schemas;
+        this.codec = codec;
         this.memory = memory;
         this.sessionMs = sessionMs;
         this.clocks = clocks;
@@ -127,7 +127,7 @@ public final class ShareHub implements ConsumerType {
 
     private ShareConsumer make(String groupId, String name, String memberId, JsonObject settings, long nowMs) {
         ShareMembership membership = new ShareMembership(groups, cluster, groupId, memberId, name);
-        ShareConsumer consumer = new ShareConsumer(groupId, name, settings, membership, shares, schemas, memory);
+        ShareConsumer consumer = new ShareConsumer(groupId, name, settings, membership, shares, codec, memory);
         consumer.lastUsedMs = nowMs;
         consumers.put(new Key(groupId, name), consumer);
         return consumer;

@@ -1,9 +1,10 @@
-package io.millrace.http.decoding;
+package io.millrace.feature.schemas.payload;
 
 import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.feature.schemas.type.FramedPayload;
-import io.millrace.feature.schemas.type.SchemaTag;
 import io.millrace.feature.schemas.type.WireFormat;
+import io.millrace.http.decoding.PayloadRole;
+import io.millrace.log.record.SchemaTag;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 import java.util.Map;
@@ -13,15 +14,15 @@ import java.util.Optional;
  * A topic's default schemas, for keys and values whose producers do not use a registry. They are the latest versions of
  * the subjects named in the topic's config. Immutable.
  */
-public record TopicSchemas(Optional<SchemaTag> key, Optional<SchemaTag> value) {
-    public static final TopicSchemas NONE = new TopicSchemas(Optional.empty(), Optional.empty());
+record TopicSchemas(Optional<SchemaTag> key, Optional<SchemaTag> value) {
+    static final TopicSchemas NONE = new TopicSchemas(Optional.empty(), Optional.empty());
 
     /**
      * Looks up the schemas named in a topic's config. A subject that does not exist is ignored.
      *
      * @param settings the topic's own configs
      */
-    public static Future<TopicSchemas> of(SchemaLookup schemas, Map<String, String> settings) {
+    static Future<TopicSchemas> of(SchemaLookup schemas, Map<String, String> settings) {
         Future<Optional<SchemaTag>> key = newest(schemas, settings.getOrDefault("key.schema.subject", ""));
         Future<Optional<SchemaTag>> value = newest(schemas, settings.getOrDefault("value.schema.subject", ""));
         return Future.all(key, value).map(both -> new TopicSchemas(key.result(), value.result()));
@@ -34,7 +35,7 @@ public record TopicSchemas(Optional<SchemaTag> key, Optional<SchemaTag> value) {
     }
 
     /** Frames a payload that names no schema with the topic's default schema. Empty if the topic has none. */
-    Optional<FramedPayload> frame(ByteBuffer payload, String header) {
-        return (header.equals(WireFormat.KEY_HEADER) ? key : value).map(tag -> WireFormat.unprefixed(tag, payload));
+    Optional<FramedPayload> frame(ByteBuffer payload, PayloadRole role) {
+        return (role == PayloadRole.KEY ? key : value).map(tag -> WireFormat.unprefixed(tag, payload));
     }
 }

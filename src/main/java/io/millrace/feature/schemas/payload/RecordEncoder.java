@@ -1,4 +1,4 @@
-package io.millrace.http.decoding;
+package io.millrace.feature.schemas.payload;
 
 import io.millrace.common.Outcome;
 import io.millrace.common.Outcome.Refused;
@@ -10,6 +10,8 @@ import io.millrace.feature.schemas.type.SchemaType;
 import io.millrace.feature.schemas.type.WireFormat;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
+import io.millrace.http.decoding.EncodedRecords;
+import io.millrace.http.decoding.SchemaFields;
 import io.millrace.http.decoding.SchemaFields.Choice;
 import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.http.records.IncomingRecord;
@@ -21,7 +23,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,32 +30,21 @@ import org.jspecify.annotations.Nullable;
  * {@code TOPIC-key} or {@code TOPIC-value} is used. An inline schema is first registered under that subject. Keys
  * without a schema are plain text, as with most producers. Thread-safe because it has no mutable state.
  */
-public final class RecordEncoder {
+final class RecordEncoder {
     private final SchemaLookup schemas;
     private final SchemaRegistrar registrar;
     private final WorkerExecutor workers;
 
-    /** Registers a schema and returns its ID, or fails with the registry's error. */
-    @FunctionalInterface
-    public interface SchemaRegistrar {
-        Future<Integer> register(String subject, SchemaType type, String text);
-    }
-
-    public RecordEncoder(SchemaLookup schemas, SchemaRegistrar registrar, WorkerExecutor workers) {
+    RecordEncoder(SchemaLookup schemas, SchemaRegistrar registrar, WorkerExecutor workers) {
         this.schemas = schemas;
         this.registrar = registrar;
         this.workers = workers;
     }
 
-    /** Returns a copy that is restricted to the schemas visible to a caller. */
-    public RecordEncoder with(UnaryOperator<SchemaLookup> seen) {
-        return new RecordEncoder(seen.apply(schemas), registrar, workers);
-    }
-
     private record ResolvedSchema(int id, ParsedSchema schema) {}
 
     /** Serializes records for a topic. Records in formats without schemas are returned unchanged. */
-    public Future<EncodedRecords> encode(
+    Future<EncodedRecords> encode(
             String topic, EmbeddedFormat format, SchemaFields fields, List<IncomingRecord> records) {
         if (!format.hasSchema()) {
             return Future.succeededFuture(new EncodedRecords(records, Optional.empty(), Optional.empty()));

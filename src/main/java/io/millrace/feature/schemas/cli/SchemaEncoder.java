@@ -1,5 +1,6 @@
-package io.millrace.cli.records;
+package io.millrace.feature.schemas.cli;
 
+import io.millrace.cli.records.LineFormat;
 import io.millrace.cli.records.LineFormat.KeyValue;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.common.Outcome;

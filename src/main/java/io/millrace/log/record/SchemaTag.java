@@ -1,4 +1,4 @@
-package io.millrace.feature.schemas.type;
+package io.millrace.log.record;
 
 import java.util.UUID;
 

@@ -1,4 +1,4 @@
-package io.millrace.http.access;
+package io.millrace.feature.schemas.http;
 
 import io.millrace.feature.schemas.coordinator.SubjectName;
 import io.millrace.feature.schemas.service.SchemaLookup;
@@ -16,8 +16,6 @@ import java.util.Map;
  * name, whether or not it exists. Stateless.
  */
 public final class SubjectAccess {
-    /** The suffixes that follow the topic name in a subject name. */
-    private static final List<String> SUFFIXES = List.of("-value", "-key");
 
     /**
      * Requires permission to see the subject in the path. If the path names only a context, the resource filters out
@@ -26,17 +24,6 @@ public final class SubjectAccess {
     public static final RequiredPermissions TO_SEE = on(Operation.DESCRIBE, List.of());
 
     private SubjectAccess() {}
-
-    /** Called for every decoded record. */
-    static String topicOf(SubjectName subject) {
-        String name = subject.name();
-        for (String end : SUFFIXES) {
-            if (name.endsWith(end) && name.length() > end.length()) {
-                return name.substring(0, name.length() - end.length());
-            }
-        }
-        return name;
-    }
 
     /** Returns the context in a registry path. {@code dev}, {@code .dev} and {@code :.dev:} are equivalent. */
     public static SubjectName context(Map<String, String> path) {
@@ -53,7 +40,7 @@ public final class SubjectAccess {
 
     /** Returns whether a subject is visible to the caller. */
     public static boolean canSee(CallerPermissions callerPermissions, SubjectName subject) {
-        return callerPermissions.canSeeTopic(topicOf(subject));
+        return callerPermissions.canSeeTopic(subject.topic());
     }
 
     /** Returns a lookup of the schemas visible to the caller. An ID is not found if all its subjects are hidden. */
@@ -75,7 +62,7 @@ public final class SubjectAccess {
 
     private static RequiredPermissions on(Operation operation, List<RoutePermission> withoutSubject) {
         return (path, query) -> {
-            String topic = topicOf(scope(path));
+            String topic = scope(path).topic();
             return topic.isEmpty() ? withoutSubject : List.of(RoutePermission.onTopic(operation, topic));
         };
     }

@@ -1,4 +1,4 @@
-package io.millrace.cli.records;
+package io.millrace.feature.schemas.cli;
 
 import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.BrokerHttpClient.Response;
@@ -6,9 +6,9 @@ import io.millrace.common.Outcome;
 import io.millrace.feature.schemas.format.SchemaFormats;
 import io.millrace.feature.schemas.type.ParsedSchema;
 import io.millrace.feature.schemas.type.SchemaReference;
-import io.millrace.feature.schemas.type.SchemaTag;
 import io.millrace.feature.schemas.type.SchemaText;
 import io.millrace.feature.schemas.type.SchemaType;
+import io.millrace.log.record.SchemaTag;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

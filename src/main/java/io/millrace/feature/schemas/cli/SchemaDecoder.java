@@ -1,4 +1,4 @@
-package io.millrace.cli.records;
+package io.millrace.feature.schemas.cli;
 
 import io.millrace.cli.terminal.Console;
 import io.millrace.common.Outcome;
@@ -8,8 +8,8 @@ import io.millrace.feature.schemas.format.SchemaFormats;
 import io.millrace.feature.schemas.type.FramedPayload;
 import io.millrace.feature.schemas.type.JsonForm;
 import io.millrace.feature.schemas.type.ParsedSchema;
-import io.millrace.feature.schemas.type.SchemaTag;
 import io.millrace.feature.schemas.type.WireFormat;
+import io.millrace.log.record.SchemaTag;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -25,13 +25,13 @@ import org.jspecify.annotations.Nullable;
  * Decodes keys and values with schemas from a registry, fetching each schema once. Data that cannot be decoded is left
  * unchanged and reported once. Confined to its command.
  */
-final class RecordSchemas {
+final class SchemaDecoder {
     private final SchemaClient registry;
     private final Console console;
     private final Map<SchemaTag, Optional<ParsedSchema>> schemaCache = new HashMap<>();
     private final Set<String> warned = new HashSet<>();
 
-    RecordSchemas(SchemaClient registry, Console console) {
+    SchemaDecoder(SchemaClient registry, Console console) {
         this.registry = registry;
         this.console = console;
     }
@@ -67,7 +67,7 @@ final class RecordSchemas {
             return mayBeNumber
                     ? bytes
                     : SchemaFormats.decodeWithoutSchema(framed.get())
-                            .map(RecordSchemas::utf8)
+                            .map(SchemaDecoder::utf8)
                             .orElse(bytes);
         }
         Outcome<String> json = schema.get().decode(framed.get(), JsonForm.PLAIN);

@@ -1,0 +1,105 @@
+package io.millrace.feature.schemas;
+
+import io.millrace.cli.terminal.BuildVersion;
+import io.millrace.common.config.GroupConfig.InternalTopic;
+import io.millrace.common.memory.HeapUse;
+import io.millrace.coordinator.runtime.CoordinatorHosting;
+import io.millrace.coordinator.runtime.CoordinatorKind;
+import io.millrace.coordinator.runtime.Effects;
+import io.millrace.feature.BrokerContext;
+import io.millrace.feature.BrokerFeature;
+import io.millrace.feature.CoordinatorLifecycle;
+import io.millrace.feature.FeatureContext;
+import io.millrace.feature.HttpContext;
+import io.millrace.feature.ReadServices;
+import io.millrace.feature.schemas.coordinator.SchemaEvent;
+import io.millrace.feature.schemas.coordinator.SchemaEventCodec;
+import io.millrace.feature.schemas.coordinator.SchemaRegistry;
+import io.millrace.feature.schemas.http.SchemaResource;
+import io.millrace.feature.schemas.payload.RegistryCodec;
+import io.millrace.feature.schemas.service.SchemaLog;
+import io.millrace.feature.schemas.service.SchemaLookup;
+import io.millrace.feature.schemas.service.SchemaRegistryModule;
+import io.millrace.http.RouteTable;
+import io.millrace.http.decoding.PayloadCodec;
+import io.millrace.partition.service.ProduceValidator;
+import io.vertx.core.WorkerExecutor;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Wires the schema registry of a broker. It provides a {@link ProduceValidator} and a {@link PayloadCodec} to the core,
+ * and a {@link SchemaLookup} to the features that depend on this one. Used only during broker startup.
+ */
+final class SchemasWiring implements BrokerFeature {
+
+    private static final int COMMIT_TIMEOUT_MS = 5_000;
+    private static final int LOAD_BUFFER_BYTES = 4 << 20;
+
+    private final FeatureContext context;
+    private final BrokerContext broker;
+    private final CoordinatorHosting<SchemaEvent> hosting;
+    private @Nullable SchemaRegistryModule registry;
+
+    SchemasWiring(FeatureContext context) {
+        BrokerContext broker = context.broker();
+        this.context = context;
+        this.broker = broker;
+        CoordinatorKind<SchemaEvent> kind = new CoordinatorKind<>(
+                SchemaLog.TOPIC,
+                () -> new SchemaRegistry(broker.heap().account(HeapUse.SCHEMAS)),
+                new SchemaEventCodec(),
+                Effects.NONE,
+                COMMIT_TIMEOUT_MS,
+                LOAD_BUFFER_BYTES,
+                true);
+        this.hosting = context.shardHosts().of(kind);
+    }
+
+    @Override
+    public List<CoordinatorLifecycle> coordinators() {
+        return List.of(CoordinatorLifecycle.of("the schema registry", hosting, 1));
+    }
+
+    @Override
+    public void prepareWrites(ReadServices services) {
+        SchemaLog log = new SchemaLog(
+                services.fetches(), context.partitions(), context.controller(), services.peers(), broker.nodeId());
+        log.serve().await();
+        SchemaRegistryModule module = new SchemaRegistryModule(
+                broker.vertx(),
+                broker.clock(),
+                log,
+                hosting.directory(),
+                services.internalTopics(),
+                schemasTopic(),
+                broker.heap().account(HeapUse.SCHEMAS));
+        context.extensions().provide(ProduceValidator.class, module.validation());
+        context.extensions().provide(SchemaLookup.class, module.lookup());
+        registry = module;
+    }
+
+    /** The schemas topic has one partition and the same durability as the offsets topic. */
+    private InternalTopic schemasTopic() {
+        InternalTopic offsets = broker.config().groups().offsetsTopic();
+        return new InternalTopic(1, offsets.replicationFactor(), offsets.segmentBytes(), offsets.minInSyncReplicas());
+    }
+
+    @Override
+    public void addRoutes(RouteTable.Builder routes, HttpContext http) {
+        SchemaRegistryModule module = Objects.requireNonNull(registry);
+        SchemaResource resource = new SchemaResource(
+                broker.vertx(),
+                broker.clock(),
+                module,
+                http.forwarded(),
+                broker.config().http().readOnly(),
+                http.services().cluster().image().clusterId(),
+                BuildVersion.text());
+        resource.addTo(routes);
+        WorkerExecutor encoders = broker.vertx().createSharedWorkerExecutor("millrace-encoding", 1);
+        context.extensions()
+                .provide(PayloadCodec.class, new RegistryCodec(module.lookup(), resource::register, encoders));
+    }
+}
