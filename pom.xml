@@ -18,6 +18,8 @@
 
   <properties>
     <skipTests>false</skipTests>
+    <!-- bin/test runs the checks in another directory, beside the tests. -->
+    <millrace.build.directory>${project.basedir}/target</millrace.build.directory>
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -474,6 +476,7 @@
   </dependencies>
 
   <build>
+    <directory>${millrace.build.directory}</directory>
     <finalName>millrace-classes</finalName>
     <resources>
       <resource>
@@ -539,9 +542,7 @@
         <configuration>
           <runOrder>random</runOrder>
           <trimStackTrace>false</trimStackTrace>
-          <forkCount>2</forkCount>
-          <rerunFailingTestsCount>1</rerunFailingTestsCount>
-          <failOnFlakeCount>2</failOnFlakeCount>
+          <forkCount>3</forkCount>
           <forkedProcessTimeoutInSeconds>1500</forkedProcessTimeoutInSeconds>
           <systemPropertyVariables><millrace.test.process>${surefire.forkNumber}</millrace.test.process></systemPropertyVariables>
           <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dio.netty.leakDetection.level=paranoid</argLine>
@@ -658,9 +659,9 @@
         <configuration>
           <runOrder>random</runOrder>
           <trimStackTrace>false</trimStackTrace>
-          <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests> <!-- One that is named is in one of the two. -->
+          <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests> <!-- A named test is in only one execution. -->
           <systemPropertyVariables><millrace.test.process>${surefire.forkNumber}</millrace.test.process></systemPropertyVariables>
-          <argLine>-Xmx1g -XX:+UseSerialGC</argLine>
+          <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
           <properties>
             <configurationParameters>
               junit.jupiter.execution.timeout.default = 10 m
@@ -670,29 +671,16 @@
           </properties>
         </configuration>
         <executions>
-          <!--
-            Most of these tests wait for nodes more than they work, so two run side by side, and browsers, brokers and clients share two
-            cores. What fails is run once more, and named under "Flakes" if it passes then.
-          -->
+          <!-- Three processes keep two cores busy, because these tests often wait. FreePorts has a range for each. -->
           <execution>
             <id>together</id>
             <goals><goal>integration-test</goal></goals>
             <configuration>
-              <forkCount>2</forkCount>
-              <excludedGroups>alone | fault</excludedGroups>
-              <rerunFailingTestsCount>1</rerunFailingTestsCount>
+              <forkCount>3</forkCount>
+              <excludedGroups>alone</excludedGroups>
             </configuration>
           </execution>
-          <!-- Those that break something: a promise that is not kept every time is not kept. -->
-          <execution>
-            <id>faults</id>
-            <goals><goal>integration-test</goal></goals>
-            <configuration>
-              <forkCount>2</forkCount>
-              <groups>fault &amp; !alone</groups>
-            </configuration>
-          </execution>
-          <!-- Those that judge how long something takes. -->
+          <!-- Tests that assert on time, or that need an idle core. -->
           <execution>
             <id>alone</id>
             <goals>
@@ -701,7 +689,6 @@
             </goals>
             <configuration>
               <groups>alone</groups>
-              <failOnFlakeCount>4</failOnFlakeCount>
             </configuration>
           </execution>
         </executions>

@@ -152,6 +152,7 @@ class OperationsPagesIT {
 
     @Test
     void changesTheVerticleInstancesOfABroker() {
+        http.createTopic("on-a-thread", 1);
         int before = http.get("/admin/brokers/1/instances").json().getInteger("count");
 
         browser.open("/console/brokers");

@@ -4,6 +4,7 @@ import io.millrace.fault.SequencedLoad.Kind;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.BrokerExtension;
 import io.millrace.testkit.ClientSession;
+import io.millrace.testkit.Rounds;
 import io.millrace.testkit.TestBroker;
 import java.nio.file.Path;
 import java.util.Map;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The broker killed under load again and again. */
 @Tag("fault")
 class CrashIT {
-    private static final int ROUNDS = Integer.getInteger("millrace.it.crash.rounds", 20);
+    private static final int ROUNDS = Rounds.of("millrace.it.crash.rounds", 8, 20);
     private static final int PARTITIONS = 3;
 
     @Test

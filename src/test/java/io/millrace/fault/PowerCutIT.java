@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.fault.power.DiaryProvider;
 import io.millrace.testkit.ChildProcess;
+import io.millrace.testkit.Rounds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PowerCutIT {
     private static final Duration PATIENCE_FOR_ONE = Duration.ofMinutes(1);
     private static final int LIFE_SECONDS = 4;
-    private static final int CUTS = Integer.getInteger("millrace.fault.cuts", 10);
+    private static final int CUTS = Rounds.of("millrace.fault.cuts", 6, 10);
 
     @Test
     void keepsWhatItAcknowledgedWhateverTheDiskLoses(@TempDir Path home) throws Exception {

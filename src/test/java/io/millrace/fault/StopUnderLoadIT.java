@@ -7,6 +7,7 @@ import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.Repeated;
+import io.millrace.testkit.Rounds;
 import io.millrace.testkit.Slack;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("alone")
 @Tag("fault")
 class StopUnderLoadIT {
-    private static final int ROUNDS = Integer.getInteger("millrace.it.stop.rounds", 10);
+    private static final int ROUNDS = Rounds.of("millrace.it.stop.rounds", 4, 10);
     private static final int PARTITIONS = 3;
     private static final Duration STOP_PATIENCE = Slack.of(Duration.ofSeconds(10));
     private static final Map<String, String> BUSY_HOUSEKEEPING = Map.of(

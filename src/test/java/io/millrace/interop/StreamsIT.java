@@ -75,7 +75,7 @@ class StreamsIT {
                 "streams application",
                 List.of(
                         ChildProcess.java(),
-                        "-Xmx128m",
+                        "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
                         "-cp",
                         PeerClasspath.of("streams").withTestClasses(),
                         WordCountProgram.class.getName(),

@@ -45,7 +45,8 @@ final class InstalledMillrace {
     }
 
     /**
-     * Starts a node, writes to a topic, reads it, and does so again after a stop and a start.
+     * Starts a broker, writes to a topic, reads it, and does so again after a restart. Callers need the tag {@code alone}: the CDS archive
+     * is created at the lowest priority, and gets no CPU time beside other tests.
      *
      * @param classes where the first start leaves the archive of classes for the second
      */

@@ -57,6 +57,7 @@ public final class BrowserSession implements AutoCloseable {
      * @param profile a directory for what the browser keeps, new for each session
      */
     public BrowserSession(String base, Path profile) {
+        FastTier.checkMayRun("chromedriver");
         this.base = base;
         for (Path program : List.of(CHROMIUM, DRIVER)) {
             if (!Files.isExecutable(program)) {

@@ -53,6 +53,7 @@ public final class ChildProcess implements AutoCloseable {
 
     private static ChildProcess start(String name, ProcessBuilder builder, Consumer<String> listener)
             throws IOException {
+        FastTier.checkMayRun(builder.command().get(0));
         Process process = builder.start();
         RUNNING.add(process);
         return new ChildProcess(name, process, listener);
