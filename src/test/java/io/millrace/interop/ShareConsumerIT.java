@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.BrokerExtension;
 import io.millrace.testkit.ClientSession;
+import io.millrace.testkit.WireClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,9 +28,13 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
+import org.apache.kafka.common.message.ShareFetchRequestData;
+import org.apache.kafka.common.message.ShareFetchResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -175,13 +180,41 @@ class ShareConsumerIT {
         configure(session, Map.of("share.auto.offset.reset", "earliest", "share.record.lock.duration.ms", "1000"));
         String topic = session.topic(1, Map.of());
         session.fill(topic, 3);
-        var slow = member(session, topic, Map.of("share.acknowledgement.mode", "explicit"));
-        poll(slow, 3);
+        try (WireClient slow = new WireClient(session.broker().port())) {
+            acquireOnce(session, slow, topic);
 
-        List<ConsumerRecord<String, String>> again = poll(member(session, topic, Map.of()), 3);
+            List<ConsumerRecord<String, String>> again = poll(member(session, topic, Map.of()), 3);
 
-        assertThat(values(again)).containsExactly("v0", "v1", "v2");
-        assertThat(again).extracting(ConsumerRecord::deliveryCount).containsOnly(Optional.of((short) 2));
+            assertThat(values(again)).containsExactly("v0", "v1", "v2");
+            assertThat(again).extracting(ConsumerRecord::deliveryCount).containsOnly(Optional.of((short) 2));
+        }
+    }
+
+    /** Acquires the first three records. A Java consumer may have another fetch in flight, which acquires them again when the lock expires. */
+    private void acquireOnce(ClientSession session, WireClient wire, String topic) throws Exception {
+        session.admin().alterShareGroupOffsets(groupId, Map.of(new TopicPartition(topic, 0), 0L)).all().get();
+        Uuid topicId = session.admin().describeTopics(List.of(topic)).allTopicNames().get().values().iterator().next().topicId();
+        var fetched = new ShareFetchRequestData.FetchTopic().setTopicId(topicId);
+        fetched.partitions().add(new ShareFetchRequestData.FetchPartition().setPartitionIndex(0));
+        var request = new ShareFetchRequestData()
+                .setGroupId(groupId)
+                .setMemberId(Uuid.randomUuid().toString())
+                .setMaxWaitMs(500)
+                .setMinBytes(1)
+                .setMaxBytes(1 << 20)
+                .setMaxRecords(500)
+                .setBatchSize(500);
+        request.topics().add(fetched);
+        long acquired = Await.until(
+                "records are acquired",
+                Await.PATIENCE,
+                () -> ((ShareFetchResponseData) wire.ask(ApiKeys.SHARE_FETCH, 1, request)).responses().stream()
+                        .flatMap(response -> response.partitions().stream())
+                        .flatMap(partition -> partition.acquiredRecords().stream())
+                        .mapToLong(range -> range.lastOffset() - range.firstOffset() + 1)
+                        .sum(),
+                count -> count > 0);
+        assertThat(acquired).isEqualTo(3);
     }
 
     @Test
