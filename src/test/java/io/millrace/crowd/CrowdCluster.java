@@ -107,6 +107,13 @@ final class CrowdCluster implements AutoCloseable {
         cluster.createTopics(new NewTopic(topic, partitions, (short) size()).configs(configs));
     }
 
+    /** Creates the topics in one request. */
+    void createTopics(List<String> topics, int partitions) throws Exception {
+        cluster.createTopics(topics.stream()
+                .map(topic -> new NewTopic(topic, partitions, (short) size()))
+                .toArray(NewTopic[]::new));
+    }
+
     MetadataResponseTopic describe(String topic) {
         return FatJarCluster.toldBy(node(1), List.of(topic)).topics().find(topic);
     }

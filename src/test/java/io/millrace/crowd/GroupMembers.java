@@ -39,9 +39,7 @@ final class GroupMembers implements Crowd {
 
     @Override
     public String run(CrowdCluster cluster) throws Exception {
-        for (String topic : TOPICS) {
-            cluster.createTopic(topic, 2, Map.of());
-        }
+        cluster.createTopics(TOPICS, 2);
         CrowdClient.forEach(cluster, members, admissions::isAtBound, (client, index) -> {
             var request = new ConsumerGroupHeartbeatRequestData()
                     .setGroupId(groupId(index))

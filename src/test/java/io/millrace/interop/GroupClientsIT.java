@@ -100,7 +100,9 @@ class GroupClientsIT {
     private String oldMember(ClientSession session, String topic, int count) throws Exception {
         List<String> command = List.of(
                 ChildProcess.java(),
-                "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
+                "-Xmx128m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
                 "-cp",
                 PeerClasspath.of("clients-2.1").withTestClasses(),
                 OldGroupProgram.class.getName(),

@@ -22,7 +22,9 @@ class OldClientIT {
     void createsProducesAndConsumes(String compression, TestBroker broker) throws Exception {
         List<String> command = List.of(
                 ChildProcess.java(),
-                "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
+                "-Xmx128m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
                 "-cp",
                 PeerClasspath.of("clients-2.1").withTestClasses(),
                 OldClientProgram.class.getName(),

@@ -275,7 +275,9 @@ class SecureClientsIT {
         }
         List<String> command = new ArrayList<>(List.of(
                 ChildProcess.java(),
-                "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
+                "-Xmx128m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
                 "-cp",
                 PeerClasspath.of("clients-2.1").withTestClasses(),
                 OldClientProgram.class.getName(),

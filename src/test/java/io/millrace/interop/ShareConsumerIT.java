@@ -192,8 +192,18 @@ class ShareConsumerIT {
 
     /** Acquires the first three records. A Java consumer may have another fetch in flight, which acquires them again when the lock expires. */
     private void acquireOnce(ClientSession session, WireClient wire, String topic) throws Exception {
-        session.admin().alterShareGroupOffsets(groupId, Map.of(new TopicPartition(topic, 0), 0L)).all().get();
-        Uuid topicId = session.admin().describeTopics(List.of(topic)).allTopicNames().get().values().iterator().next().topicId();
+        session.admin()
+                .alterShareGroupOffsets(groupId, Map.of(new TopicPartition(topic, 0), 0L))
+                .all()
+                .get();
+        Uuid topicId = session.admin()
+                .describeTopics(List.of(topic))
+                .allTopicNames()
+                .get()
+                .values()
+                .iterator()
+                .next()
+                .topicId();
         var fetched = new ShareFetchRequestData.FetchTopic().setTopicId(topicId);
         fetched.partitions().add(new ShareFetchRequestData.FetchPartition().setPartitionIndex(0));
         var request = new ShareFetchRequestData()
@@ -208,11 +218,12 @@ class ShareConsumerIT {
         long acquired = Await.until(
                 "records are acquired",
                 Await.PATIENCE,
-                () -> ((ShareFetchResponseData) wire.ask(ApiKeys.SHARE_FETCH, 1, request)).responses().stream()
-                        .flatMap(response -> response.partitions().stream())
-                        .flatMap(partition -> partition.acquiredRecords().stream())
-                        .mapToLong(range -> range.lastOffset() - range.firstOffset() + 1)
-                        .sum(),
+                () -> ((ShareFetchResponseData) wire.ask(ApiKeys.SHARE_FETCH, 1, request))
+                        .responses().stream()
+                                .flatMap(response -> response.partitions().stream())
+                                .flatMap(partition -> partition.acquiredRecords().stream())
+                                .mapToLong(range -> range.lastOffset() - range.firstOffset() + 1)
+                                .sum(),
                 count -> count > 0);
         assertThat(acquired).isEqualTo(3);
     }

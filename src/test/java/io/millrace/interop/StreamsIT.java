@@ -75,7 +75,9 @@ class StreamsIT {
                 "streams application",
                 List.of(
                         ChildProcess.java(),
-                        "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
+                        "-Xmx128m",
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
                         "-cp",
                         PeerClasspath.of("streams").withTestClasses(),
                         WordCountProgram.class.getName(),

@@ -30,7 +30,9 @@ class TransactionClientsIT {
         String topic = session.topic(2, Map.of());
         List<String> command = List.of(
                 ChildProcess.java(),
-                "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
+                "-Xmx128m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
                 "-cp",
                 PeerClasspath.of("clients-2.1").withTestClasses(),
                 OldTransactionProgram.class.getName(),
