@@ -3,6 +3,8 @@ package io.millrace.log;
 import io.millrace.common.TopicPartition;
 import io.millrace.log.file.LogFiles;
 import io.millrace.log.record.RecordBatch;
+import io.millrace.log.salvage.RecordSalvager;
+import io.millrace.log.salvage.UnsyncedTail;
 import io.millrace.log.segment.BatchCursor;
 import io.millrace.log.segment.LogSegment;
 import io.millrace.log.segment.SegmentFile;

@@ -6,7 +6,6 @@ import io.millrace.coordinator.InternalTopicCodec;
 import io.millrace.coordinator.group.event.GroupEventCodec;
 import io.millrace.coordinator.transaction.TransactionEventCodec;
 import io.millrace.coordinator.transaction.service.BlockProducerIds;
-import io.millrace.coordinator.transaction.service.TransactionMarkers;
 import io.millrace.feature.BrokerContext;
 import io.millrace.feature.BrokerFeature;
 import io.millrace.feature.CoordinatorLifecycle;
@@ -15,6 +14,7 @@ import io.millrace.feature.ShardHosts;
 import io.millrace.feature.queues.coordinator.ShareEventCodec;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.runtime.ControllerVerticle;
+import io.millrace.partition.transaction.TransactionMarkers;
 import java.util.ArrayList;
 import java.util.List;
 

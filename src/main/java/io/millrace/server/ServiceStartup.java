@@ -1,5 +1,6 @@
 package io.millrace.server;
 
+import io.millrace.cluster.metadata.ClusterWideMetadata;
 import io.millrace.cluster.quota.QuotaExchange;
 import io.millrace.cluster.rpc.EventBusPeerCalls;
 import io.millrace.common.Extensions;
@@ -8,6 +9,7 @@ import io.millrace.coordinator.group.service.GroupMonitor;
 import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.coordinator.group.service.LogViews;
 import io.millrace.coordinator.group.service.RaisedAlerts;
+import io.millrace.coordinator.runtime.CoordinatorLookup;
 import io.millrace.coordinator.transaction.service.TransactionOwners;
 import io.millrace.feature.BrokerContext;
 import io.millrace.feature.BrokerFeature;
@@ -24,9 +26,7 @@ import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.controller.Controller;
 import io.millrace.metadata.runtime.ControllerVerticle;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.metadata.service.ClusterWideMetadata;
 import io.millrace.metadata.service.ConfigService;
-import io.millrace.metadata.service.CoordinatorLookup;
 import io.millrace.metadata.service.ExpiredTokenCleaner;
 import io.millrace.metadata.service.InternalTopicService;
 import io.millrace.metadata.service.PartitionAdminService;

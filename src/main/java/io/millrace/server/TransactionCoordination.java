@@ -16,15 +16,15 @@ import io.millrace.coordinator.transaction.service.ProducerIdService;
 import io.millrace.coordinator.transaction.service.RoutedTransactionMarkers;
 import io.millrace.coordinator.transaction.service.RoutedTransactionVerification;
 import io.millrace.coordinator.transaction.service.TransactionEffects;
-import io.millrace.coordinator.transaction.service.TransactionMarkers;
 import io.millrace.coordinator.transaction.service.TransactionService;
-import io.millrace.coordinator.transaction.service.TransactionVerification;
 import io.millrace.feature.BrokerContext;
 import io.millrace.feature.ShardHosts;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.partition.service.HostedTransactionMarkers;
+import io.millrace.partition.transaction.TransactionMarkers;
+import io.millrace.partition.transaction.TransactionVerification;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 

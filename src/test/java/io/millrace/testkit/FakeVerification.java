@@ -1,8 +1,8 @@
 package io.millrace.testkit;
 
 import io.millrace.common.OperationError;
-import io.millrace.coordinator.transaction.service.TransactionCheck;
-import io.millrace.coordinator.transaction.service.TransactionVerification;
+import io.millrace.partition.transaction.TransactionCheck;
+import io.millrace.partition.transaction.TransactionVerification;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Collections;

@@ -1,5 +1,8 @@
 package io.millrace.common.config;
 
+import io.millrace.common.config.group.DeadLetterConfig;
+import io.millrace.common.config.group.ShareConfig;
+import io.millrace.common.config.group.StreamsConfig;
 import io.millrace.common.config.key.ConfigKey;
 import io.millrace.common.config.key.ConfigTable;
 import java.util.Arrays;

@@ -9,6 +9,7 @@ import static io.millrace.security.access.Operation.READ;
 
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.coordinator.runtime.CoordinatorLookup;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
@@ -25,7 +26,6 @@ import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.proxy.ReadOptionsParser;
 import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.service.CoordinatorLookup;
 import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;

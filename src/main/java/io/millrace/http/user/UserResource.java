@@ -19,7 +19,7 @@ import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.access.CallerHeaders;
 import io.millrace.metadata.access.AccessService;
-import io.millrace.metadata.controller.UserChange;
+import io.millrace.metadata.controller.security.UserChange;
 import io.millrace.metadata.service.UserService;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.access.AclEntry;

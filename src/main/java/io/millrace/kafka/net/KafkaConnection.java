@@ -2,6 +2,7 @@ package io.millrace.kafka.net;
 
 import io.millrace.kafka.api.RequestDeniedException;
 import io.millrace.kafka.net.memory.NetworkMemory;
+import io.millrace.kafka.net.slice.SliceWriter;
 import io.millrace.kafka.protocol.DecodedRequest;
 import io.millrace.kafka.protocol.EncodedResponse;
 import io.millrace.kafka.protocol.RequestDecoder;

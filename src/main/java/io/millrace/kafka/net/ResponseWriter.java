@@ -3,6 +3,7 @@ package io.millrace.kafka.net;
 import io.millrace.kafka.net.memory.MemoryLanes;
 import io.millrace.kafka.net.memory.MemoryPool;
 import io.millrace.kafka.net.memory.RequestMemory;
+import io.millrace.kafka.net.slice.SliceWriter;
 import io.millrace.kafka.protocol.EncodedResponse;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;

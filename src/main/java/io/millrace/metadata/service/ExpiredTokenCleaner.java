@@ -4,7 +4,7 @@ import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.controller.TokenDecisions;
+import io.millrace.metadata.controller.security.TokenDecisions;
 import io.millrace.metadata.runtime.MetadataCommands;
 import io.vertx.core.Vertx;
 import org.slf4j.Logger;

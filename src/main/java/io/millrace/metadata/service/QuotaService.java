@@ -2,7 +2,7 @@ package io.millrace.metadata.service;
 
 import io.millrace.common.Outcome;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.controller.QuotaDecisions;
+import io.millrace.metadata.controller.security.QuotaDecisions;
 import io.millrace.metadata.runtime.MetadataCommands;
 import io.millrace.security.quota.ClientQuotas;
 import io.millrace.security.quota.QuotaChange;

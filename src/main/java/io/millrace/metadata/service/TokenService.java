@@ -6,7 +6,7 @@ import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.DelegationTokenConfig;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.controller.TokenDecisions;
+import io.millrace.metadata.controller.security.TokenDecisions;
 import io.millrace.metadata.runtime.MetadataCommands;
 import io.millrace.security.delegation.DelegationToken;
 import io.millrace.security.delegation.TokenSecrets;

@@ -2,11 +2,11 @@ package io.millrace.partition.service;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.TopicPartition;
-import io.millrace.coordinator.transaction.service.TransactionCheck;
-import io.millrace.coordinator.transaction.service.TransactionVerification;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.TransactionVerifier;
 import io.millrace.partition.VerificationRequest;
+import io.millrace.partition.transaction.TransactionCheck;
+import io.millrace.partition.transaction.TransactionVerification;
 import io.vertx.core.Context;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -8,7 +8,7 @@ import io.millrace.metadata.KafkaRecord;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.AclsChanged;
 import io.millrace.metadata.MetadataChange.KafkaImported;
-import io.millrace.metadata.controller.AclDecisions;
+import io.millrace.metadata.controller.security.AclDecisions;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;

@@ -8,7 +8,7 @@ import io.millrace.metadata.KafkaRecord;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.KafkaImported;
 import io.millrace.metadata.MetadataChange.QuotaChanged;
-import io.millrace.metadata.controller.QuotaDecisions;
+import io.millrace.metadata.controller.security.QuotaDecisions;
 import io.millrace.security.quota.QuotaChange;
 import io.millrace.security.quota.QuotaEntity;
 import io.millrace.security.quota.QuotaEntityType;

@@ -2,6 +2,7 @@ package io.millrace.metadata.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.cluster.metadata.ClusterWideMetadata;
 import io.millrace.cluster.rpc.EventBusPeerCalls;
 import io.millrace.common.Outcome;
 import io.millrace.common.SystemClock;
@@ -21,7 +22,6 @@ import io.millrace.metadata.controller.IsrProposal;
 import io.millrace.metadata.controller.RegisterBroker;
 import io.millrace.metadata.controller.RegisterBroker.PreviousShutdown;
 import io.millrace.metadata.controller.TopicSelector;
-import io.millrace.metadata.service.ClusterWideMetadata;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.FakeCluster;
 import io.vertx.core.DeploymentOptions;

@@ -7,7 +7,7 @@ import io.millrace.common.Secret;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.Listener;
 import io.millrace.metadata.MetadataChange;
-import io.millrace.metadata.controller.UserChange;
+import io.millrace.metadata.controller.security.UserChange;
 import io.millrace.security.keys.CertificateAuthority;
 import io.millrace.security.keys.Identity;
 import io.millrace.security.tls.LoadedKeys;

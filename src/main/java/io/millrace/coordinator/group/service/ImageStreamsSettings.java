@@ -2,7 +2,7 @@ package io.millrace.coordinator.group.service;
 
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.GroupOverrides;
-import io.millrace.common.config.StreamsConfig;
+import io.millrace.common.config.group.StreamsConfig;
 import io.millrace.coordinator.group.common.StreamsGroupConfig;
 import io.millrace.coordinator.group.common.StreamsSettings;
 import io.millrace.metadata.ClusterImage;

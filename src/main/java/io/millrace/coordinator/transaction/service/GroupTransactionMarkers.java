@@ -7,6 +7,8 @@ import io.millrace.coordinator.group.command.EndOffsetTransaction;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.runtime.CoordinatorDirectory;
 import io.millrace.metadata.InternalTopics;
+import io.millrace.partition.transaction.TransactionMarker;
+import io.millrace.partition.transaction.TransactionMarkers;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,6 +7,8 @@ import io.millrace.coordinator.group.command.TransactionVerified;
 import io.millrace.coordinator.group.command.VerifyTransaction;
 import io.millrace.coordinator.runtime.Effects;
 import io.millrace.coordinator.runtime.ServingShard;
+import io.millrace.partition.transaction.TransactionCheck;
+import io.millrace.partition.transaction.TransactionVerification;
 import java.util.List;
 
 /**

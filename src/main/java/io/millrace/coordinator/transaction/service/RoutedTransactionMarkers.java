@@ -8,6 +8,8 @@ import io.millrace.common.TopicPartition;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.PartitionRegistration;
+import io.millrace.partition.transaction.TransactionMarker;
+import io.millrace.partition.transaction.TransactionMarkers;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -11,6 +11,8 @@ import io.millrace.coordinator.transaction.Transaction;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.partition.transaction.TransactionCheck;
+import io.millrace.partition.transaction.TransactionVerification;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;

@@ -15,6 +15,8 @@ import io.millrace.coordinator.transaction.WriteMarkers;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.PartitionRegistration;
+import io.millrace.partition.transaction.TransactionMarker;
+import io.millrace.partition.transaction.TransactionMarkers;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;

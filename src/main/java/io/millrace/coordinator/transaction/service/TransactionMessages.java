@@ -6,6 +6,8 @@ import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
+import io.millrace.partition.transaction.TransactionCheck;
+import io.millrace.partition.transaction.TransactionMarker;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;

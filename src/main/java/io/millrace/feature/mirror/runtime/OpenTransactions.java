@@ -2,13 +2,13 @@ package io.millrace.feature.mirror.runtime;
 
 import io.millrace.common.ActiveProducer;
 import io.millrace.common.Outcome;
-import io.millrace.coordinator.transaction.service.TransactionMarker;
-import io.millrace.coordinator.transaction.service.TransactionMarkers;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.MirrorTopic;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.transaction.TransactionMarker;
+import io.millrace.partition.transaction.TransactionMarkers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.util.ArrayList;

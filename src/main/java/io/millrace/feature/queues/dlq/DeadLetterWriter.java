@@ -3,7 +3,7 @@ package io.millrace.feature.queues.dlq;
 import io.millrace.common.Clock;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.config.DeadLetterConfig;
+import io.millrace.common.config.group.DeadLetterConfig;
 import io.millrace.log.record.Compression;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;

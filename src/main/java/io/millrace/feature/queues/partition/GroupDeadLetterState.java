@@ -1,7 +1,7 @@
 package io.millrace.feature.queues.partition;
 
 import io.millrace.common.PartitionId;
-import io.millrace.common.config.ShareConfig;
+import io.millrace.common.config.group.ShareConfig;
 import io.millrace.common.text.Amounts;
 import io.millrace.coordinator.HeapSizes;
 import io.millrace.coordinator.group.monitor.GroupAlert.Kind;

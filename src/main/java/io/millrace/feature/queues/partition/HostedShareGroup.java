@@ -4,7 +4,7 @@ import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
-import io.millrace.common.config.ShareConfig;
+import io.millrace.common.config.group.ShareConfig;
 import io.millrace.feature.queues.coordinator.Acknowledgement;
 import io.millrace.feature.queues.coordinator.SharePartitionStats;
 import io.vertx.core.Future;

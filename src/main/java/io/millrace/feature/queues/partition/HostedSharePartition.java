@@ -6,7 +6,7 @@ import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
 import io.millrace.common.TimestampOffset;
 import io.millrace.common.TopicPartition;
-import io.millrace.common.config.ShareConfig;
+import io.millrace.common.config.group.ShareConfig;
 import io.millrace.feature.queues.coordinator.Acknowledgement;
 import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
 import io.millrace.feature.queues.coordinator.AcquireRequest;

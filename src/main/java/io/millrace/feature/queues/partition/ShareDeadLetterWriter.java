@@ -3,7 +3,7 @@ package io.millrace.feature.queues.partition;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.config.ShareConfig;
+import io.millrace.common.config.group.ShareConfig;
 import io.millrace.feature.queues.coordinator.ArchivingRun;
 import io.millrace.feature.queues.coordinator.SharePartition;
 import io.millrace.feature.queues.dlq.DeadLetterMetadata;

@@ -2,7 +2,7 @@ package io.millrace.feature.queues.partition;
 
 import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
-import io.millrace.common.config.ShareConfig;
+import io.millrace.common.config.group.ShareConfig;
 import io.millrace.coordinator.runtime.ShardHash;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -2,7 +2,7 @@ package io.millrace.feature.queues.partition;
 
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.GroupOverrides;
-import io.millrace.common.config.ShareConfig;
+import io.millrace.common.config.group.ShareConfig;
 import io.millrace.coordinator.group.common.ShareTimings;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.runtime.EffectiveGroupConfigs;

@@ -5,6 +5,7 @@ import static io.millrace.security.access.Operation.ALTER_CONFIGS;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.Operation.DESCRIBE_CONFIGS;
 
+import io.millrace.common.logging.LoggerLevels;
 import io.millrace.kafka.api.ApiTable;
 import io.millrace.kafka.api.RequiredPermission;
 import io.millrace.metadata.ClusterView;
@@ -13,7 +14,6 @@ import io.millrace.metadata.service.PartitionAdminService;
 import io.millrace.metadata.service.QuotaService;
 import io.millrace.metadata.service.UserService;
 import io.millrace.partition.logdir.LogDirService;
-import io.millrace.partition.logdir.LoggerLevels;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Registers the APIs for configs, log directories and the cluster. */

@@ -5,7 +5,7 @@ import io.millrace.common.Outcome;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
-import io.millrace.metadata.controller.UserChange;
+import io.millrace.metadata.controller.security.UserChange;
 import io.millrace.metadata.service.UserService;
 import io.millrace.security.audit.Activity;
 import io.millrace.security.login.ScramCredential;

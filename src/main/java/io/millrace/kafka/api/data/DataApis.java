@@ -7,7 +7,6 @@ import io.millrace.common.Clock;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.memory.HeapUse;
-import io.millrace.coordinator.transaction.service.TransactionMarkers;
 import io.millrace.kafka.api.ApiTable;
 import io.millrace.kafka.api.RequiredPermission;
 import io.millrace.metadata.ClusterView;
@@ -15,6 +14,7 @@ import io.millrace.partition.service.FetchService;
 import io.millrace.partition.service.OffsetService;
 import io.millrace.partition.service.ProduceService;
 import io.millrace.partition.service.ProducerStateService;
+import io.millrace.partition.transaction.TransactionMarkers;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.common.protocol.ApiKeys;
 

@@ -2,11 +2,11 @@ package io.millrace.kafka.api.data;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.TopicPartition;
-import io.millrace.coordinator.transaction.service.TransactionMarker;
-import io.millrace.coordinator.transaction.service.TransactionMarkers;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
+import io.millrace.partition.transaction.TransactionMarker;
+import io.millrace.partition.transaction.TransactionMarkers;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Iterator;

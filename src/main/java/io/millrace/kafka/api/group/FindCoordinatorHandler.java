@@ -5,13 +5,13 @@ import static io.millrace.security.access.ResourceKind.TRANSACTIONAL_ID;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
+import io.millrace.coordinator.runtime.CoordinatorLookup;
 import io.millrace.kafka.api.AdvertisedAddress;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.kafka.api.RequestDeniedException;
 import io.millrace.metadata.BrokerRegistration;
-import io.millrace.metadata.service.CoordinatorLookup;
 import io.millrace.security.access.ResourceKind;
 import io.vertx.core.Future;
 import java.util.List;

@@ -9,10 +9,10 @@ import static io.millrace.security.access.ResourceKind.TOPIC;
 import static io.millrace.security.access.ResourceKind.TRANSACTIONAL_ID;
 
 import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.coordinator.runtime.CoordinatorLookup;
 import io.millrace.kafka.api.ApiTable;
 import io.millrace.kafka.api.RequiredPermission;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.service.CoordinatorLookup;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;

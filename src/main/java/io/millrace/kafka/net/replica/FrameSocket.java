@@ -2,7 +2,7 @@ package io.millrace.kafka.net.replica;
 
 import io.millrace.cluster.tls.MemberSockets;
 import io.millrace.kafka.net.FrameReads;
-import io.millrace.kafka.net.SliceWriter;
+import io.millrace.kafka.net.slice.SliceWriter;
 import io.millrace.kafka.protocol.EncodedResponse;
 import io.millrace.kafka.protocol.FrameAssembler;
 import io.netty.buffer.ByteBuf;

@@ -13,6 +13,7 @@ import io.millrace.coordinator.transaction.ProducerIdentity;
 import io.millrace.coordinator.transaction.WriteMarkers;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
+import io.millrace.partition.transaction.TransactionMarker;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.FakeDataServices;
 import io.vertx.core.Future;

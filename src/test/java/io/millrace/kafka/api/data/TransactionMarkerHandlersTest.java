@@ -3,7 +3,7 @@ package io.millrace.kafka.api.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.TopicPartition;
-import io.millrace.coordinator.transaction.service.TransactionMarker;
+import io.millrace.partition.transaction.TransactionMarker;
 import io.millrace.testkit.FakeDataServices;
 import io.millrace.testkit.FakeRequestContext;
 import java.util.List;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.coordinator.runtime.CoordinatorLookup;
 import io.millrace.coordinator.runtime.ShardHash;
 import io.millrace.metadata.MetadataChange.PartitionChanged;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.metadata.service.CoordinatorLookup;
 import io.millrace.metadata.service.InternalTopicService;
 import io.millrace.testkit.FakeMetadata;
 import io.millrace.testkit.FakeRequestContext;

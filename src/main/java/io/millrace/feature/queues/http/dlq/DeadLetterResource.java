@@ -11,6 +11,7 @@ import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
+import io.millrace.coordinator.runtime.CoordinatorLookup;
 import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.ScanCaller;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
@@ -24,7 +25,6 @@ import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.log.filter.RecordFilter;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.metadata.service.CoordinatorLookup;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;

@@ -2,6 +2,7 @@ package io.millrace.feature.queues.http.dlq;
 
 import io.millrace.common.Clock;
 import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.coordinator.runtime.CoordinatorLookup;
 import io.millrace.feature.queues.dlq.DeadLetterTopics;
 import io.millrace.feature.queues.dlq.DeadLetterWriter;
 import io.millrace.feature.queues.http.share.RoutedShares;
@@ -15,7 +16,6 @@ import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.records.RecordProducer;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.service.CoordinatorLookup;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 

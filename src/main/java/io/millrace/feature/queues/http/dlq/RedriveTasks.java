@@ -2,6 +2,7 @@ package io.millrace.feature.queues.http.dlq;
 
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
+import io.millrace.coordinator.runtime.CoordinatorLookup;
 import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.ScanCaller;
 import io.millrace.http.AsyncLoop;
 import io.millrace.http.ProblemCode;
@@ -10,7 +11,6 @@ import io.millrace.log.filter.RecordFilter;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.metadata.service.CoordinatorLookup;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

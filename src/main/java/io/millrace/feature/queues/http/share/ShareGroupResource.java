@@ -8,6 +8,7 @@ import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.Operation.READ;
 
 import io.millrace.common.PartitionId;
+import io.millrace.coordinator.runtime.CoordinatorLookup;
 import io.millrace.feature.queues.coordinator.SharePartitionStats;
 import io.millrace.feature.queues.partition.SessionlessShareService;
 import io.millrace.feature.queues.partition.ShareOffsets;
@@ -24,7 +25,6 @@ import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.metadata.service.CoordinatorLookup;
 import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;

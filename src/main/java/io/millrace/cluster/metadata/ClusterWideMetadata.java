@@ -1,0 +1,95 @@
+package io.millrace.cluster.metadata;
+
+import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.cluster.rpc.PeerCodec;
+import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.common.Outcome;
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.controller.Decision;
+import io.millrace.metadata.runtime.ControllerVerticle;
+import io.millrace.metadata.runtime.MetadataCommands;
+import io.vertx.core.Future;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Completes a metadata change only after every active broker has applied it, so that a client that created a topic
+ * finds it on any broker. The change is already durable by then: an unresponsive broker delays the response by at most
+ * {@link #APPLY_TIMEOUT_MS} and never fails it. Thread-safe because it has no mutable state.
+ */
+public final class ClusterWideMetadata implements MetadataCommands {
+    /** Shorter than client request timeouts. A broker that is unresponsive for this long is about to be fenced. */
+    static final long APPLY_TIMEOUT_MS = 5_000;
+
+    private static final PeerRequest<Long, Boolean> AWAIT_APPLIED =
+            new PeerRequest<>("metadata-acts-on", 1, new VersionCodec(), new AppliedCodec());
+
+    private final int nodeId;
+    private final MetadataCommands metadata;
+    private final ClusterView cluster;
+    private final PeerCalls peers;
+
+    public ClusterWideMetadata(int nodeId, MetadataCommands metadata, ClusterView cluster, PeerCalls peers) {
+        this.nodeId = nodeId;
+        this.metadata = metadata;
+        this.cluster = cluster;
+        this.peers = peers;
+    }
+
+    /** Starts serving requests from other brokers that wait for this one to apply their changes. */
+    public static Future<Void> serve(PeerCalls peers, ControllerVerticle here) {
+        return peers.serve(AWAIT_APPLIED, version -> here.awaitApplied(version).map(Outcome::done));
+    }
+
+    @Override
+    public <R> Future<Outcome<R>> submit(Command<R> command) {
+        AtomicBoolean changed = new AtomicBoolean(); // Runs on the controller's thread, possibly more than once.
+        return metadata.submit(state -> {
+                    Decision<R> decision = command.decide(state);
+                    changed.set(!decision.changes().isEmpty());
+                    return decision;
+                })
+                .compose(outcome -> outcome instanceof Outcome.Done<R> && changed.get()
+                        ? awaitAllApplied().map(outcome)
+                        : Future.succeededFuture(outcome));
+    }
+
+    /** Starting and fenced brokers serve no clients yet, and apply the change before they do. */
+    private Future<?> awaitAllApplied() {
+        long version = cluster.image().version();
+        List<Future<Outcome<Boolean>>> asked = cluster.image().brokers().values().stream()
+                .filter(broker -> broker.reachable() && broker.nodeId() != nodeId)
+                .map(BrokerRegistration::nodeId)
+                .map(other -> peers.call(other, AWAIT_APPLIED, version, APPLY_TIMEOUT_MS))
+                .toList();
+        return Future.all(asked);
+    }
+
+    private static final class VersionCodec implements PeerCodec<Long> {
+        @Override
+        public void write(DataOutput out, Long version) throws IOException {
+            out.writeLong(version);
+        }
+
+        @Override
+        public Long read(DataInput in) throws IOException {
+            return in.readLong();
+        }
+    }
+
+    private static final class AppliedCodec implements PeerCodec<Boolean> {
+        @Override
+        public void write(DataOutput out, Boolean acting) throws IOException {
+            out.writeBoolean(acting);
+        }
+
+        @Override
+        public Boolean read(DataInput in) throws IOException {
+            return in.readBoolean();
+        }
+    }
+}
