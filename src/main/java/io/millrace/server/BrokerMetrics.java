@@ -46,6 +46,7 @@ final class BrokerMetrics {
     private final PartitionVerticles partitions;
     private final MinInsyncReplicas minInsyncReplicas;
     private final ReplicaMetrics replicas;
+    private final List<MetricsSource> optionalSources = new ArrayList<>();
 
     BrokerMetrics(BrokerContext node, NodeMetadata metadata, NodePartitions partitions) {
         this.node = node;
@@ -67,6 +68,11 @@ final class BrokerMetrics {
                         .cluster()
                         .map(part -> part.membership().members().keySet())
                         .orElse(image.brokers().keySet()));
+    }
+
+    /** Adds the metrics of a component that not every broker has. */
+    void add(MetricsSource source) {
+        optionalSources.add(source);
     }
 
     /** Counts ISR changes, starting with the first image. */
@@ -106,6 +112,7 @@ final class BrokerMetrics {
                 services.auditLog(),
                 new ProcessMetrics(),
                 lag));
+        sources.addAll(optionalSources);
         features.forEach(feature -> sources.addAll(feature.metrics()));
         return sources;
     }

@@ -1,5 +1,6 @@
 package io.millrace.server;
 
+import io.millrace.common.metrics.MetricsSource;
 import io.millrace.feature.BrokerContext;
 import io.millrace.feature.BrokerResources.ClusterResources;
 import io.millrace.server.member.BrokerLifecycle;
@@ -49,6 +50,10 @@ final class ClusterMember {
     /** Creates the broker's partitions with replication. */
     NodePartitions partitions() {
         return partitions;
+    }
+
+    MetricsSource replicationMetrics() {
+        return replication.metrics();
     }
 
     /** Starts fetching from leaders and serving followers. */

@@ -201,6 +201,7 @@ public final class MillraceBroker implements RunningNode {
         NodePartitions partitions =
                 member.map(ClusterMember::partitions).orElseGet(() -> NodePartitions.standalone(node, metadata, open));
         BrokerMetrics figures = new BrokerMetrics(node, metadata, partitions);
+        member.map(ClusterMember::replicationMetrics).ifPresent(figures::add);
         PeerCalls peers = Peers.of(base, node.nodeId());
         ControllerVerticle controller = metadata.controller();
         LeaderEpochConfirmation epochs =

@@ -5,11 +5,12 @@ import io.millrace.common.OperationError;
 import io.millrace.common.PartitionId;
 import io.millrace.common.TopicId;
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.metrics.MetricsSource;
 import io.millrace.feature.BrokerContext;
 import io.millrace.feature.BrokerResources.ClusterResources;
 import io.millrace.kafka.net.SocketWorkers;
 import io.millrace.kafka.net.replica.ReplicaSocketOptions;
-import io.millrace.kafka.net.replica.SocketReplicaTransport;
+import io.millrace.kafka.net.replica.RoutingReplicaTransport;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.Membership;
 import io.millrace.metadata.controller.IsrDecisions;
@@ -34,6 +35,7 @@ import java.util.function.Supplier;
 /** Wires partition replication between this broker and the others. Started and stopped by the broker. */
 final class Replication {
     private final PartitionVerticles partitions;
+    private final RoutingReplicaTransport transport;
     private final ReplicaFetchers fetchers;
     private final ReplicaFetchServer server;
 
@@ -49,10 +51,11 @@ final class Replication {
         BrokerRegistration self = part.registration();
         SocketWorkers workers = new SocketWorkers(vertx);
         Context context = replicationContext(workers, config.partitionInstances());
-        SocketReplicaTransport transport = new SocketReplicaTransport(
+        this.transport = new RoutingReplicaTransport(
                 vertx,
                 clock,
                 config.nodeId(),
+                config.replicationTransport(),
                 ReplicaSocketOptions.of(config, part.host(), self.incarnation(), part.sockets()));
         this.fetchers = new ReplicaFetchers(
                 config.nodeId(),
@@ -111,6 +114,10 @@ final class Replication {
 
     PartitionVerticles partitions() {
         return partitions;
+    }
+
+    MetricsSource metrics() {
+        return transport;
     }
 
     /** Starts serving followers and subscribes to the loss of brokers. */

@@ -36,6 +36,10 @@ import org.apache.kafka.common.TopicPartitionInfo;
 final class FaultCluster implements AutoCloseable {
     private static final int THREE = 3;
     static final String TOPIC = "watched";
+
+    /** The {@code replication.transport} of all brokers. */
+    static final String TRANSPORT = System.getProperty("millrace.fault.transport", "auto");
+
     static final int GROUP_SHARDS = 3;
     static final int TRANSACTION_SHARDS = 3;
 
@@ -97,6 +101,7 @@ final class FaultCluster implements AutoCloseable {
         if (size > 1) {
             Files.writeString(authority(), ClusterCaFile.create(Instant.now()).secretPem());
             settings.put("cluster.ca", authority().toString());
+            settings.put("replication.transport", TRANSPORT);
         }
         this.nodes = new FatJarCluster(home, places, settings);
     }

@@ -110,7 +110,9 @@ public final class FaultSuite {
         List<String> names = args[2].equals("all") ? allNames() : List.of(args[2].split(",", -1));
         Path home = Files.createDirectories(Path.of(args[3]));
         int nodes = Integer.parseInt(args[4]);
-        System.out.printf("faults %s for %s, seed %d, %d nodes in %s%n", names, duration, seed, nodes, home);
+        System.out.printf(
+                "faults %s for %s, seed %d, %d nodes, transport %s, in %s%n",
+                names, duration, seed, nodes, FaultCluster.TRANSPORT, home);
         System.out.printf("to end early, with a verdict: touch %s%n", home.resolve(ENOUGH));
         boolean kept;
         try (JepsenHistory history = args.length > 5 ? JepsenHistory.to(Path.of(args[5])) : null) {

@@ -124,6 +124,21 @@ public final class NetworkNamespaces implements AutoCloseable {
         neighbour(from, "del", host(to), "dev", device(from));
     }
 
+    /** Silently drops everything that a node sends from a TCP port, so that connections to the port hang. */
+    public void blockPort(int node, int port) throws IOException, InterruptedException {
+        portRule(node, "add", port);
+    }
+
+    /** Ends what {@link #blockPort} began. */
+    public void unblockPort(int node, int port) throws IOException, InterruptedException {
+        portRule(node, "del", port);
+    }
+
+    private void portRule(int node, String action, int port) throws IOException, InterruptedException {
+        ip("-n", namespace(node), "rule", action, "ipproto", "tcp", "sport", Integer.toString(port), "blackhole");
+        ip("-n", namespace(node), "route", "flush", "cache");
+    }
+
     /** Puts a node far away until what is returned is closed: each packet from and to it takes that long. */
     public AutoCloseable stretch(int node, int delayMs) throws IOException, InterruptedException {
         return LongCable.between(port(node), name, delayMs);

@@ -7,7 +7,7 @@ import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.kafka.net.SocketWorkers;
 import io.millrace.kafka.net.replica.ReplicaSocketOptions;
-import io.millrace.kafka.net.replica.SocketReplicaTransport;
+import io.millrace.kafka.net.replica.RoutingReplicaTransport;
 import io.millrace.log.directory.LogManager;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
@@ -80,10 +80,11 @@ public final class ReplicatedNode {
         ReplicaTransport transport = new CuttableTransport(
                 vertx,
                 id,
-                new SocketReplicaTransport(
+                new RoutingReplicaTransport(
                         vertx,
                         SteadyClock.INSTANCE,
                         id,
+                        config.replicationTransport(),
                         ReplicaSocketOptions.of(config, "127.0.0.1", new UUID(id, brokerEpoch), Optional.empty())),
                 cutOff);
         ClusterView view = () -> image;

@@ -9,6 +9,7 @@ import io.millrace.common.memory.HeapUse;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -214,6 +215,12 @@ public final class BrokerConfig {
     /** The port that followers connect to; 0 selects any free port. */
     public int replicationPort() {
         return values.integer("replication.port");
+    }
+
+    /** How this broker fetches from the leaders of its partitions. */
+    public ReplicationTransport replicationTransport() {
+        return ReplicationTransport.valueOf(
+                values.text("replication.transport").orElseThrow().toUpperCase(Locale.ROOT));
     }
 
     /** How long a follower may fail to catch up before it is removed from the ISR. */

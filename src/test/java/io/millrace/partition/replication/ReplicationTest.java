@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,15 +27,23 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@ParameterizedClass
+@ValueSource(strings = {"socket", "eventbus"})
 class ReplicationTest {
     private static final Map<String, String> FAST = Map.of("replica.lag.time.max.ms", "700");
     private static final int TIMEOUT_MS = 15_000;
 
     private final List<ReplicatedNodes> started = new ArrayList<>();
+    private final String transport;
     private Path dir;
+
+    ReplicationTest(String transport) {
+        this.transport = transport;
+    }
 
     @BeforeEach
     void take(@TempDir Path tempDir) {
@@ -50,7 +59,9 @@ class ReplicationTest {
 
     private ReplicatedNodes start(int count, int partitions, Map<String, String> configs, Map<String, String> overrides)
             throws IOException {
-        ReplicatedNodes nodes = new ReplicatedNodes(dir, count, partitions, configs, overrides);
+        Map<String, String> withTransport = new HashMap<>(configs);
+        withTransport.put("replication.transport", transport);
+        ReplicatedNodes nodes = new ReplicatedNodes(dir, count, partitions, withTransport, overrides);
         started.add(nodes);
         return nodes;
     }

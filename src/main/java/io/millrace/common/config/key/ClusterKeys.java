@@ -49,6 +49,14 @@ final class ClusterKeys {
                         "The port on which this broker serves replication requests from followers, on the host of its"
                                 + " cluster address. If 0, a free port is chosen."),
                 broker(
+                        "replication.transport",
+                        STRING,
+                        "auto",
+                        oneOfInAnyCase("auto", "socket", "eventbus"),
+                        "How this broker fetches from partition leaders: socket connects to their replication.port,"
+                                + " and eventbus uses their cluster.messages.port, which costs more CPU. auto uses the"
+                                + " socket, and the event bus for a leader whose replication port cannot be reached."),
+                broker(
                         "cluster.messages.port",
                         INT,
                         "0",

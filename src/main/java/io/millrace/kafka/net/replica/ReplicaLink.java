@@ -41,7 +41,7 @@ final class ReplicaLink implements FrameSocket.Listener {
     private long lastUseNanos;
 
     /** The reason why the link ended; null until then. */
-    private @Nullable Exception ended;
+    private @Nullable Throwable ended;
 
     private record PendingRequest(Promise<ReceivedMessage> promise, long deadlineNanos) {}
 
@@ -112,7 +112,7 @@ final class ReplicaLink implements FrameSocket.Listener {
     }
 
     /** Closes the socket and fails all pending requests. */
-    void close(Exception why) {
+    void close(Throwable why) {
         if (ended != null) {
             return;
         }

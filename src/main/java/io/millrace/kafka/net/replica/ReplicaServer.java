@@ -136,6 +136,10 @@ final class ReplicaServer implements FrameSocket.Listener {
             return;
         }
         long correlationId = onFrame.readLong();
+        if (!onFrame.isReadable()) {
+            from.send(Frames.of(allocator, correlationId, ByteBuffer.allocate(0))); // A ping.
+            return;
+        }
         handler.apply(onFrame.nioBuffer())
                 .onComplete(message -> from.send(Frames.of(allocator, correlationId, message)), failure -> {
                     log.warn("{}: closing the connection: {}", from.remoteAddress(), failure.getMessage());
@@ -149,12 +153,12 @@ final class ReplicaServer implements FrameSocket.Listener {
     }
 
     Future<Void> close() {
-        return Future.join(addressRequests.unregister().recover(this::ignoreIfLeftCluster), server.close())
+        return Future.join(addressRequests.unregister().recover(ReplicaServer::ignoreIfLeftCluster), server.close())
                 .mapEmpty();
     }
 
     /** A broker that has already left the cluster cannot unregister its address, and no member will request it. */
-    private Future<Void> ignoreIfLeftCluster(Throwable failure) {
+    static Future<Void> ignoreIfLeftCluster(Throwable failure) {
         log.info(
                 "Stopped serving replica fetch requests without unregistering the event bus address: {}",
                 failure.toString());

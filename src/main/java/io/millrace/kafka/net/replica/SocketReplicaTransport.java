@@ -9,7 +9,6 @@ import io.millrace.partition.replication.ReceivedMessage;
 import io.millrace.partition.replication.ReplicaTransport;
 import io.millrace.security.tls.SocketPurpose;
 import io.netty.buffer.ByteBufAllocator;
-import io.netty.buffer.PooledByteBufAllocator;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
@@ -20,6 +19,7 @@ import io.vertx.core.net.NetClientOptions;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -32,8 +32,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Requests are confined to one context, and serving to another. A leader's address is looked up over the event bus
  * for each connection, because it changes when the broker restarts.
  */
-public final class SocketReplicaTransport implements ReplicaTransport {
+final class SocketReplicaTransport implements ReplicaTransport {
     private static final int CONNECT_TIMEOUT_MS = 2_000;
+    private static final long PING_TIMEOUT_MS = CONNECT_TIMEOUT_MS + 1_000;
     private static final long CHECK_INTERVAL_MS = 250;
 
     private final Vertx vertx;
@@ -50,10 +51,6 @@ public final class SocketReplicaTransport implements ReplicaTransport {
     private Optional<ReplicaServer> server = Optional.empty();
 
     /** Creates a broker's transport. No socket is opened until first use. */
-    public SocketReplicaTransport(Vertx vertx, Clock clock, int nodeId, ReplicaSocketOptions options) {
-        this(vertx, clock, PooledByteBufAllocator.DEFAULT, nodeId, options);
-    }
-
     SocketReplicaTransport(
             Vertx vertx, Clock clock, ByteBufAllocator allocator, int nodeId, ReplicaSocketOptions options) {
         this.vertx = vertx;
@@ -69,38 +66,60 @@ public final class SocketReplicaTransport implements ReplicaTransport {
     public Future<ReceivedMessage> request(int toNodeId, ByteBuffer request, long timeoutMs) {
         ReplicaLink link = links.get(toNodeId);
         if (link == null || link.ended()) {
-            link = new ReplicaLink(clock, allocator);
-            links.put(toNodeId, link);
-            connect(toNodeId, link);
-            checkLinks();
+            link = connect(toNodeId, lookUp(toNodeId));
         }
         return link.request(request, timeoutMs);
     }
 
-    private void connect(int toNodeId, ReplicaLink link) {
-        ContextInternal context = (ContextInternal) vertx.getOrCreateContext();
-        vertx.eventBus()
+    /** Asks a broker for its replication endpoint, over the event bus. */
+    Future<ReplicaEndpoint> lookUp(int toNodeId) {
+        return vertx.eventBus()
                 .<JsonObject>request(
                         ReplicaServer.busAddress(toNodeId),
                         new JsonObject(),
                         new DeliveryOptions().setSendTimeout(CONNECT_TIMEOUT_MS))
-                .compose(reply -> open(reply.body(), context, link))
-                .onFailure(failure -> link.close(new IOException(
-                        "cannot connect to broker " + toNodeId + ": " + SocketErrorMessages.describe(failure))));
+                .map(reply -> ReplicaEndpoint.of(reply.body()))
+                .recover(failure -> Future.failedFuture(cannotConnect(toNodeId, failure)));
     }
 
-    private Future<?> open(JsonObject place, ContextInternal context, ReplicaLink link) {
-        ByteBuffer token = ByteBuffer.wrap(place.getBinary(ReplicaServer.TOKEN));
-        int port = place.getInteger(ReplicaServer.PORT);
-        String host = place.getString(ReplicaServer.HOST);
-        if (place.getBoolean(ReplicaServer.TLS, false)) {
-            options.sockets().ifPresent(sockets -> sockets.isSecured(host, port));
+    /**
+     * Opens a new connection for later requests, and succeeds once the broker has answered a ping on it. Connecting
+     * alone proves too little, because a proxy may accept a connection that leads nowhere.
+     */
+    Future<Void> probe(int toNodeId, ReplicaEndpoint endpoint) {
+        return connect(toNodeId, Future.succeededFuture(endpoint))
+                .request(ByteBuffer.allocate(0), PING_TIMEOUT_MS)
+                .onSuccess(ReceivedMessage::release)
+                .mapEmpty();
+    }
+
+    private ReplicaLink connect(int toNodeId, Future<ReplicaEndpoint> endpoint) {
+        ContextInternal context = (ContextInternal) vertx.getOrCreateContext();
+        ReplicaLink link = new ReplicaLink(clock, allocator);
+        ReplicaLink previous = links.put(toNodeId, link);
+        if (previous != null) {
+            previous.close(new IOException("the connection was replaced"));
         }
-        return client().connect(port, host)
+        endpoint.onComplete(
+                found -> open(found, context, link).onFailure(failure -> link.close(cannotConnect(toNodeId, failure))),
+                link::close);
+        checkLinks();
+        return link;
+    }
+
+    private static IOException cannotConnect(int toNodeId, Throwable failure) {
+        return new IOException("cannot connect to broker " + toNodeId + ": " + SocketErrorMessages.describe(failure));
+    }
+
+    private Future<?> open(ReplicaEndpoint endpoint, ContextInternal context, ReplicaLink link) {
+        if (endpoint.tls()) {
+            options.sockets().ifPresent(sockets -> sockets.isSecured(endpoint.host(), endpoint.port()));
+        }
+        return client().connect(endpoint.port(), endpoint.host())
                 .onSuccess(socket -> link.connected(
                         FrameSocket.attach(
                                 socket, context, new FrameAssembler(allocator, options.maxReplyBytes()), link),
-                        token));
+                        endpoint.token()));
     }
 
     private NetClient client() {
@@ -116,7 +135,7 @@ public final class SocketReplicaTransport implements ReplicaTransport {
     private void checkLinks() {
         if (timerId == null) {
             timerId = vertx.setPeriodic(CHECK_INTERVAL_MS, ignored -> {
-                links.values().forEach(ReplicaLink::checkTimeouts);
+                List.copyOf(links.values()).forEach(ReplicaLink::checkTimeouts); // A failure may open a new link.
                 links.values().removeIf(ReplicaLink::ended);
                 cancelTimerIfUnused();
             });

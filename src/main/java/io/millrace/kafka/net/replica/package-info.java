@@ -1,12 +1,13 @@
 /**
- * Carries replication traffic on dedicated sockets. Brokers use the event bus only to tell each other where to connect.
+ * Carries replica fetches between brokers, on a dedicated socket or over the event bus. {@link
+ * io.millrace.kafka.net.replica.RoutingReplicaTransport} chooses between them for each leader.
  *
  * <pre>
- *   frame:       length 4, correlation ID 8, body
- *   first frame: length 4, token 16     sent over the event bus with host and port; a wrong token closes the connection
+ *   socket frame: length 4, correlation ID 8, body     a frame without a body is a ping, and is echoed
+ *   first frame:  length 4, token 16                   sent over the event bus with host and port; a wrong token closes the connection
  * </pre>
  *
- * <p>May depend on net, protocol, replication, record and common; only the root depends on it.
+ * <p>{@code BusRequest} describes the messages on the event bus.
  */
 @NullMarked
 package io.millrace.kafka.net.replica;
