@@ -1,4 +1,4 @@
-/** Basic value types and checks that every other package may use. Depends on nothing. */
+/** Basic value types and checks that every other package may use. Pure. */
 @NullMarked
 package io.millrace.common;
 

@@ -1,7 +1,7 @@
 /**
  * The building blocks of HTTP resources: requests, responses, errors, routes and strict JSON parsing. A resource is a
  * function from request to response with no access to the socket, so it can also serve a request forwarded by another
- * broker. May depend on common and security.access only.
+ * broker. May use common and security.access.
  */
 @NullMarked
 package io.millrace.http;

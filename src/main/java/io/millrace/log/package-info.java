@@ -1,7 +1,6 @@
 /**
  * The log of one partition: append, read, flush, recovery, retention and truncation, with a single owner per log. Plain
- * Java on file channels. May use common, common.memory, common.config, log.record, log.file, log.producer and
- * log.segment.
+ * Java on file channels. Pure. May use common.
  */
 @NullMarked
 package io.millrace.log;

@@ -1,7 +1,6 @@
 /**
  * Broker metrics, collected on demand from the state that partitions, logs, the metadata image and the JVM publish, and
- * named as Kafka dashboards and alerting rules expect. Also the diagnostic views: history, replicas and hot keys. May
- * depend on metrics, service, partition, storage, record, cluster, coordinator.group and common.
+ * named as Kafka dashboards and alerting rules expect. Also the diagnostic views: history, replicas and hot keys.
  */
 @NullMarked
 package io.millrace.monitoring;

@@ -1,6 +1,4 @@
-/**
- * The {@code acl} commands. May use cli.client, cli.terminal, security.access and common.
- */
+/** The {@code acl} commands. */
 @NullMarked
 package io.millrace.cli.acl;
 

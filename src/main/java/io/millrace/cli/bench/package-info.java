@@ -1,7 +1,4 @@
-/**
- * The {@code bench} command: generates producer and consumer load and measures latency. May use cli.client,
- * cli.terminal, common, common.config and common.logging.
- */
+/** The {@code bench} command: generates producer and consumer load and measures latency. */
 @NullMarked
 package io.millrace.cli.bench;
 

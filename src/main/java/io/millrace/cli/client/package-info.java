@@ -1,7 +1,4 @@
-/**
- * Code shared by commands that connect to a broker: options, topic queries and start positions. May use cli.terminal,
- * common, common.config and security.keys.
- */
+/** Code shared by commands that connect to a broker: options, topic queries and start positions. */
 @NullMarked
 package io.millrace.cli.client;
 

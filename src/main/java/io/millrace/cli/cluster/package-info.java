@@ -1,7 +1,4 @@
-/**
- * The {@code cluster}, {@code broker} and {@code partition} commands. May use cli.client, cli.terminal, metadata.controller, metadata.log,
- * metadata.quorum, common and security.keys.
- */
+/** The {@code cluster}, {@code broker} and {@code partition} commands. */
 @NullMarked
 package io.millrace.cli.cluster;
 

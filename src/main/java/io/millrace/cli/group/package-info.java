@@ -1,6 +1,4 @@
-/**
- * The {@code group} commands. May use cli.client, cli.terminal and common.
- */
+/** The {@code group} commands. */
 @NullMarked
 package io.millrace.cli.group;
 

@@ -1,6 +1,4 @@
-/**
- * The {@code quota} commands. May use cli.client, cli.terminal, common and common.config.
- */
+/** The {@code quota} commands. */
 @NullMarked
 package io.millrace.cli.quota;
 

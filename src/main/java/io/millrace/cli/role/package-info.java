@@ -1,7 +1,4 @@
-/**
- * The {@code role} commands, implemented with Kafka's ACL requests. May use cli.acl, cli.client, cli.terminal,
- * security.access and common.
- */
+/** The {@code role} commands, implemented with Kafka's ACL requests. */
 @NullMarked
 package io.millrace.cli.role;
 

@@ -1,7 +1,4 @@
-/**
- * The {@code start} and {@code dev-cluster} commands, which run brokers until they are stopped. May use cli.client,
- * cli.terminal, common and security.keys.
- */
+/** The {@code start} and {@code dev-cluster} commands, which run brokers until they are stopped. */
 @NullMarked
 package io.millrace.cli.start;
 

@@ -1,6 +1,4 @@
-/**
- * The {@code topic} commands. May use cli.client, cli.terminal, common and common.config.
- */
+/** The {@code topic} commands. */
 @NullMarked
 package io.millrace.cli.topic;
 

@@ -1,6 +1,4 @@
-/**
- * The {@code transaction} commands. May use cli.client, cli.terminal and common.
- */
+/** The {@code transaction} commands. */
 @NullMarked
 package io.millrace.cli.transaction;
 

@@ -1,6 +1,4 @@
-/**
- * The {@code user} commands. May use cli.client, cli.terminal, security.login and common.
- */
+/** The {@code user} commands. */
 @NullMarked
 package io.millrace.cli.user;
 

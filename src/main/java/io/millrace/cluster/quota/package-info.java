@@ -1,4 +1,4 @@
-/** The exchange of demand between brokers for cluster-wide quotas. May use metadata, common, cluster.rpc and security.quota. */
+/** The exchange of demand between brokers for cluster-wide quotas. */
 @NullMarked
 package io.millrace.cluster.quota;
 

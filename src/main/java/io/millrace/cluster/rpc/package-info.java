@@ -1,7 +1,7 @@
 /**
  * Small inter-broker RPCs over the Vert.x event bus, sent to a partition leader or a transaction coordinator. Delivery
  * is best effort: a call may be lost or duplicated, so requests must be idempotent. Record data is sent by other means.
- * May depend on common only.
+ * May use common.
  */
 @NullMarked
 package io.millrace.cluster.rpc;

@@ -1,7 +1,4 @@
-/**
- * TLS for inter-broker sockets: those of the event bus, which Vert.x opens itself, and those of replication. May depend
- * on {@code security} and on {@code net}.
- */
+/** TLS for inter-broker sockets: those of the event bus, which Vert.x opens itself, and those of replication. */
 @NullMarked
 package io.millrace.cluster.tls;
 

@@ -1,7 +1,4 @@
-/**
- * Typed and validated broker, topic and group configs, and the layers that they are resolved from. Pure. May use common
- * and common.config.key.
- */
+/** Typed and validated broker, topic and group configs, and the layers that they are resolved from. Pure. */
 @NullMarked
 package io.millrace.common.config;
 

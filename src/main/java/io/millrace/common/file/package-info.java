@@ -1,4 +1,4 @@
-/** Crash-safe atomic file replacement, and reads of file ranges. Depends on nothing. */
+/** Crash-safe atomic file replacement, and reads of file ranges. Pure. */
 @NullMarked
 package io.millrace.common.file;
 

@@ -1,7 +1,4 @@
-/**
- * Programmatic logging setup: one line format, and no configuration file to parse at startup. Depends on Logback and
- * SLF4J only.
- */
+/** Programmatic logging setup: one line format, and no configuration file to parse at startup. Pure. */
 @NullMarked
 package io.millrace.common.logging;
 

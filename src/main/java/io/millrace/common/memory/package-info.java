@@ -1,4 +1,4 @@
-/** Tracks and limits the heap that a broker holds on behalf of clients. Pure. May use common. */
+/** Tracks and limits the heap that a broker holds on behalf of clients. Pure. */
 @NullMarked
 package io.millrace.common.memory;
 

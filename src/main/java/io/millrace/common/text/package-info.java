@@ -1,6 +1,6 @@
 /**
  * Text handling: byte order marks, UTF-16, line endings and invisible whitespace in input, number formatting for
- * messages, and suggestions for misspelled names. Depends on nothing.
+ * messages, and suggestions for misspelled names. Pure.
  */
 @NullMarked
 package io.millrace.common.text;

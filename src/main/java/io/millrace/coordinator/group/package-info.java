@@ -1,9 +1,6 @@
 /**
  * The group coordinator, a replicated state machine backed by {@code __consumer_offsets}. Dispatches each command and
- * timer to its handler. Pure; owned by the worker of the group's coordinator shard. May use common, coordinator,
- * coordinator.group.assignor, coordinator.group.classic, coordinator.group.command, coordinator.group.consumer,
- * coordinator.group.event, coordinator.group.migration, coordinator.group.offset, coordinator.group.share,
- * coordinator.group.common, coordinator.group.streams and coordinator.group.streams.task.
+ * timer to its handler. Pure; owned by the worker of the group's coordinator shard. May use common and coordinator.
  */
 @NullMarked
 package io.millrace.coordinator.group;

@@ -1,7 +1,6 @@
 /**
  * Alerts: collects conditions that need operator action from all brokers, supports muting, and sends notifications by
- * webhook and email. May depend on the {@code http} packages but the server, on service, cluster, coordinator, config,
- * tables, security.access and common.
+ * webhook and email.
  */
 @NullMarked
 package io.millrace.http.alert;

@@ -1,6 +1,6 @@
 /**
  * Builds audit events for HTTP requests from their routes and the names in their bodies. Records, passwords and filters
- * are never included. May use security.audit, common, common.config.key, http, http.access and security.access.
+ * are never included.
  */
 @NullMarked
 package io.millrace.http.audit;

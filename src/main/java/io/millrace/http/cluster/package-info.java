@@ -1,6 +1,6 @@
 /**
  * Routes HTTP requests over {@code peer} to the partitions and groups of other brokers, so that a client can send any
- * request to any broker. May depend on http, service, peer, cluster, record, storage values and common.
+ * request to any broker.
  */
 @NullMarked
 package io.millrace.http.cluster;

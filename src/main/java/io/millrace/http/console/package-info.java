@@ -1,7 +1,7 @@
 /**
  * Serves the web console from the jar, unchanged from {@code src/main/resources/console}, along with the browser
- * libraries from their own jars. This package knows nothing about the cluster; the page calls the other routes. May
- * depend on http only.
+ * libraries from their own jars. This package knows nothing about the cluster; the page calls the other routes. May use
+ * common and http.
  */
 @NullMarked
 package io.millrace.http.console;

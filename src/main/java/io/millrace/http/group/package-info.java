@@ -1,7 +1,4 @@
-/**
- * HTTP resources for group monitoring. May depend on http, http.cluster, service, values of coordinator.group,
- * security.access, and common.
- */
+/** HTTP resources for group monitoring. */
 @NullMarked
 package io.millrace.http.group;
 

@@ -1,7 +1,6 @@
 /**
  * Field masking for principals who may view a topic's records but not read them in full. Code that displays records
- * must go through {@link io.millrace.http.masking.RecordMask}, which also checks the permission. May use metadata,
- * common.text, log.filter, http, http.decoding, log.record and security.access.
+ * must go through {@link io.millrace.http.masking.RecordMask}, which also checks the permission.
  */
 @NullMarked
 package io.millrace.http.masking;

@@ -1,7 +1,4 @@
-/**
- * The quota HTTP API: configured quotas, their usage, and throttled clients. May use common, common.config, http,
- * http.cluster, security.quota, security.access and metadata.service.
- */
+/** The quota HTTP API: configured quotas, their usage, and throttled clients. */
 @NullMarked
 package io.millrace.http.quota;
 

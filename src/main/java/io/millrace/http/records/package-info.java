@@ -1,7 +1,6 @@
 /**
  * Converts records between JSON and Kafka record batches: embedded formats, parsing and writing, partitioning, and
- * producing and fetching over {@code http.cluster}. May depend on http, http.cluster, service, cluster, record, storage
- * values and common.
+ * producing and fetching over {@code http.cluster}.
  */
 @NullMarked
 package io.millrace.http.records;

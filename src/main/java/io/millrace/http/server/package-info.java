@@ -1,7 +1,7 @@
 /**
  * The HTTP server: sockets, routing, request bodies and their limits, health checks and security headers. It runs as
  * event-loop verticles, whose shared state is thread-safe. It knows the routes of {@code http} but not their
- * implementations. May depend on http, audit, security, config and common.
+ * implementations.
  */
 @NullMarked
 package io.millrace.http.server;

@@ -1,6 +1,6 @@
 /**
  * One handler for each Kafka API key, the table that lists them, and the single mapping from internal errors to error
- * codes. May depend on service, protocol, cluster, config and common.
+ * codes.
  */
 @NullMarked
 package io.millrace.kafka.api;

@@ -1,7 +1,4 @@
-/**
- * The network layer: the Kafka server verticle, connections, response ordering and zero-copy writes. May depend on api,
- * protocol and config.
- */
+/** The network layer: the Kafka server verticle, connections, response ordering and zero-copy writes. */
 @NullMarked
 package io.millrace.kafka.net;
 

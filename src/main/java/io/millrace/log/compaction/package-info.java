@@ -1,6 +1,4 @@
-/**
- * Log compaction (cleanup.policy=compact). May depend on storage, record, config and common.
- */
+/** Log compaction (cleanup.policy=compact). Pure. May use common, log, log.producer and log.record. */
 @NullMarked
 package io.millrace.log.compaction;
 

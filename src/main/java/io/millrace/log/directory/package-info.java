@@ -1,6 +1,6 @@
 /**
  * Manages a broker's log directories: log discovery and loading at startup, directory identity, and moves between
- * directories. May use common, common.memory, common.config, log.record, log, log.file, log.segment and log.remote.
+ * directories. Pure. May use common, log, log.file, log.remote and log.segment.
  */
 @NullMarked
 package io.millrace.log.directory;

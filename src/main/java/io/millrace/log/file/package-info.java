@@ -1,6 +1,6 @@
 /**
- * File-level support for log directories: file names, atomically replaced small files, and delayed deletion. May use
- * common.
+ * File-level support for log directories: file names, atomically replaced small files, and delayed deletion. Pure. May
+ * use common.
  */
 @NullMarked
 package io.millrace.log.file;

@@ -1,6 +1,6 @@
 /**
- * The producer state of a log: sequence numbers, open transactions, and their snapshots on disk. May use common,
- * common.memory, log.record and log.file.
+ * The producer state of a log: sequence numbers, open transactions, and their snapshots on disk. Pure. May use common,
+ * log.file and log.record.
  */
 @NullMarked
 package io.millrace.log.producer;

@@ -1,6 +1,4 @@
-/**
- * Kafka's record batch v2: views, validation, iteration and compression. Pure; may depend on common only.
- */
+/** Kafka's record batch v2: views, validation, iteration and compression. Pure. May use common. */
 @NullMarked
 package io.millrace.log.record;
 

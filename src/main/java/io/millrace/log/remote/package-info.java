@@ -1,6 +1,6 @@
 /**
- * The local side of tiered storage: segments that are ready for upload, and downloaded chunks. May use common, common.config,
- * log.record, log, log.file and log.segment.
+ * The local side of tiered storage: segments that are ready for upload, and downloaded chunks. Pure. May use common,
+ * log, log.file, log.record and log.segment.
  */
 @NullMarked
 package io.millrace.log.remote;

@@ -1,6 +1,6 @@
 /**
- * Log segments: the log file, its offset, time and transaction indexes, and the roll and retention policies. May use
- * common, common.config, log.record and log.file.
+ * Log segments: the log file, its offset, time and transaction indexes, and the roll and retention policies. Pure. May
+ * use common, log.file and log.record.
  */
 @NullMarked
 package io.millrace.log.segment;

@@ -1,6 +1,7 @@
 /**
  * The on-disk metadata log, the serialization of entries and quorum messages, and the metadata store of a standalone
- * broker. May depend on cluster, cluster.quorum and common.
+ * broker. Pure. May use common, metadata, metadata.quorum, security.access, security.delegation, security.login and
+ * security.quota.
  */
 @NullMarked
 package io.millrace.metadata.log;

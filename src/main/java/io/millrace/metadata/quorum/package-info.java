@@ -1,6 +1,6 @@
 /**
  * The metadata quorum: a Raft-like consensus protocol that replicates the metadata log. The code does no I/O itself,
- * and tolerates network partitions and lost messages. May depend on cluster and common.
+ * and tolerates network partitions and lost messages. Pure. May use common and metadata.
  *
  * <p><b>Log and commit.</b> An entry is atomic, holds any number of changes, and has a position ({@link
  * io.millrace.metadata.quorum.EntryId}): term, version, writer and sequence. It is committed ({@code effective} in the

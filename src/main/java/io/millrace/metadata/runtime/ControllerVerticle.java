@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import picocli.CommandLine.Command;
 
 /**
  * The metadata event loop of this broker, running on a worker context. It dequeues pending commands, evaluates them

@@ -1,7 +1,6 @@
 /**
  * The metadata runtime: each broker's controller verticle, which evaluates and commits changes on its worker context;
- * the background tasks of the elected controller; and the publishing of images to listeners. May depend on cluster,
- * config and common.
+ * the background tasks of the elected controller; and the publishing of images to listeners.
  */
 @NullMarked
 package io.millrace.metadata.runtime;

@@ -7,7 +7,6 @@ import io.millrace.metadata.runtime.MetadataCommands;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
-import picocli.CommandLine.Command;
 
 /**
  * Read-only metadata access: commands that would change the metadata are rejected, and queries are served. Stateless

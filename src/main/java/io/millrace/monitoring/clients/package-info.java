@@ -1,7 +1,4 @@
-/**
- * Client metrics (KIP-714): subscriptions and the most recently pushed values. May use metadata, common, common.config.key and
- * common.metrics.
- */
+/** Client metrics (KIP-714): subscriptions and the most recently pushed values. */
 @NullMarked
 package io.millrace.monitoring.clients;
 

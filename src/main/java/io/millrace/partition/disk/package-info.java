@@ -1,7 +1,6 @@
 /**
  * Monitors free disk space against {@code disk.min.free.bytes}, locally and on followers, to throttle or reject
- * producers. May use metadata, common, common.text, common.metrics, partition, partition.waiting, cluster.rpc, log and
- * log.directory.
+ * producers.
  */
 @NullMarked
 package io.millrace.partition.disk;

@@ -1,7 +1,4 @@
-/**
- * Broker-local administration: log directories and log levels. May use metadata, common, partition,
- * partition.housekeeping, partition.waiting, log and log.directory.
- */
+/** Broker-local administration: log directories and log levels. */
 @NullMarked
 package io.millrace.partition.logdir;
 

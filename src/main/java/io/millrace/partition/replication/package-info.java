@@ -9,8 +9,7 @@
  * </pre>
  *
  * <p>Messages from other brokers are only hints: every response echoes its request's position, and the partition owners
- * verify the leader epoch and offset again. A lost or duplicated message costs time but never data. May depend on
- * partition, record, storage, cluster, config and common.
+ * verify the leader epoch and offset again. A lost or duplicated message costs time but never data.
  */
 @NullMarked
 package io.millrace.partition.replication;

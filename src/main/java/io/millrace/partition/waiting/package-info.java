@@ -1,6 +1,5 @@
 /**
  * Waiting on partitions, and delivering results on the waiter's context: parked fetches, timers and blocking file I/O.
- * May use common and log.
  */
 @NullMarked
 package io.millrace.partition.waiting;

@@ -1,6 +1,6 @@
 /**
- * Authorization: ACLs and their evaluation for a caller. Pure: depends only on {@code common}. Resource types,
- * operations and ACL precedence are those of Kafka's authorizer.
+ * Authorization: ACLs and their evaluation for a caller. Pure. Resource types, operations and ACL precedence are those
+ * of Kafka's authorizer. May use common.
  */
 @NullMarked
 package io.millrace.security.access;

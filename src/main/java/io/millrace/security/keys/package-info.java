@@ -1,7 +1,4 @@
-/**
- * Reads keys and certificates in the common formats, and provides a CA that issues them. Pure: depends only on {@code
- * common} and the JDK.
- */
+/** Reads keys and certificates in the common formats, and provides a CA that issues them. Pure. May use common. */
 @NullMarked
 package io.millrace.security.keys;
 

@@ -1,6 +1,6 @@
 /**
  * Client quotas: their configuration, resolution for a client, and usage tracking. Names and precedence follow Kafka.
- * May use common.
+ * Pure. May use common.
  */
 @NullMarked
 package io.millrace.security.quota;

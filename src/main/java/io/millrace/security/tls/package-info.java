@@ -1,6 +1,6 @@
 /**
- * TLS configuration for listeners: key stores, trust stores and key reloading. Pure: depends only on {@code
- * security.keys}, {@code config} and {@code common}. The socket layer converts the results for its TLS engine.
+ * TLS configuration for listeners: key stores, trust stores and key reloading. Pure. The socket layer converts the
+ * results for its TLS engine. May use common and security.keys.
  */
 @NullMarked
 package io.millrace.security.tls;

@@ -1,7 +1,4 @@
-/**
- * Broker addressing: selection of the local cluster address, advertised endpoints and DNS caching. May use metadata,
- * cluster.hazelcast, common and common.config.
- */
+/** Broker addressing: selection of the local cluster address, advertised endpoints and DNS caching. */
 @NullMarked
 package io.millrace.server.address;
 

@@ -1,6 +1,6 @@
 /**
  * Imports the metadata of a Kafka data directory: replays Kafka's metadata log as Kafka does, and computes the
- * resulting changes to the cluster metadata. May depend on cluster, record, config and common.
+ * resulting changes to the cluster metadata. Pure.
  */
 @NullMarked
 package io.millrace.server.adoption;

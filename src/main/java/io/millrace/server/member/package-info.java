@@ -1,7 +1,4 @@
-/**
- * Detects that this broker or another has dropped out of the cluster, and reacts to it. May use metadata,
- * metadata.controller, metadata.runtime and common.
- */
+/** Detects that this broker or another has dropped out of the cluster, and reacts to it. */
 @NullMarked
 package io.millrace.server.member;
 

@@ -1,7 +1,4 @@
-/**
- * Monitors the broker's heap: warns as it fills, and exits a process that is stuck in garbage collection. May use
- * common, http and common.metrics.
- */
+/** Monitors the broker's heap: warns as it fills, and exits a process that is stuck in garbage collection. */
 @NullMarked
 package io.millrace.server.memory;
 

@@ -1,8 +1,4 @@
-/**
- * Security for a broker's ports: TLS, authentication, and warnings about unauthenticated ports. May use metadata,
- * cluster.hazelcast, common, common.config, common.config.key, http, http.server, kafka.net, cluster.tls, server.address, security.delegation,
- * security.issuer, security.keys, security.login, security.own, security.tls and security.token.
- */
+/** Security for a broker's ports: TLS, authentication, and warnings about unauthenticated ports. */
 @NullMarked
 package io.millrace.server.port;
 

@@ -1,4 +1,4 @@
-/** The effective configs of a single share group or streams group. */
+/** The effective configs of a single share group or streams group. Pure. */
 @NullMarked
 package io.millrace.common.config.group;
 

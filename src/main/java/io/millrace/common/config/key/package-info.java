@@ -1,6 +1,4 @@
-/**
- * The definitions of all config keys, one class per subject, and the tables that list them. Pure. May use common.
- */
+/** The definitions of all config keys, one class per subject, and the tables that list them. Pure. */
 @NullMarked
 package io.millrace.common.config.key;
 

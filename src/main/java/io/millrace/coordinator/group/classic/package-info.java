@@ -1,7 +1,7 @@
 /**
  * Groups that use the classic protocol: members join and sync in generations, and the group leader assigns the
- * partitions. May use common, coordinator, coordinator.group.command, coordinator.group.event and
- * coordinator.group.common.
+ * partitions. Pure. May use common, coordinator, coordinator.group.command, coordinator.group.common and
+ * coordinator.group.event.
  */
 @NullMarked
 package io.millrace.coordinator.group.classic;

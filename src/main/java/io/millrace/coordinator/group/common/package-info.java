@@ -1,6 +1,6 @@
 /**
  * Types shared by the group protocols: settings, timers, member IDs, errors, the rebalance history and topic metadata.
- * May use common, coordinator, coordinator.group.assignor, coordinator.group.command, coordinator.group.event and
+ * Pure. May use common, coordinator, coordinator.group.assignor, coordinator.group.command, coordinator.group.event and
  * coordinator.group.streams.task.
  */
 @NullMarked

@@ -1,5 +1,5 @@
 /**
- * The durable state of groups. Each event is one record of {@code __consumer_offsets}, in Kafka's format. May use
+ * The durable state of groups. Each event is one record of {@code __consumer_offsets}, in Kafka's format. Pure. May use
  * common, coordinator, coordinator.group.assignor and coordinator.group.streams.task.
  */
 @NullMarked

@@ -1,7 +1,7 @@
 /**
- * The groups of a shard, and online migration between group protocols. May use common, coordinator,
- * coordinator.group.assignor, coordinator.group.classic, coordinator.group.command, coordinator.group.consumer,
- * coordinator.group.event, coordinator.group.offset, coordinator.group.share, coordinator.group.common and
+ * The groups of a shard, and online migration between group protocols. Pure. May use common, coordinator,
+ * coordinator.group.assignor, coordinator.group.classic, coordinator.group.command, coordinator.group.common,
+ * coordinator.group.consumer, coordinator.group.event, coordinator.group.offset, coordinator.group.share and
  * coordinator.group.streams.
  */
 @NullMarked

@@ -1,6 +1,6 @@
 /**
  * Group monitoring: lag in records and in time, forecasts of data loss through retention, and alerts with hysteresis.
- * Pure; owned by the monitor. May depend on coordinator.group and common only.
+ * Pure; owned by the monitor. May use common, coordinator.group.command and coordinator.group.event.
  */
 @NullMarked
 package io.millrace.coordinator.group.monitor;

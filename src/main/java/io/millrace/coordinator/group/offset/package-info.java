@@ -1,6 +1,6 @@
 /**
- * Committed offsets for groups of every protocol: commits, transactions and expiry. May use common, coordinator,
- * coordinator.group.command, coordinator.group.event and coordinator.group.common.
+ * Committed offsets for groups of every protocol: commits, transactions and expiry. Pure. May use common, coordinator,
+ * coordinator.group.command, coordinator.group.common and coordinator.group.event.
  */
 @NullMarked
 package io.millrace.coordinator.group.offset;

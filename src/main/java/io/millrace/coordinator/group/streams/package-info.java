@@ -1,7 +1,7 @@
 /**
  * Streams groups (KIP-1071): the coordinator validates the topology, assigns its tasks and reconciles each member with
- * its target assignment. May use common, coordinator, coordinator.group.command, coordinator.group.event,
- * coordinator.group.common and coordinator.group.streams.task.
+ * its target assignment. Pure. May use common, coordinator, coordinator.group.command, coordinator.group.common and
+ * coordinator.group.event.
  */
 @NullMarked
 package io.millrace.coordinator.group.streams;

@@ -1,6 +1,4 @@
-/**
- * The {@code table} commands. May use cli.client, cli.terminal and common.
- */
+/** The {@code table} commands. */
 @NullMarked
 package io.millrace.feature.iceberg.cli;
 

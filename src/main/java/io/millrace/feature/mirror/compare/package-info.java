@@ -1,4 +1,4 @@
-/** Values and rules for comparing two clusters, shared by the brokers and the command line. May use common. */
+/** Values and rules for comparing two clusters, shared by the brokers and the command line. */
 @NullMarked
 package io.millrace.feature.mirror.compare;
 

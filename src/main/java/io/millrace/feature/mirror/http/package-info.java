@@ -1,7 +1,4 @@
-/**
- * The HTTP API for mirroring topics from other clusters: link plans, progress and promotion. May use metadata,
- * metadata.controller, common, http, http.cluster, feature.mirror.runtime, feature.mirror.compare and security.access.
- */
+/** The HTTP API for mirroring topics from other clusters: link plans, progress and promotion. */
 @NullMarked
 package io.millrace.feature.mirror.http;
 

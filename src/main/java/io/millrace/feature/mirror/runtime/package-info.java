@@ -9,8 +9,7 @@
  * </pre>
  *
  * <p>A mirror partition has a local leader and followers like any other. Its leader fetches the records from the
- * source, preserving their offsets, leader epochs and bytes. May depend on partition, cluster, service, share,
- * mirror.compare, coordinator.group.command, replica, storage, record, config and common.
+ * source, preserving their offsets, leader epochs and bytes.
  */
 @NullMarked
 package io.millrace.feature.mirror.runtime;

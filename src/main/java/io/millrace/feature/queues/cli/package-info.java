@@ -1,6 +1,4 @@
-/**
- * The {@code dead-letter} commands. May use cli.client, cli.terminal and common.
- */
+/** The {@code dead-letter} commands. */
 @NullMarked
 package io.millrace.feature.queues.cli;
 

@@ -1,7 +1,6 @@
 /**
  * Dead-letter queues (KIP-1191). Copies the records that a group fails to process to its DLQ topic, with the consumer
- * and the failure reason. May use metadata, metadata.controller, common, common.config, common.metrics, log.record, partition.service and
- * metadata.service.
+ * and the failure reason.
  */
 @NullMarked
 package io.millrace.feature.queues.dlq;

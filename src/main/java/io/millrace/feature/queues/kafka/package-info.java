@@ -1,7 +1,4 @@
-/**
- * Handlers for share groups (KIP-932): membership, fetching, acknowledgements and offsets. May use {@code share},
- * {@code service} and what {@code api} uses.
- */
+/** Handlers for share groups (KIP-932): membership, fetching, acknowledgements and offsets. */
 @NullMarked
 package io.millrace.feature.queues.kafka;
 

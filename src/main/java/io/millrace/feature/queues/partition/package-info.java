@@ -1,7 +1,6 @@
 /**
  * The partition leader's side of share groups (KIP-932). Tracks which member has acquired which records of the
- * partitions that this broker leads, and persists that state through the share coordinator. May use {@code service},
- * {@code coordinator.runtime}, {@code peer} and what they use.
+ * partitions that this broker leads, and persists that state through the share coordinator.
  */
 @NullMarked
 package io.millrace.feature.queues.partition;

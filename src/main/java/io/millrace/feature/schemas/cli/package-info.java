@@ -1,4 +1,4 @@
-/** The {@code schema} commands, which use the broker's HTTP API. May use cli.client, cli.terminal and common. */
+/** The {@code schema} commands, which use the broker's HTTP API. */
 @NullMarked
 package io.millrace.feature.schemas.cli;
 

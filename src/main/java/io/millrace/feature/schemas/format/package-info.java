@@ -1,7 +1,7 @@
 /**
  * The entry point to all schema formats. It selects the parser for a schema and converts failures to error results. A
- * format's classes are loaded with its first schema. May use feature.schemas.type, feature.schemas.avro, feature.schemas.json, feature.schemas.protobuf and
- * common.
+ * format's classes are loaded with its first schema. Pure. May use common, feature.schemas.avro, feature.schemas.json,
+ * feature.schemas.protobuf and feature.schemas.type.
  */
 @NullMarked
 package io.millrace.feature.schemas.format;

@@ -1,8 +1,7 @@
 /**
  * Record search across all partitions of a topic, on any broker: forward, backward or tailing. The scans, merge and
  * positions are plain objects owned by the request's event loop. Records are decompressed, filtered and serialized on
- * workers. May depend on the {@code http} packages but the server, on filter, record, schema, service, cluster, storage
- * values, security.access and common.
+ * workers.
  */
 @NullMarked
 package io.millrace.feature.search.query;

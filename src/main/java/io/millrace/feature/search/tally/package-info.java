@@ -1,4 +1,4 @@
-/** Record statistics in bounded memory: counts, sizes and distinct keys. Collected on workers. May use log.filter. */
+/** Record statistics in bounded memory: counts, sizes and distinct keys. Collected on workers. */
 @NullMarked
 package io.millrace.feature.search.tally;
 

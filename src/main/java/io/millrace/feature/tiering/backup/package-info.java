@@ -1,6 +1,6 @@
 /**
- * What a restore depends on: writes the backups of compacted logs in bundles, deletes obsolete ones, and checks the objects of tiered partitions. May
- * use partition, partition.waiting, metadata, feature.tiering.format, feature.tiering.s3, log, log.record and common.
+ * What a restore depends on: writes the backups of compacted logs in bundles, deletes obsolete ones, and checks the
+ * objects of tiered partitions.
  */
 @NullMarked
 package io.millrace.feature.tiering.backup;

@@ -8,9 +8,7 @@
  *   FetchPass  ─► TieredReads ─ ReadCache ◄── ObjectStore     caches chunks as files and serves fetches from them
  * </pre>
  *
- * <p>{@code store.ManifestTracker} defines the safety rules. May use partition, partition.waiting, metadata,
- * metadata.controller, metadata.log, metadata.runtime, feature.tiering.backup, feature.tiering.format, feature.tiering.s3, log, log.remote, log.record,
- * common.metrics, security.keys, common.config and common.
+ * <p>{@code store.ManifestTracker} defines the safety rules.
  */
 @NullMarked
 package io.millrace.feature.tiering.runtime;

@@ -1,6 +1,6 @@
 /**
  * A Vert.x client for S3-compatible object stores, with request signing, multipart uploads and retries. It connects
- * only to the configured endpoint. May use common.
+ * only to the configured endpoint.
  */
 @NullMarked
 package io.millrace.feature.tiering.s3;

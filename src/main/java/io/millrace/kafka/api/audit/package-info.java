@@ -1,6 +1,6 @@
 /**
  * Turns Kafka requests into audit events. Reads names, errors and configs from requests and responses, but never
- * records or credentials. May use kafka.api, security.audit, metadata, common, common.config.key and security.access.
+ * records or credentials.
  */
 @NullMarked
 package io.millrace.kafka.api.audit;

@@ -1,4 +1,4 @@
-/** Handlers for client metrics subscriptions and pushes (KIP-714). May use kafka.api, metadata, common and monitoring.clients. */
+/** Handlers for client metrics subscriptions and pushes (KIP-714). */
 @NullMarked
 package io.millrace.kafka.api.telemetry;
 

@@ -1,4 +1,4 @@
-/** Handlers for transactions and producer IDs; see {@link io.millrace.kafka.api}. May depend on api and service. */
+/** Handlers for transactions and producer IDs; see {@link io.millrace.kafka.api}. */
 @NullMarked
 package io.millrace.kafka.api.transaction;
 

@@ -1,6 +1,6 @@
 /**
  * Filters written in CEL, the Common Expression Language. This is the only package that uses the CEL library, which is
- * loaded when the first expression is compiled. May depend on filter, record and common.
+ * loaded when the first expression is compiled. Pure. May use common, log.filter and log.record.
  */
 @NullMarked
 package io.millrace.log.filter.cel;

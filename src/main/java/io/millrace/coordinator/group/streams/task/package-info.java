@@ -1,6 +1,6 @@
 /**
  * Kafka Streams tasks and their assignment (KIP-1071), as a pure function of the members, the tasks and the current
- * assignment. Stateless. May depend on common only.
+ * assignment. Stateless. Pure. May use common.
  */
 @NullMarked
 package io.millrace.coordinator.group.streams.task;

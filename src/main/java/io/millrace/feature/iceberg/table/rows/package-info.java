@@ -1,6 +1,6 @@
 /**
  * Translates a topic's records into table rows: derives columns from schemas and writes the data files. Pure. May use
- * feature.iceberg.table, feature.iceberg.parquet, log.record, feature.schemas.type and common.
+ * common, feature.iceberg.parquet, feature.iceberg.table, feature.schemas.type and log.record.
  */
 @NullMarked
 package io.millrace.feature.iceberg.table.rows;

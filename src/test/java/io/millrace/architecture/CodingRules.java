@@ -1,0 +1,126 @@
+package io.millrace.architecture;
+
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noCodeUnits;
+import static io.millrace.architecture.Sources.ours;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+import io.millrace.common.Clock;
+import io.millrace.common.SystemClock;
+import java.nio.file.CopyOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+
+/** Rules on time, concurrency, files and names. */
+final class CodingRules {
+    private static final String[] COMMANDS = ours("cli..", "feature.*.cli..");
+
+    /** The classes that write timestamps, or compute the age of something that has one. */
+    private static final Set<String> WALL_CLOCK_USERS = Set.of(ours(
+            "coordinator.group.service.GroupMonitor",
+            "coordinator.group.service.RaisedAlerts",
+            "coordinator.runtime.LoadedShard",
+            "feature.iceberg.http.TableKeys",
+            "feature.iceberg.runtime.OrphanFileCleaner",
+            "feature.iceberg.runtime.TableUpdater",
+            "feature.mirror.runtime.RecordVerifier",
+            "feature.queues.dlq.DeadLetterWriter",
+            "feature.queues.partition.SharePartitionLoader",
+            "feature.tiering.runtime.RemoteRetentionEstimator",
+            "feature.tiering.runtime.SegmentUploadTask",
+            "feature.tiering.runtime.TieredStorageMetrics",
+            "feature.tiering.runtime.TieringScheduler",
+            "feature.tiering.runtime.UploadStatus",
+            "feature.tiering.s3.StoreClient",
+            "http.admin.AdminTransactionResource",
+            "http.records.RecordProducer",
+            "log.LogLoader",
+            "log.LogState",
+            "log.directory.LogMoves",
+            "metadata.service.ExpiredTokenCleaner",
+            "metadata.service.TokenService",
+            "monitoring.NodeHistory",
+            "monitoring.audit.TopicDelivery",
+            "partition.housekeeping.Compaction",
+            "partition.service.HostedTransactionMarkers",
+            "security.audit.AuditLog",
+            "security.login.OidcSessions",
+            "security.login.SessionTokens",
+            "security.tls.KeyReloader",
+            "server.AdminRoutes",
+            "server.port.InterBrokerTls",
+            "server.port.SecureListenerSetup"));
+
+    private CodingRules() {}
+
+    @ArchTest
+    static final ArchRule timeComesFromTheClock = noClasses()
+            .that()
+            .resideOutsideOfPackages(COMMANDS)
+            .and()
+            .doNotBelongToAnyOf(SystemClock.class)
+            .should()
+            .callMethod(System.class, "currentTimeMillis")
+            .orShould()
+            .callMethod(System.class, "nanoTime")
+            .orShould()
+            .callMethod(Thread.class, "sleep", long.class);
+
+    @ArchTest
+    static final ArchRule deadlinesDoNotUseTheWallClock = noClasses()
+            .that()
+            .resideOutsideOfPackages(COMMANDS)
+            .and()
+            .resideOutsideOfPackages(ours("security.delegation", "security.token"))
+            .and(not(DescribedPredicate.<JavaClass>describe(
+                    "are listed in WALL_CLOCK_USERS",
+                    type -> WALL_CLOCK_USERS.contains(type.getName().replaceFirst("\\$.*", "")))))
+            .should()
+            .callMethod(Clock.class, "nowMs")
+            .because("the wall clock may jump");
+
+    /**
+     * A rename alone does not survive a power failure. The logs order their own fsyncs, the audit log renames only old
+     * files, and the JUnit fixture can use nothing but the JDK.
+     */
+    @ArchTest
+    static final ArchRule filesAreReplacedDurably = noClasses()
+            .that()
+            .resideOutsideOfPackages(ours("common.file", "log..", "metadata.log"))
+            .and()
+            .doNotHaveFullyQualifiedName("io.millrace.security.audit.EventFile")
+            .and()
+            .doNotHaveFullyQualifiedName("io.millrace.NodeJar")
+            .should()
+            .callMethod(Files.class, "move", Path.class, Path.class, CopyOption[].class)
+            .because("FileReplacement does it safely");
+
+    @ArchTest
+    static final ArchRule noMethodIsSynchronized = noCodeUnits()
+            .that()
+            .areDeclaredInClassesThat(not(resideInAnyPackage(COMMANDS)))
+            .should()
+            .haveModifier(JavaModifier.SYNCHRONIZED);
+
+    @ArchTest
+    static final ArchRule futuresAreVertxFutures = noClasses()
+            .that()
+            .resideOutsideOfPackages(COMMANDS)
+            .should()
+            .dependOnClassesThat()
+            .haveFullyQualifiedName("java.util.concurrent.CompletableFuture");
+
+    @ArchTest
+    static final ArchRule namesSayWhatAThingIs = classes()
+            .should()
+            .haveNameNotMatching(
+                    ".*\\.(?!LogManager|ProducerStateManager)[A-Za-z]*(Manager|Helper|Utils?|Impl|Base|Data|Info)");
+}
