@@ -8,10 +8,13 @@ import io.millrace.common.Outcome;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.TreeMap;
 
-/** Describes and changes this broker's log levels at runtime. Thread-safe because logback's loggers are. */
+/**
+ * Describes and changes this broker's log levels at runtime. A name that no logger has is looked up in {@link
+ * RenamedLoggers}. Thread-safe because logback's loggers are.
+ */
 public final class LoggerLevels {
     /** The name of the logger that all others inherit their level from. */
     public static final String ROOT = "root";
@@ -19,16 +22,23 @@ public final class LoggerLevels {
     private static final List<String> LEVELS = List.of("TRACE", "DEBUG", "INFO", "WARN", "ERROR");
 
     private final LoggerContext loggers;
+    private final RenamedLoggers renamed = new RenamedLoggers();
 
     public LoggerLevels(LoggerContext loggers) {
         this.loggers = loggers;
     }
 
-    /** Effective level of every logger by name. */
+    /** Returns the effective level of every logger. Includes old names, because kafka-configs.sh sets only listed ones. */
     public Map<String, String> describe() {
         Map<String, String> levels = new TreeMap<>();
         for (Logger logger : loggers.getLoggerList()) {
             levels.put(nameOf(logger), logger.getEffectiveLevel().toString());
+        }
+        for (String old : renamed.oldNames()) {
+            find(old).stream()
+                    .findFirst()
+                    .ifPresent(
+                            logger -> levels.put(old, logger.getEffectiveLevel().toString()));
         }
         return levels;
     }
@@ -47,7 +57,7 @@ public final class LoggerLevels {
 
     /** Sets a level that passed {@link #check}. */
     public void set(String name, String level) {
-        find(name).ifPresent(logger -> logger.setLevel(Level.toLevel(level)));
+        find(name).forEach(logger -> logger.setLevel(Level.toLevel(level)));
     }
 
     /** Validates that a logger's level can be cleared. */
@@ -57,18 +67,24 @@ public final class LoggerLevels {
                     Reason.INVALID_REQUEST,
                     "The level of the root logger cannot be removed. Set a different level instead.");
         }
-        return find(name).isPresent()
+        return !find(name).isEmpty()
                 ? Outcome.done(name)
                 : Outcome.refused(Reason.INVALID_CONFIG, "Logger " + name + " does not exist.");
     }
 
     /** Makes a logger that passed {@link #checkClear} inherit its parent's level again. */
     public void clear(String name) {
-        find(name).ifPresent(logger -> logger.setLevel(null));
+        find(name).forEach(logger -> logger.setLevel(null));
     }
 
-    private Optional<Logger> find(String name) {
-        return Optional.ofNullable(loggers.exists(name.equals(ROOT) ? Logger.ROOT_LOGGER_NAME : name));
+    private List<Logger> find(String name) {
+        Logger current = loggers.exists(name.equals(ROOT) ? Logger.ROOT_LOGGER_NAME : name);
+        return current != null
+                ? List.of(current)
+                : renamed.currentNames(name).stream()
+                        .map(loggers::exists)
+                        .filter(Objects::nonNull)
+                        .toList();
     }
 
     private static String nameOf(Logger logger) {

@@ -1,4 +1,4 @@
-/** Programmatic logging setup: one line format, and no configuration file to parse at startup. Pure. */
+/** Programmatic logging setup: one line format, and no configuration file to parse at startup. */
 @NullMarked
 package io.millrace.common.logging;
 
