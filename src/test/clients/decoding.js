@@ -27,7 +27,7 @@ async function shown(topic, bytes) {
 }
 
 function protocFile(name) {
-  const file = path.join(__dirname, '../resources/schema/protoc', `${name}.desc`);
+  const file = path.join(__dirname, '../resources/io/millrace/feature/schemas/protoc', `${name}.desc`);
   return fromBinary(FileDescriptorSetSchema, fs.readFileSync(file)).file[0];
 }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.testkit.BrowserSession;
 import io.millrace.testkit.ConsoleExtension;
 import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.RequiresFeature;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,6 @@ class MistakesIT {
         http.post(
                 "/admin/topics",
                 "{\"topic_name\":\"mistaken-letters\",\"configs\":{\"errors.deadletterqueue.group.enable\":\"true\"}}");
-        http.post("/subjects/mistaken-value/versions", "{\"schema\":\"\\\"string\\\"\"}");
     }
 
     @ParameterizedTest
@@ -43,7 +43,6 @@ class MistakesIT {
             dead-letters/mistakenletters  | Topic “mistakenletters” not found         | dead-letters/mistaken-letters
             partitions/MISTAKEN-orders/1  | Topic “MISTAKEN-orders” not found         | partitions/mistaken-orders/1
             groups/mistaken-biling        | Group “mistaken-biling” not found         | groups/mistaken-billing
-            subjects/Mistaken-value       | Subject “Mistaken-value” not found        | subjects/mistaken-value
             """)
     void offersWhatWasMeant(String address, String sentence, String meant) {
         browser.open("/console/" + address);
@@ -55,6 +54,14 @@ class MistakesIT {
 
         browser.awaitNo(".state.wrong");
         assertThat(browser.address()).isEqualTo("/console/" + meant);
+    }
+
+    @Test
+    @RequiresFeature("schemas")
+    void suggestsASimilarSubject(HttpProbe http) {
+        http.post("/subjects/mistaken-value/versions", "{\"schema\":\"\\\"string\\\"\"}");
+
+        offersWhatWasMeant("subjects/Mistaken-value", "Subject “Mistaken-value” not found", "subjects/mistaken-value");
     }
 
     @ParameterizedTest

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.testkit.BrowserSession;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.FatJarNode;
+import io.millrace.testkit.InstalledFeatures;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -156,6 +157,9 @@ class RestrictedUserIT {
             assertThat(browser.address()).as("what there is to see").isEqualTo("/console/topics");
             assertThat(browser.all("main [role=alert]")).isEmpty();
             for (String page : PAGES) {
+                if (page.equals("/console/subjects") && !InstalledFeatures.contains("schemas")) {
+                    continue;
+                }
                 browser.open(page);
                 browser.awaitNo(".spin");
                 String shown = browser.await("main").getText();

@@ -6,6 +6,7 @@ import io.millrace.testkit.BrowserSession;
 import io.millrace.testkit.ConsoleExtension;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
+import io.millrace.testkit.RequiresFeature;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -232,6 +233,7 @@ class WorkbenchIT {
     }
 
     @Test
+    @RequiresFeature("schemas")
     void messagesOfATopicWithASchemaAreWrittenAndShownByIt() {
         http.createTopic("typed", 1);
         String schema =

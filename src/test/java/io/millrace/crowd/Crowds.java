@@ -1,5 +1,6 @@
 package io.millrace.crowd;
 
+import io.millrace.testkit.InstalledFeatures;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -36,7 +37,9 @@ final class Crowds {
         crowds.put("client-ids", new ManyClientIds(longForm ? 500_000 : 2_000));
         crowds.put("client-metrics", new ClientMetrics(longForm ? 20_000 : 300));
         crowds.put("group-configs", longForm ? new GroupConfigs(1_000_000, 50_000) : new GroupConfigs(500, 500));
-        crowds.put("schemas", longForm ? new ManySchemas(100_000, 25_000) : new ManySchemas(300, 300));
+        if (InstalledFeatures.contains("schemas")) {
+            crowds.put("schemas", longForm ? new ManySchemas(100_000, 25_000) : new ManySchemas(300, 300));
+        }
         crowds.put("large-requests", new LargeRequests(longForm ? 1_000 : 160, 1_000_000));
         crowds.put("huge-requests", new LargeRequests(longForm ? 64 : 12, 8 << 20));
         crowds.put("stalled-requests", new StalledRequests(longForm ? 1_000 : 60));

@@ -3,11 +3,12 @@ package io.millrace.fault;
 import static io.millrace.testkit.ClientSession.send;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.feature.schemas.http.RegistryProbe;
 import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.InstalledFeatures;
 import io.millrace.testkit.ReferenceKafka;
+import io.millrace.testkit.RegistryProbe;
 import io.millrace.testkit.TestBroker;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -39,7 +40,9 @@ class AdoptionIT {
                 node.start();
 
                 takeOver(node);
-                takeSchemasOver(new RegistryProbe(new HttpProbe(node.http())));
+                if (InstalledFeatures.contains("schemas")) {
+                    takeSchemasOver(new RegistryProbe(new HttpProbe(node.http())));
+                }
 
                 assertThat(node.terminate(ClientSession.PATIENCE)).isZero();
             }
@@ -50,9 +53,10 @@ class AdoptionIT {
                 assertThat(session.read(TOPIC, 0, COUNT + 1))
                         .extracting(ConsumerRecord::offset)
                         .endsWith((long) COUNT);
-                assertThat(session.read("_schemas", 0, 2))
+                List<Integer> ids = InstalledFeatures.contains("schemas") ? List.of(17, 18) : List.of(17);
+                assertThat(session.read("_schemas", 0, ids.size()))
                         .extracting(record -> new JsonObject(record.value()).getInteger("id"))
-                        .containsExactly(17, 18);
+                        .containsExactlyElementsOf(ids);
             }
         }
     }

@@ -1,9 +1,10 @@
 package io.millrace.fault;
 
-import io.millrace.feature.schemas.http.RegistryProbe;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
+import io.millrace.testkit.InstalledFeatures;
+import io.millrace.testkit.RegistryProbe;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,7 +54,9 @@ final class RecordRegisters {
         Map<String, Register> registers = new TreeMap<>();
         registers.put(LATEST, new Latest(bootstrap));
         registers.put(PAIRS, new Pairs(bootstrap));
-        registers.put("schemas", new Schemas(https));
+        if (InstalledFeatures.contains("schemas")) {
+            registers.put("schemas", new Schemas(https));
+        }
         return registers;
     }
 

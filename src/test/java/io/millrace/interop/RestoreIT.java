@@ -8,6 +8,7 @@ import io.millrace.testkit.Clients;
 import io.millrace.testkit.FatJarCluster;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.InstalledFeatures;
 import io.millrace.testkit.StoreServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -178,10 +179,12 @@ class RestoreIT {
                         PASSING, new OffsetAndMetadata(RECORDS, Optional.of(0), "")));
             }
             settle(node, admin);
-            assertThat(new HttpProbe(node.http())
-                            .post("/subjects/orders-value/versions", "{\"schema\":\"\\\"string\\\"\"}")
-                            .status())
-                    .isEqualTo(200);
+            if (InstalledFeatures.contains("schemas")) {
+                assertThat(new HttpProbe(node.http())
+                                .post("/subjects/orders-value/versions", "{\"schema\":\"\\\"string\\\"\"}")
+                                .status())
+                        .isEqualTo(200);
+            }
             return Await.until(
                     "full segments are copied",
                     Await.PATIENCE,
@@ -300,10 +303,12 @@ class RestoreIT {
                             .offset())
                     .isGreaterThanOrEqualTo(end);
         }
-        assertThat(new HttpProbe(node.http())
-                        .get("/subjects/orders-value/versions/1")
-                        .body())
-                .contains("string");
+        if (InstalledFeatures.contains("schemas")) {
+            assertThat(new HttpProbe(node.http())
+                            .get("/subjects/orders-value/versions/1")
+                            .body())
+                    .contains("string");
+        }
         try (Admin admin = Clients.admin(node.bootstrap())) {
             Map<TopicPartition, OffsetAndMetadata> ahead = admin.listConsumerGroupOffsets("ahead")
                     .partitionsToOffsetAndMetadata()

@@ -7,6 +7,8 @@ import io.millrace.testkit.Clients;
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
+import io.millrace.testkit.InstalledFeatures;
+import io.millrace.testkit.RequiresFeature;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -85,11 +87,7 @@ class HiddenThingsOverHttpTest {
         producer.beginTransaction();
         producer.send(new ProducerRecord<>("mine", "open")).get();
         producer.send(new ProducerRecord<>("secret", "open")).get();
-        hiddenId = register("secret-value", record("Hidden", FIELD, "\"int\""), "")
-                .json()
-                .getInteger("id");
-        register(":.vault:secret-value", record("Vaulted", "one", "\"int\""), "");
-        register("mine-value", record("Mine", "other", "\"Hidden\""), reference("secret-value"));
+        hiddenId = InstalledFeatures.contains("schemas") ? registerSchemas() : 0;
         try (Admin admin = Clients.admin(node.bootstrap())) {
             admin.alterConsumerGroupOffsets(
                             GROUP,
@@ -126,6 +124,16 @@ class HiddenThingsOverHttpTest {
                         .put("subject", subject)
                         .put("version", 1))
                 .encode();
+    }
+
+    /** Returns the ID of the hidden schema. */
+    private int registerSchemas() {
+        int id = register("secret-value", record("Hidden", FIELD, "\"int\""), "")
+                .json()
+                .getInteger("id");
+        register(":.vault:secret-value", record("Vaulted", "one", "\"int\""), "");
+        register("mine-value", record("Mine", "other", "\"Hidden\""), reference("secret-value"));
+        return id;
     }
 
     private Answer register(String subject, String schema, String references) {
@@ -194,6 +202,7 @@ class HiddenThingsOverHttpTest {
     }
 
     @Test
+    @RequiresFeature("schemas")
     void rightsOnTopicsChangeNothingForTheWholeRegistry() {
         for (String scope : List.of("", "/:.", "/:.:", "/:.__GLOBAL", "/:.__GLOBAL:", "/:.vault:", "/:.vault")) {
             assertThat(http.send("PUT", "/config" + scope, "application/json", "{\"compatibility\":\"NONE\"}")
@@ -211,6 +220,7 @@ class HiddenThingsOverHttpTest {
     }
 
     @Test
+    @RequiresFeature("schemas")
     void itsSchemaComesThroughNothing() {
         Answer hidden = register("mine-key", record("Key", "k", "\"Hidden\""), reference("secret-value"));
         Answer absent = register("mine-key", record("Key", "k", "\"Hidden\""), reference("nowhere-value"));
@@ -227,6 +237,7 @@ class HiddenThingsOverHttpTest {
     }
 
     @Test
+    @RequiresFeature("schemas")
     void itsSchemaExplainsNoRecordOfAnotherTopic() {
         String framed = Base64.getEncoder().encodeToString(new byte[] {0, 0, 0, 0, (byte) hiddenId, 2});
         http.postKafka("/topics/mine", "binary", "{\"records\":[{\"value\":\"" + framed + "\"}]}");

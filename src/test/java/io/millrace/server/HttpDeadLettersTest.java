@@ -10,6 +10,7 @@ import io.millrace.testkit.Clients;
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
+import io.millrace.testkit.RequiresFeature;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -238,6 +239,7 @@ class HttpDeadLettersTest {
     }
 
     @Test
+    @RequiresFeature("schemas")
     void lettersAreSeenAndChosenAsTheirSchemaDescribesThem() throws Exception {
         reject("avro", 0);
         String schema = "{\"type\":\"record\",\"name\":\"Sale\",\"fields\":[{\"name\":\"who\",\"type\":\"string\"}]}";

@@ -8,6 +8,7 @@ import io.millrace.testkit.Clients;
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
+import io.millrace.testkit.RequiresFeature;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -196,6 +197,7 @@ class HttpSharesTest {
     }
 
     @Test
+    @RequiresFeature("schemas")
     void recordsComeAsTheirSchemaDescribesThem() throws Exception {
         String curl = prepare("described", 1, "avro");
         http.postKafka(

@@ -6,6 +6,7 @@ import io.millrace.testkit.Clients;
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
+import io.millrace.testkit.InstalledFeatures;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -98,6 +99,13 @@ class MaskedFieldsTest {
         produce(json.getBytes(StandardCharsets.UTF_16));
         produce(("number " + SECRET).getBytes(StandardCharsets.UTF_8));
         byte[] digits = SECRET.getBytes(StandardCharsets.UTF_8);
+        if (InstalledFeatures.contains("schemas")) {
+            produceWithSchemas(digits);
+        }
+        produce(framed(9_999).put((byte) (digits.length * 2)).put(digits));
+    }
+
+    private void produceWithSchemas(byte[] digits) {
         int avro = register(
                 "AVRO",
                 "{\"type\":\"record\",\"name\":\"P\",\"fields\":[{\"name\":\"card\",\"type\":{\"type\":\"record\",\"name\":\"C\","
@@ -115,7 +123,6 @@ class MaskedFieldsTest {
                 .put((byte) 10)
                 .put((byte) digits.length)
                 .put(digits));
-        produce(framed(9_999).put((byte) (digits.length * 2)).put(digits));
     }
 
     private int register(String type, String schema, String subject) {

@@ -6,6 +6,7 @@ import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.RequiresFeature;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
@@ -80,6 +81,7 @@ class MirrorOfMillraceTest {
     }
 
     @Test
+    @RequiresFeature("schemas")
     void takesOverQuotasAndShowsSchemasOfWhichOnlyTheOtherSideTakesMore() throws Exception {
         String schema = new JsonObject().put("schema", "\"string\"").encode();
         try (HttpNode east = HttpNode.start(dir.resolve("east"));

@@ -2,9 +2,10 @@ package io.millrace.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.feature.schemas.http.RegistryProbe;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
+import io.millrace.testkit.RegistryProbe;
+import io.millrace.testkit.RequiresFeature;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -41,6 +42,7 @@ class NodeWithoutHttpTest {
     }
 
     @Test
+    @RequiresFeature("schemas")
     void registersSchemasWhoeverLeadsTheRegistry() {
         RegistryProbe registry = new RegistryProbe(http);
 

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** Three whole nodes in this process, each with an HTTP client. Owned by one test class. */
-final class ThreeHttpNodes implements AutoCloseable {
+public final class ThreeHttpNodes implements AutoCloseable {
     final List<HttpProbe> http = new ArrayList<>();
     final List<Integer> kafkaPorts = new ArrayList<>();
     private final Vertx vertx = Vertx.vertx();
@@ -28,7 +28,7 @@ final class ThreeHttpNodes implements AutoCloseable {
     private final List<FakeCluster.Store> stores = new ArrayList<>();
     private final Map<Integer, MillraceBroker> nodes = new HashMap<>();
 
-    ThreeHttpNodes(Path dir, String... settings) throws Exception {
+    public ThreeHttpNodes(Path dir, String... settings) throws Exception {
         this(dir, 3, settings);
     }
 
@@ -60,31 +60,31 @@ final class ThreeHttpNodes implements AutoCloseable {
     }
 
     /** Only the first node has a port for HTTP. */
-    static ThreeHttpNodes onePort(Path dir) throws Exception {
+    public static ThreeHttpNodes onePort(Path dir) throws Exception {
         return new ThreeHttpNodes(dir, 1);
     }
 
     /** A client of the node at a place, counted from 0; places go round. */
-    HttpProbe http(int place) {
+    public HttpProbe http(int place) {
         return http.get(place % http.size());
     }
 
     /** The routes that every node serves. */
-    RouteTable routes() {
+    public RouteTable routes() {
         return nodes.values().iterator().next().routes();
     }
 
     /** No node can change the metadata any more, and some drop out of the membership while it still lists them as active. */
-    void crashWithoutQuorum(int... nodeIds) {
+    public void crashWithoutQuorum(int... nodeIds) {
         stores.forEach(FakeCluster.Store::cutOff);
         Arrays.stream(nodeIds).forEach(cluster::leave);
     }
 
-    String bootstrap() {
+    public String bootstrap() {
         return "127.0.0.1:" + kafkaPorts.get(0);
     }
 
-    void createTopic(String topic, int partitions, int replicas) {
+    public void createTopic(String topic, int partitions, int replicas) {
         http(1).createTopic(topic, partitions, replicas);
         Await.until(
                 "every node knows " + topic,
@@ -93,7 +93,7 @@ final class ThreeHttpNodes implements AutoCloseable {
     }
 
     /** Stops a node for good; the others see it go. */
-    void stop(int nodeId) {
+    public void stop(int nodeId) {
         Objects.requireNonNull(nodes.remove(nodeId), "not running").close();
         cluster.leave(nodeId);
     }

@@ -8,6 +8,7 @@ import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.CommittedReader;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.InstalledFeatures;
 import io.millrace.testkit.StoreServer;
 import io.millrace.testkit.TableReader;
 import io.millrace.testkit.WireClient;
@@ -108,11 +109,13 @@ class SampleDataIT {
                 .containsExactly("a=a1", "b=b1", "c=c1", "d=d1", "e=e1", "f=f1", "a=a2", "b=null", "e=null");
         assertThat(CommittedReader.read(node.bootstrap(), "payments", 1)).containsExactly("first", "last");
         assertThat(committed(session, "billing", "orders")).isEqualTo(new OffsetAndMetadata(2, "note"));
-        assertThat(new HttpProbe(node.http())
-                        .get("/subjects/sales-value/versions/1")
-                        .json()
-                        .getString("schema"))
-                .isEqualTo(Sample.SCHEMA);
+        if (InstalledFeatures.contains("schemas")) {
+            assertThat(new HttpProbe(node.http())
+                            .get("/subjects/sales-value/versions/1")
+                            .json()
+                            .getString("schema"))
+                    .isEqualTo(Sample.SCHEMA);
+        }
         assertThat(payer(session).state()).isEqualTo(TransactionState.COMPLETE_COMMIT);
         assertThat(session.admin()
                         .listGroups(ListGroupsOptions.forStreamsGroups())

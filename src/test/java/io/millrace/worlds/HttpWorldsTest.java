@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.testkit.Await;
 import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.InstalledFeatures;
 import io.millrace.testkit.Seeds;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -79,10 +80,12 @@ class HttpWorldsTest {
         furnishing.apart(full, bare);
         furnishing.restore(full, true);
         furnishing.restore(bare, false);
-        schema(full, "mine-value");
-        schema(bare, "mine-value");
-        schema(full, "secret-value");
-        schema(full, "mine-secret-value");
+        if (InstalledFeatures.contains("schemas")) {
+            schema(full, "mine-value");
+            schema(bare, "mine-value");
+            schema(full, "secret-value");
+            schema(full, "mine-secret-value");
+        }
         for (World world : List.of(full, bare)) {
             String looked = "/admin/groups/my-positions/lag-history";
             Await.until(

@@ -7,6 +7,7 @@ import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.SystemClock;
 import io.millrace.server.CommandWiring;
 import io.millrace.testkit.HttpNode;
+import io.millrace.testkit.RequiresFeature;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,6 +108,7 @@ class ClientConfigErrorsTest {
     }
 
     @Test
+    @RequiresFeature("schemas")
     void namesSettingsThatHttpCommandsUse() throws Exception {
         String address = node.http().uri().getAuthority();
 

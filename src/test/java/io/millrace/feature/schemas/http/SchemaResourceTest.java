@@ -1,12 +1,13 @@
 package io.millrace.feature.schemas.http;
 
-import static io.millrace.feature.schemas.http.RegistryProbe.body;
-import static io.millrace.feature.schemas.http.RegistryProbe.code;
-import static io.millrace.feature.schemas.http.RegistryProbe.record;
+import static io.millrace.testkit.RegistryProbe.body;
+import static io.millrace.testkit.RegistryProbe.code;
+import static io.millrace.testkit.RegistryProbe.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe.Answer;
+import io.millrace.testkit.RegistryProbe;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -1,11 +1,12 @@
 package io.millrace.feature.schemas.http;
 
-import static io.millrace.feature.schemas.http.RegistryProbe.code;
-import static io.millrace.feature.schemas.http.RegistryProbe.record;
+import static io.millrace.testkit.RegistryProbe.code;
+import static io.millrace.testkit.RegistryProbe.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.HttpNode;
+import io.millrace.testkit.RegistryProbe;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -209,7 +209,8 @@ class ProtobufJsonTest {
     }
 
     private static byte[] resource(String name) {
-        try (InputStream file = ProtobufJsonTest.class.getResourceAsStream("/schema/protoc/" + name)) {
+        try (InputStream file =
+                ProtobufJsonTest.class.getResourceAsStream("/io/millrace/feature/schemas/protoc/" + name)) {
             return Objects.requireNonNull(file, name).readAllBytes();
         } catch (java.io.IOException unreadable) {
             throw new IllegalStateException(unreadable);

@@ -117,7 +117,7 @@ class ProtocTest {
     }
 
     private static byte[] bytes(String name) {
-        try (InputStream file = ProtocTest.class.getResourceAsStream("/schema/protoc/" + name)) {
+        try (InputStream file = ProtocTest.class.getResourceAsStream("/io/millrace/feature/schemas/protoc/" + name)) {
             return Objects.requireNonNull(file, name).readAllBytes();
         } catch (IOException unreadable) {
             throw new IllegalStateException(unreadable);

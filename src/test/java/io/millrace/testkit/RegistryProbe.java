@@ -1,8 +1,7 @@
-package io.millrace.feature.schemas.http;
+package io.millrace.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
 import io.vertx.core.json.JsonObject;
 

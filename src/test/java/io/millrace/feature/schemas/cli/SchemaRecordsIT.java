@@ -1,4 +1,4 @@
-package io.millrace.interop;
+package io.millrace.feature.schemas.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

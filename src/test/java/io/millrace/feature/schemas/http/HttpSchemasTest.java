@@ -1,13 +1,15 @@
-package io.millrace.server;
+package io.millrace.feature.schemas.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.feature.schemas.http.RegistryProbe;
+import io.millrace.server.ThreeHttpNodes;
+import io.millrace.testkit.RegistryProbe;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,7 +20,7 @@ class HttpSchemasTest {
     }
 
     private static List<RegistryProbe> registries(ThreeHttpNodes nodes) {
-        return nodes.http.stream().map(RegistryProbe::new).toList();
+        return Stream.of(0, 1, 2).map(nodes::http).map(RegistryProbe::new).toList();
     }
 
     private static int leader(ThreeHttpNodes nodes) {

@@ -1,13 +1,13 @@
-package io.millrace.fault;
+package io.millrace.feature.schemas;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.feature.schemas.http.RegistryProbe;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.FatJarCluster;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
+import io.millrace.testkit.RegistryProbe;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

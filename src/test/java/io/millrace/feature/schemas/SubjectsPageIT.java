@@ -1,4 +1,4 @@
-package io.millrace.console;
+package io.millrace.feature.schemas;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.millrace.server;
+package io.millrace.feature.schemas.payload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,7 @@ import io.millrace.cli.terminal.CapturedConsole;
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
+import io.millrace.testkit.RequiresFeature;
 import io.vertx.core.json.JsonObject;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
@@ -84,6 +85,7 @@ class HttpDecodingTest {
     }
 
     @Test
+    @RequiresFeature("search")
     void avroIsFoundAndShownAsJson() {
         http.createTopic("orders", 1);
         int id = register("orders-value", "AVRO", ORDER);
@@ -117,6 +119,7 @@ class HttpDecodingTest {
 
     /** Each byte of a hash is a character of its own, the one of 0x7F too. */
     @Test
+    @RequiresFeature("search")
     void aHashMayHaveAnyByte() {
         http.createTopic("hashed", 1);
         int id = register(
@@ -136,6 +139,7 @@ class HttpDecodingTest {
     }
 
     @Test
+    @RequiresFeature("search")
     void integersThatBeginLikeTheIdOfASchemaAreIntegers() {
         http.createTopic("seconds", 1);
         int id = register("seconds-value", "AVRO", ORDER);
@@ -163,6 +167,7 @@ class HttpDecodingTest {
     }
 
     @Test
+    @RequiresFeature("search")
     void protobufIsFoundAndShownAsJson() {
         http.createTopic("visits", 1);
         int id = register(
@@ -179,6 +184,7 @@ class HttpDecodingTest {
     }
 
     @Test
+    @RequiresFeature("search")
     void whatHasNoSchemaSaysSo() {
         http.createTopic("strange", 1);
         int id = register("strange-value", "AVRO", ORDER);
@@ -207,6 +213,7 @@ class HttpDecodingTest {
     }
 
     @Test
+    @RequiresFeature("search")
     void programsWriteAndReadByTheLatestSchema() {
         http.createTopic("sales", 1);
         int id = register("sales-value", "AVRO", ORDER);
@@ -233,6 +240,7 @@ class HttpDecodingTest {
     }
 
     @Test
+    @RequiresFeature("search")
     void aSchemaMayComeWithTheRecords() {
         http.createTopic("pages", 1);
         String schema = "syntax = \"proto3\"; message Page { string url = 1; int64 visits = 2; }";
@@ -272,6 +280,7 @@ class HttpDecodingTest {
     }
 
     @Test
+    @RequiresFeature("search")
     void whatDoesNotFitIsRefusedWithItsPlace() {
         http.createTopic("strict", 1);
         assertThat(send("strict", "jsonschema", "{\"records\":[{\"value\":5}]}")
@@ -340,6 +349,7 @@ class HttpDecodingTest {
     }
 
     @Test
+    @RequiresFeature("search")
     void barePayloadsAreShownByTheSchemaOfTheirTopic() {
         http.createTopic("bare", 1);
         register(
