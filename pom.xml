@@ -51,6 +51,7 @@
     <jose4j.version>0.9.7</jose4j.version>
     <!-- Named again in http.console.BrowserLibraries, as paths. -->
     <preact.version>10.28.0</preact.version>
+    <htm.version>3.1.1</htm.version>
     <uplot.version>1.6.30</uplot.version>
     <logback.version>1.5.21</logback.version>
     <slf4j.version>2.0.17</slf4j.version>
@@ -255,11 +256,16 @@
       <groupId>io.vertx</groupId>
       <artifactId>vertx-web</artifactId>
     </dependency>
-    <!-- Browser libraries of the console, as files (MIT): components, and charts. Served from our jar; no npm in the build. -->
+    <!-- Browser libraries of the console, as files: components (MIT), templates (Apache-2.0) and charts (MIT). Served from our jar; no npm in the build. -->
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>preact</artifactId>
       <version>${preact.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.mvnpm</groupId>
+      <artifactId>htm</artifactId>
+      <version>${htm.version}</version>
     </dependency>
     <dependency>
       <groupId>org.webjars.npm</groupId>
@@ -580,6 +586,13 @@
                     <include>META-INF/resources/webjars/preact/*/LICENSE</include>
                     <include>META-INF/resources/webjars/preact/*/dist/preact.module.js</include>
                     <include>META-INF/resources/webjars/preact/*/hooks/dist/hooks.module.js</include>
+                  </includes>
+                </filter>
+                <filter>
+                  <artifact>org.mvnpm:htm</artifact>
+                  <includes>
+                    <include>META-INF/resources/_static/htm/*/LICENSE</include>
+                    <include>META-INF/resources/_static/htm/*/dist/htm.module.js</include>
                   </includes>
                 </filter>
                 <filter>

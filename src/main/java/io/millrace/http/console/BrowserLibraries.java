@@ -9,6 +9,7 @@ import java.util.Map;
  */
 final class BrowserLibraries {
     private static final String PREACT = "META-INF/resources/webjars/preact/10.28.0/";
+    private static final String HTM = "META-INF/resources/_static/htm/3.1.1/";
     private static final String UPLOT = "META-INF/resources/webjars/uplot/1.6.30/";
 
     /** Resource paths by their name in the console. */
@@ -16,6 +17,8 @@ final class BrowserLibraries {
             "vendor/preact.js", PREACT + "dist/preact.module.js",
             "vendor/preact-hooks.js", PREACT + "hooks/dist/hooks.module.js",
             "vendor/preact-license.txt", PREACT + "LICENSE",
+            "vendor/htm.js", HTM + "dist/htm.module.js",
+            "vendor/htm-license.txt", HTM + "LICENSE",
             "vendor/uplot.js", UPLOT + "dist/uPlot.esm.js",
             "vendor/uplot.css", UPLOT + "dist/uPlot.min.css",
             "vendor/uplot-license.txt", UPLOT + "LICENSE");
