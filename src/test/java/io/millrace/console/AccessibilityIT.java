@@ -1,10 +1,12 @@
 package io.millrace.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.millrace.testkit.BrowserSession;
 import io.millrace.testkit.ConsoleExtension;
 import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.InstalledFeatures;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -60,6 +62,7 @@ class AccessibilityIT {
                 "/console/no-such-page",
             })
     void nothingKeepsPeopleFromUsingIt(String page) {
+        assumeTrue(InstalledFeatures.servesPage(page));
         browser.open(page);
         browser.awaitNo(".spin");
 

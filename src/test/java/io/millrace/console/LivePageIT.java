@@ -6,6 +6,7 @@ import io.millrace.testkit.BrowserSession;
 import io.millrace.testkit.ConsoleExtension;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.RequiresFeature;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Map;
@@ -73,6 +74,7 @@ class LivePageIT {
     }
 
     @Test
+    @RequiresFeature("search")
     void followsATopicOverARestartOfTheNode(@TempDir Path home) throws Exception {
         try (FatJarNode node = new FatJarNode(home, Map.of())) {
             node.start();

@@ -1,10 +1,12 @@
 package io.millrace.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.millrace.testkit.BrowserSession;
 import io.millrace.testkit.ConsoleExtension;
 import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.InstalledFeatures;
 import io.millrace.testkit.RequiresFeature;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -45,6 +47,7 @@ class MistakesIT {
             groups/mistaken-biling        | Group “mistaken-biling” not found         | groups/mistaken-billing
             """)
     void offersWhatWasMeant(String address, String sentence, String meant) {
+        assumeTrue(InstalledFeatures.servesPage("/console/" + address));
         browser.open("/console/" + address);
 
         browser.await(".state strong", sentence);
@@ -89,6 +92,7 @@ class MistakesIT {
             subjects/mistaken-value?version=99         | version
             """)
     void saysWhatIsThere(String address, String words) {
+        assumeTrue(InstalledFeatures.servesPage("/console/" + address));
         browser.open("/console/" + address);
 
         browser.await("main", words);

@@ -8,6 +8,7 @@ import io.millrace.testkit.ConsoleExtension;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
+import io.millrace.testkit.InstalledFeatures;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -246,12 +247,14 @@ class OperationsPagesIT {
             browser.press("Messages");
             browser.await("h1", "Messages");
 
-            browser.open("/console/messages/on-a-phone?at=0:1");
-            browser.await(".detail pre");
-            browser.screenshot("message-phone");
-            assertThat((Long) browser.script("return Math.round(document.querySelector('.detail').clientHeight)"))
-                    .as("height of an opened message")
-                    .isGreaterThan(600);
+            if (InstalledFeatures.contains("search")) {
+                browser.open("/console/messages/on-a-phone?at=0:1");
+                browser.await(".detail pre");
+                browser.screenshot("message-phone");
+                assertThat((Long) browser.script("return Math.round(document.querySelector('.detail').clientHeight)"))
+                        .as("height of an opened message")
+                        .isGreaterThan(600);
+            }
         } finally {
             browser.widen(1280);
         }

@@ -157,7 +157,7 @@ class RestrictedUserIT {
             assertThat(browser.address()).as("what there is to see").isEqualTo("/console/topics");
             assertThat(browser.all("main [role=alert]")).isEmpty();
             for (String page : PAGES) {
-                if (page.equals("/console/subjects") && !InstalledFeatures.contains("schemas")) {
+                if (!InstalledFeatures.servesPage(page)) {
                     continue;
                 }
                 browser.open(page);
@@ -180,15 +180,17 @@ class RestrictedUserIT {
                     .doesNotContain("Brokers", "Access", "Alerts", "Overview");
             browser.open("/console/topics");
             browser.await("main", "orders");
-            browser.open("/console/messages/orders");
-            browser.await("main", "three apples");
-            browser.open("/console/messages/cards?at=0:0");
-            browser.await("main", "Some fields are masked");
-            browser.await(".payload pre", "\"kind\": \"visa\"");
-            assertThat(browser.await("main").getText())
-                    .contains("\"number\": \"***\"")
-                    .doesNotContain("4111");
-            browser.screenshot("masked-message");
+            if (InstalledFeatures.contains("search")) {
+                browser.open("/console/messages/orders");
+                browser.await("main", "three apples");
+                browser.open("/console/messages/cards?at=0:0");
+                browser.await("main", "Some fields are masked");
+                browser.await(".payload pre", "\"kind\": \"visa\"");
+                assertThat(browser.await("main").getText())
+                        .contains("\"number\": \"***\"")
+                        .doesNotContain("4111");
+                browser.screenshot("masked-message");
+            }
             assertThat(browser.complaints()).isEmpty();
 
             leaveAGroupBehindForOneWhoMayOnlyLook();

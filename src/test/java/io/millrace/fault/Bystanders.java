@@ -3,6 +3,7 @@ package io.millrace.fault;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.InstalledFeatures;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +52,9 @@ final class Bystanders implements AutoCloseable {
                     .all()
                     .get();
         }
-        begin("searches", this::search);
+        if (InstalledFeatures.contains("search")) {
+            begin("searches", this::search);
+        }
         begin("members", number -> comeAndGo());
         begin("limited writes", number -> write());
         if (cluster.size() > 1) {

@@ -9,6 +9,8 @@ import io.millrace.testkit.Clients;
 import io.millrace.testkit.EventStream;
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.InstalledFeatures;
+import io.millrace.testkit.RequiresFeature;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -276,7 +278,9 @@ class AccessInOneProcessTest {
         assertThat(http.get("/topics").body()).contains("open").doesNotContain("secret");
         assertThat(http.get("/admin/topics").body()).contains("open").doesNotContain("secret");
         assertThat(http.get("/topics/secret").status()).isEqualTo(404);
-        assertThat(http.get("/topics/secret/search?filter=x").status()).isEqualTo(403);
+        if (InstalledFeatures.contains("search")) {
+            assertThat(http.get("/topics/secret/search?filter=x").status()).isEqualTo(403);
+        }
         assertThat(http.get("/topics/secret/stream").status()).isEqualTo(403);
         assertThat(http.postKafka("/topics/secret", "text", "{\"records\":[{\"value\":\"x\"}]}")
                         .status())
@@ -288,6 +292,7 @@ class AccessInOneProcessTest {
     }
 
     @Test
+    @RequiresFeature("search")
     void searchesAndBulkWritesEndInTheirOwnWordsWhenTheRightIsGone() throws Exception {
         HttpProbe http = broker.http();
         http.createTopic("revoked", 1);

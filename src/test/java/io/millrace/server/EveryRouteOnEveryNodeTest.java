@@ -6,6 +6,7 @@ import io.millrace.http.Endpoint;
 import io.millrace.http.Route;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.InstalledFeatures;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -103,13 +104,13 @@ class EveryRouteOnEveryNodeTest {
                 }
             }
 
-            assertThat(succeeded)
-                    .contains(
-                            "GET /admin/groups/{group}/shares",
-                            "GET /admin/transactions/{id}",
-                            "GET /admin/dead-letters/{topic}",
-                            "GET /iceberg/v1/namespaces/{namespace}/tables/{table}")
-                    .hasSizeGreaterThan(endpoints.size() / 2);
+            assertThat(succeeded).contains("GET /admin/transactions/{id}").hasSizeGreaterThan(endpoints.size() / 2);
+            if (InstalledFeatures.contains("queues")) {
+                assertThat(succeeded).contains("GET /admin/groups/{group}/shares", "GET /admin/dead-letters/{topic}");
+            }
+            if (InstalledFeatures.contains("iceberg")) {
+                assertThat(succeeded).contains("GET /iceberg/v1/namespaces/{namespace}/tables/{table}");
+            }
         }
     }
 
@@ -142,16 +143,22 @@ class EveryRouteOnEveryNodeTest {
                 () -> http.post("/admin/groups/idle/reset", "{\"to\":\"earliest\",\"topic\":\"orders\"}")
                                 .status()
                         == 200);
-        Await.until("a schema is registered", () -> registerSchema(http) == 200);
-        for (String group : List.of("billing", "workers")) {
+        if (InstalledFeatures.contains("schemas")) {
+            Await.until("a schema is registered", () -> registerSchema(http) == 200);
+        }
+        for (String group : InstalledFeatures.contains("queues") ? List.of("billing", "workers") : List.of("billing")) {
             Await.until("group " + group + " has a member", () -> {
                 subscribe(http, group);
                 http.get("/consumers/" + group + "/instances/reader/records?timeout=100");
                 return http.get("/admin/groups/" + group + "/watch").body().contains("\"member\"");
             });
         }
-        for (String path : List.of("/admin/tables/orders", "/admin/groups/idle/lag-history")) {
-            Await.until(path + " is there", () -> http.get(path).status() == 200);
+        Await.until(
+                "the group has a lag history",
+                () -> http.get("/admin/groups/idle/lag-history").status() == 200);
+        if (InstalledFeatures.contains("iceberg")) {
+            Await.until(
+                    "the table exists", () -> http.get("/admin/tables/orders").status() == 200);
         }
     }
 

@@ -8,17 +8,15 @@ import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
 import io.millrace.testkit.InstalledFeatures;
+import io.millrace.testkit.KnownRoutes;
 import io.millrace.testkit.RequiresFeature;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -180,18 +178,16 @@ class HiddenThingsOverHttpTest {
 
     /** Every route that answers questions, about what everybody may see: a new one is asked without a word here. */
     private static List<String> questions() throws IOException {
-        try (InputStream in = HiddenThingsOverHttpTest.class.getResourceAsStream("/http/rights.txt")) {
-            String lines = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-            return lines.lines()
-                    .map(line -> line.split(" ", 3))
-                    .filter(words -> words[1].equals("GET:") && !words[0].equals(WITHOUT_END))
-                    .map(words -> words[0])
-                    .map(path -> PARAMETER.matcher(path).replaceAll(name -> OURS.getOrDefault(name.group(1), "1")))
-                    .toList();
-        }
+        return KnownRoutes.lines().stream()
+                .map(line -> line.split(" ", 3))
+                .filter(words -> words[1].equals("GET:") && !words[0].equals(WITHOUT_END))
+                .map(words -> words[0])
+                .map(path -> PARAMETER.matcher(path).replaceAll(name -> OURS.getOrDefault(name.group(1), "1")))
+                .toList();
     }
 
     @Test
+    @RequiresFeature("search")
     void isWrittenToInNoSpelling() {
         for (String target : List.of("secret", "%20secret", "secret%20", "%20shown", "shown")) {
             Answer answer = http.post("/topics/mine/send?target=" + target, "");
@@ -237,7 +233,7 @@ class HiddenThingsOverHttpTest {
     }
 
     @Test
-    @RequiresFeature("schemas")
+    @RequiresFeature({"schemas", "search"})
     void itsSchemaExplainsNoRecordOfAnotherTopic() {
         String framed = Base64.getEncoder().encodeToString(new byte[] {0, 0, 0, 0, (byte) hiddenId, 2});
         http.postKafka("/topics/mine", "binary", "{\"records\":[{\"value\":\"" + framed + "\"}]}");

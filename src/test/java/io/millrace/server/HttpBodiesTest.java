@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
+import io.millrace.testkit.RequiresFeature;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -130,6 +131,7 @@ class HttpBodiesTest {
     }
 
     @Test
+    @RequiresFeature("search")
     void readsALongFilterAndSaysWhenAnAddressOrTheHeadersAreTooLong() {
         String filter = "key_text%20%3D%3D%20%22" + "%C3%BC".repeat(3_000) + "%22";
         String search = topic() + "/search?filter=";

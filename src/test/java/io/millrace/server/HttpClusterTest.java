@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
+import io.millrace.testkit.RequiresFeature;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -55,6 +56,7 @@ class HttpClusterTest {
     }
 
     @Test
+    @RequiresFeature("search")
     void everyNodeSearchesAllPartitions() {
         String topic = "searched";
         nodes.createTopic(topic, 6, 3);

@@ -6,6 +6,7 @@ import io.millrace.testkit.Await;
 import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.HttpNode;
+import io.millrace.testkit.RequiresFeature;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,6 +55,7 @@ class HttpWalkIT {
     }
 
     @Test
+    @RequiresFeature("search")
     void theWalkOfTheManualWorks(@TempDir Path home) throws Exception {
         String commands = commands("docs/http.md");
         assertThat(commands).contains("/search").contains("/consumers/");
@@ -63,6 +65,7 @@ class HttpWalkIT {
     }
 
     @Test
+    @RequiresFeature("queues")
     void theWalkThroughQueuesWorks(@TempDir Path home) throws Exception {
         String commands = commands("docs/queues.md");
         assertThat(commands).contains("/acknowledgements").contains("/redrive").contains("/admin/groups/billing/");

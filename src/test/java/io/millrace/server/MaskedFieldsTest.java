@@ -7,10 +7,11 @@ import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
 import io.millrace.testkit.InstalledFeatures;
+import io.millrace.testkit.KnownRoutes;
+import io.millrace.testkit.RequiresFeature;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +20,6 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -194,25 +194,22 @@ class MaskedFieldsTest {
     }
 
     private List<String> questions() throws IOException {
-        try (InputStream in = MaskedFieldsTest.class.getResourceAsStream("/http/rights.txt")) {
-            String lines = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-            return lines.lines()
-                    .map(line -> line.split(" ", 3))
-                    .filter(words -> words[1].equals("GET:") && !words[0].equals(WITHOUT_END))
-                    .flatMap(words -> IntStream.range(0, words[0].contains("{offset}") ? records : 1)
-                            .mapToObj(offset -> words[0].replace("{offset}", Integer.toString(offset))))
-                    .map(path -> PARAMETER.matcher(path).replaceAll(name -> ASKED.getOrDefault(name.group(1), "1")))
-                    .flatMap(path -> path.endsWith("/search")
-                            ? List.of(
-                                    path,
-                                    path + "?decode=true&fields=value.card.number,key.a",
-                                    path + "?export=true",
-                                    path + "?export=true&decode=true",
-                                    path + "?export=true&format=csv&fields=value.card,value.card.number")
-                                    .stream()
-                            : List.of(path).stream())
-                    .toList();
-        }
+        return KnownRoutes.lines().stream()
+                .map(line -> line.split(" ", 3))
+                .filter(words -> words[1].equals("GET:") && !words[0].equals(WITHOUT_END))
+                .flatMap(words -> IntStream.range(0, words[0].contains("{offset}") ? records : 1)
+                        .mapToObj(offset -> words[0].replace("{offset}", Integer.toString(offset))))
+                .map(path -> PARAMETER.matcher(path).replaceAll(name -> ASKED.getOrDefault(name.group(1), "1")))
+                .flatMap(path -> path.endsWith("/search")
+                        ? List.of(
+                                path,
+                                path + "?decode=true&fields=value.card.number,key.a",
+                                path + "?export=true",
+                                path + "?export=true&decode=true",
+                                path + "?export=true&format=csv&fields=value.card,value.card.number")
+                                .stream()
+                        : List.of(path).stream())
+                .toList();
     }
 
     private Answer search(String parameter, String text) {
@@ -220,6 +217,7 @@ class MaskedFieldsTest {
     }
 
     @Test
+    @RequiresFeature("search")
     void theRestIsShown() {
         Answer all = http.get("/topics/cards/search");
 
@@ -235,6 +233,7 @@ class MaskedFieldsTest {
     }
 
     @Test
+    @RequiresFeature("search")
     void noQuestionFindsWhatIsHidden() {
         for (String parameter : List.of("text", "key", "value", "header")) {
             assertThat(search(parameter, SECRET.substring(0, 4)).body())
@@ -254,7 +253,9 @@ class MaskedFieldsTest {
 
     @Test
     void whoReadsOverAnotherWayIsRefused() {
-        assertThat(http.post("/topics/cards/send?target=mine", "").status()).isEqualTo(403);
+        if (InstalledFeatures.contains("search")) {
+            assertThat(http.post("/topics/cards/send?target=mine", "").status()).isEqualTo(403);
+        }
         assertThat(http.get("/topics/cards/partitions/0/records").body())
                 .contains("User:ANONYMOUS is not authorized to READ topic cards");
         http.postKafka("/consumers/readers", "", "{\"name\":\"one\",\"format\":\"binary\"}");
@@ -270,6 +271,7 @@ class MaskedFieldsTest {
     }
 
     @Test
+    @RequiresFeature("search")
     void aTopicThatHidesNothingIsForReadersAlone() throws ExecutionException, InterruptedException {
         assertThat(http.get("/topics/bare/search").status()).isEqualTo(403);
         assertThat(http.get("/topics/bare/search").body())

@@ -10,18 +10,16 @@ import io.millrace.http.Endpoint;
 import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RouteTable;
 import io.millrace.security.access.Operation;
+import io.millrace.testkit.KnownRoutes;
 import io.vertx.core.Future;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Objects;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every route of a node and the rights that it declares, as a list that somebody has looked at. */
+/** Compares the routes of a broker, and the permissions that they require, with the reviewed list. */
 class RouteRightsTest {
     /** Each route of the registry is there once more, with the same needs. */
     private static final String IN_CONTEXT = "/contexts/{context}/";
@@ -36,15 +34,15 @@ class RouteRightsTest {
         RouteTable table = node.routes();
         node.close();
 
-        String lines = Stream.concat(
+        List<String> lines = Stream.concat(
                         table.routes().stream(), table.streams().stream().filter(stream -> !stream.isPage()))
                 .filter(endpoint -> !endpoint.path().startsWith(IN_CONTEXT))
                 .map(RouteRightsTest::line)
                 .distinct()
                 .sorted()
-                .collect(Collectors.joining("\n", "", "\n"));
+                .toList();
 
-        assertThat(lines).isEqualTo(known());
+        assertThat(lines).containsExactlyElementsOf(KnownRoutes.lines());
     }
 
     @Test
@@ -66,11 +64,5 @@ class RouteRightsTest {
                 .collect(Collectors.joining(", "));
         return endpoint.path() + " " + endpoint.method() + ": "
                 + (needed.isEmpty() ? "nothing that its path tells" : needed);
-    }
-
-    private static String known() throws IOException {
-        try (InputStream in = RouteRightsTest.class.getResourceAsStream("/http/rights.txt")) {
-            return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-        }
     }
 }

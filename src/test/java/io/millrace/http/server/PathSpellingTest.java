@@ -3,19 +3,17 @@ package io.millrace.http.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.testkit.HttpNode;
+import io.millrace.testkit.KnownRoutes;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -133,12 +131,9 @@ class PathSpellingTest {
 
     /** Every route there is, but those for everybody, and those that are asked without a body: GET is asked of them too. */
     private static List<String> routes() throws IOException {
-        try (InputStream in = PathSpellingTest.class.getResourceAsStream("/http/rights.txt")) {
-            Stream<String> lines =
-                    new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8).lines();
-            return lines.filter(line -> !line.startsWith("/metrics ") && !line.startsWith("/iceberg/files/"))
-                    .filter(line -> !line.contains(" HEAD:"))
-                    .toList();
-        }
+        return KnownRoutes.lines().stream()
+                .filter(line -> !line.startsWith("/metrics ") && !line.startsWith("/iceberg/files/"))
+                .filter(line -> !line.contains(" HEAD:"))
+                .toList();
     }
 }

@@ -1,4 +1,4 @@
-package io.millrace.console;
+package io.millrace.feature.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +9,7 @@ import io.millrace.testkit.HttpProbe.Answer;
 import io.millrace.testkit.RequiresFeature;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -202,7 +203,7 @@ class WorkbenchIT {
 
         browser.await(".standing", "111 matches");
         browser.press("Export");
-        String table = browser.await(".sheet a", "CSV").getAttribute("href");
+        String table = Objects.requireNonNull(browser.await(".sheet a", "CSV").getAttribute("href"));
         assertThat(table).contains("format=csv");
         assertThat(http.get(table.substring(table.indexOf("/topics"))).body().lines())
                 .hasSize(112);

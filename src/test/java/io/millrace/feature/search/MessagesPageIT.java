@@ -1,4 +1,4 @@
-package io.millrace.console;
+package io.millrace.feature.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,7 @@ import io.millrace.testkit.ConsoleExtension;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -155,7 +156,7 @@ class MessagesPageIT {
         browser.await(".badge", "500 not listed");
         assertThat(browser.all("tbody tr")).as("only what is seen exists").hasSizeLessThan(100);
         browser.press("Export");
-        String export = browser.await("a[download]").getAttribute("href");
+        String export = Objects.requireNonNull(browser.await("a[download]").getAttribute("href"));
         assertThat(export).isNotNull();
         assertThat(http.get(export.substring(export.indexOf("/topics"))).body().lines())
                 .hasSize(10_500);

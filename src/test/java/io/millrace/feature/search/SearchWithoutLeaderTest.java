@@ -1,7 +1,8 @@
-package io.millrace.server;
+package io.millrace.feature.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.server.ThreeHttpNodes;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.EventStream;
 import io.millrace.testkit.EventStream.Event;
