@@ -26,12 +26,12 @@ import io.millrace.cli.terminal.DurationText;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.PathText;
 import io.millrace.cli.topic.TopicCommand;
+import io.millrace.cli.topic.TopicSubcommand;
 import io.millrace.cli.transaction.TransactionCommand;
 import io.millrace.cli.user.UserCommand;
 import io.millrace.common.Clock;
 import io.millrace.common.logging.LogLevel;
 import io.millrace.common.logging.LogSettings;
-import io.millrace.feature.iceberg.cli.TableCommand;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -64,8 +64,10 @@ public final class CommandRunner {
         commands.add("cluster", () -> ClusterCommand.withSubcommands(console, clock));
         commands.add("broker", () -> NodeCommand.withSubcommands(console));
         commands.add("partition", () -> PartitionCommand.withSubcommands(console));
-        commands.add("topic", () -> TopicCommand.withSubcommands(console));
-        commands.add("table", () -> TableCommand.withSubcommands(console));
+        commands.add(
+                "topic",
+                () -> TopicCommand.withSubcommands(
+                        console, context.extensions().get().all(TopicSubcommand.class)));
         commands.add("acl", () -> AclCommand.withSubcommands(console));
         commands.add("role", () -> RoleCommand.withSubcommands(console));
         commands.add("quota", () -> QuotaCommand.withSubcommands(console));

@@ -5,18 +5,13 @@ import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
-import io.millrace.common.config.TopicConfig;
 import io.millrace.common.metrics.Traffic;
-import io.millrace.log.AppendOutcome;
 import io.millrace.log.PartitionLog;
-import io.millrace.log.compaction.CleaningPlan;
-import io.millrace.log.compaction.LogCleaner;
-import io.millrace.log.directory.FutureReplica;
-import io.millrace.log.directory.LogMoves;
 import io.millrace.log.producer.AppendOrigin;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.partition.replica.FetchPoint;
-import io.millrace.partition.replica.LeaderState;
+import io.millrace.partition.retention.PartitionHold;
+import io.millrace.partition.retention.PartitionHolds;
 import io.millrace.partition.role.AppendSource;
 import io.millrace.partition.role.FollowerPosition;
 import io.millrace.partition.role.LeaderFetchResult;
@@ -31,7 +26,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -54,30 +48,34 @@ public final class HostedPartition {
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final PendingFetches pendingFetches = new PendingFetches();
     private final Traffic traffic = new Traffic();
+    private final PartitionHolds holds;
+    private final CoordinatorAppends coordinatorAppends;
     private final PartitionWriter writer;
 
     /** Written by the previous owner before the partition appears in the next owner's queue. */
     private volatile PartitionOwner owner;
 
-    /** The range in tiered storage; empty for most partitions. Written when a metadata image is applied. */
+    /** The range in remote storage; empty for most partitions. Written when a metadata image is applied. */
     private volatile Optional<RemoteLogRange> remoteRange = Optional.empty();
 
-    private final TieredRetentionHold tieredRetentionHold = new TieredRetentionHold();
-
-    /** Written by the task that queries the table coordinators. */
-    private volatile TableWatermark tableWatermark = TableWatermark.UNKNOWN;
-
-    /** Counts the completed reads from tiered storage, which fetches may be waiting for. */
+    /** Counts the completed reads from remote storage, which fetches may be waiting for. */
     private final AtomicInteger remoteReadCount = new AtomicInteger();
 
     private volatile PartitionSnapshot snapshot;
     private volatile FollowerPosition followerPosition = FollowerPosition.NONE;
 
-    HostedPartition(PartitionLog log, QueueBudget budget, PartitionOwner owner, PartitionLeadership partitionLeadership)
+    HostedPartition(
+            PartitionLog log,
+            QueueBudget budget,
+            PartitionOwner owner,
+            PartitionLeadership partitionLeadership,
+            List<PartitionHold.Factory> holdFactories)
             throws IOException {
         this.log = log;
         this.budget = budget;
         this.owner = owner;
+        this.holds = new PartitionHolds(log, holdFactories);
+        this.coordinatorAppends = new CoordinatorAppends(this, budget);
         this.writer = new PartitionWriter(this, partitionLeadership, owner.nowMs());
         this.snapshot = writer.initialSnapshot();
     }
@@ -131,7 +129,7 @@ public final class HostedPartition {
         return writer.diskError();
     }
 
-    /** Returns the partition's range in tiered storage, as known to this broker. */
+    /** Returns the partition's range in remote storage, as known to this broker. */
     public Optional<RemoteLogRange> remoteRange() {
         return remoteRange;
     }
@@ -140,38 +138,25 @@ public final class HostedPartition {
         remoteRange = now;
     }
 
-    /** Returns the hold on segments whose uploads have yet to be verified. */
-    public TieredRetentionHold tieredHold() {
-        return tieredRetentionHold;
+    /** Returns the holds that keep retention from deleting segments. */
+    public PartitionHolds holds() {
+        return holds;
     }
 
-    /**
-     * Confirms that tiered storage has the local records before an offset, so that the segments held for this check can
-     * be deleted.
-     */
-    public void onUploadVerified(long endOffset) {
-        tieredRetentionHold.markVerified(endOffset);
-        command(PartitionWriter::applyRetention);
+    /** Returns the commands of the background jobs that clean or move the log. */
+    public PartitionMaintenance maintenance() {
+        return new PartitionMaintenance(this);
     }
 
-    /** Returns the progress of the topic's table, if it has one. */
-    public TableWatermark tableWatermark() {
-        return tableWatermark;
-    }
-
-    public void tableWatermark(TableWatermark now) {
-        tableWatermark = now;
-    }
-
-    /** Returns the first readable offset, whether local or in tiered storage. */
+    /** Returns the first readable offset, whether local or in remote storage. */
     public long firstOffset() {
-        long local =
-                snapshot.logStartOffset(); // Read first: segments are deleted only after the tiered range covers them.
-        Optional<RemoteLogRange> mark = remoteRange;
-        return mark.isEmpty() ? local : mark.get().logStartOffset(local); // On the path of every fetch.
+        // Read first: segments are deleted only after the remote range covers them.
+        long local = snapshot.logStartOffset();
+        Optional<RemoteLogRange> remote = remoteRange;
+        return remote.isEmpty() ? local : remote.get().logStartOffset(local); // On the path of every fetch.
     }
 
-    /** Signals that data has arrived from tiered storage, so that waiting fetches read again. */
+    /** Signals that data has arrived from remote storage, so that waiting fetches read again. */
     public void onRemoteRead() {
         remoteReadCount.incrementAndGet();
         if (pendingFetches.hasWaiters()) {
@@ -179,7 +164,7 @@ public final class HostedPartition {
         }
     }
 
-    /** Returns a counter that changes whenever data arrives from tiered storage. */
+    /** Returns a counter that changes whenever data arrives from remote storage. */
     public int remoteReadCount() {
         return remoteReadCount.get();
     }
@@ -225,37 +210,9 @@ public final class HostedPartition {
         return rejectedBatchTracker;
     }
 
-    /**
-     * Appends a batch of the coordinator that uses this log, with acks=all. Completes on {@code caller}. Exempt from
-     * the queue limit, because a coordinator has only one append in flight.
-     *
-     * @param leaderEpoch the epoch in which the coordinator loaded its state; nothing is appended in any other
-     * @param deadlineNanos the monotonic time at which waiting for the acknowledgment times out
-     */
-    public Future<AppendOutcome> appendAsCoordinator(
-            Context caller, ByteBuffer records, int leaderEpoch, long deadlineNanos) {
-        return append(caller, records, AppendOrigin.COORDINATOR, leaderEpoch, deadlineNanos);
-    }
-
-    /**
-     * Appends a transaction marker with acks=all. Completes on {@code caller}. Exempt from the queue limit, because a
-     * marker is small and rejecting it would block consumers.
-     *
-     * @param bumped whether its producer epoch is above that of the transaction's records
-     */
-    public Future<AppendOutcome> appendMarker(Context caller, ByteBuffer marker, boolean bumped, long deadlineNanos) {
-        AppendOrigin origin = bumped ? AppendOrigin.BUMPED_MARKER : AppendOrigin.COORDINATOR;
-        return append(caller, marker, origin, QueuedAppend.ANY_EPOCH, deadlineNanos);
-    }
-
-    private Future<AppendOutcome> append(
-            Context caller, ByteBuffer records, AppendOrigin origin, int leaderEpoch, long deadlineNanos) {
-        int sizeBytes = records.remaining();
-        AppendBatch batch = new AppendBatch(caller, 1, LeaderState.ACKS_ALL, deadlineNanos);
-        budget.charge(sizeBytes);
-        enqueue(new QueuedAppend(batch, 0, records, sizeBytes, budget, origin, leaderEpoch));
-        owner.wake();
-        return batch.outcomes().map(outcomes -> outcomes.get(0));
+    /** Returns the appends of coordinators, which bypass the queue limit. */
+    public CoordinatorAppends coordinatorAppends() {
+        return coordinatorAppends;
     }
 
     /**
@@ -356,26 +313,6 @@ public final class HostedPartition {
         owner.wake();
     }
 
-    // ---- leader epochs and configs
-
-    Future<Boolean> applyLeadership(Context caller, PartitionLeadership partitionLeadership) {
-        return call(caller, writer -> writer.applyLeadership(partitionLeadership));
-    }
-
-    Future<Boolean> updateConfig(Context caller, TopicConfig config) {
-        return call(caller, writer -> writer.updateConfig(config));
-    }
-
-    /** Stops serving this partition permanently. Nothing is appended after this completes. */
-    Future<Boolean> retire(Context caller, OperationError reason) {
-        return call(caller, writer -> writer.retire(reason));
-    }
-
-    /** Attaches the partition to its owner, which flushes any data that was found unflushed at startup. */
-    Future<Boolean> attach(Context caller) {
-        return call(caller, writer -> true);
-    }
-
     /**
      * Makes the current owner hand this partition over as soon as no flush of it is in flight. Commands wait in the
      * meantime. The new owner runs the command queued after the handover, which completes the returned future.
@@ -385,20 +322,8 @@ public final class HostedPartition {
         return call(caller, writer -> true);
     }
 
-    public Future<Optional<CleaningPlan>> planCompaction(Context caller, OptionalLong checkpoint, long nowMs) {
-        return call(caller, writer -> writer.planCompaction(checkpoint, nowMs));
-    }
-
-    public Future<Boolean> installCompacted(Context caller, LogCleaner.Cleaned cleaned) {
-        return call(caller, writer -> writer.installCompacted(cleaned));
-    }
-
-    /** Switches to the future replica. The result is false if too much remains to be copied. */
-    public Future<Outcome<Boolean>> promoteFutureReplica(Context caller, LogMoves moves, FutureReplica copy) {
-        return call(caller, writer -> writer.promoteFutureReplica(moves, copy));
-    }
-
-    private <T> Future<T> call(Context caller, Function<PartitionWriter, T> work) {
+    /** Runs {@code work} on the owner. Completes on {@code caller}. */
+    <T> Future<T> call(Context caller, Function<PartitionWriter, T> work) {
         OwnerCall<T> call = new OwnerCall<>(caller, 0, work);
         enqueue(call);
         owner.wake();

@@ -2,16 +2,15 @@ package io.millrace.partition;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.config.TableSettings;
 import io.millrace.log.LogPosition;
 import io.millrace.log.PartitionLog;
-import io.millrace.log.RetentionHold;
 import io.millrace.log.compaction.CleaningPlan;
 import io.millrace.log.compaction.CleaningPolicy;
 import io.millrace.log.compaction.LogCleaner;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.partition.flush.StorageHealth;
+import io.millrace.partition.retention.PartitionHolds;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -27,7 +26,6 @@ final class LogCleanup {
 
     private final PartitionLog partitionLog;
     private final StorageHealth health;
-    private final TableRetentionHold tableRetentionHold = new TableRetentionHold();
 
     LogCleanup(PartitionLog partitionLog, StorageHealth health) {
         this.partitionLog = partitionLog;
@@ -59,30 +57,10 @@ final class LogCleanup {
         }
     }
 
-    /**
-     * Deletes the segments that retention has expired. After a failure they remain until the next round.
-     *
-     * @param mark the progress of the topic's table, if it has one
-     */
-    void applyRetention(
-            long highWatermark,
-            Optional<RemoteLogRange> tier,
-            TieredRetentionHold tieredRetentionHold,
-            TableWatermark mark) {
-        long storeEnd = tier.map(RemoteLogRange::endOffset).orElse(0L);
-        TableSettings table = partitionLog.config().table();
-        Optional<RemoteLogRange> copies = tier.filter(
-                stored -> !stored.isEmpty() && partitionLog.config().tier().enabled());
-        RetentionHold hold = (expired, nowMs) -> tableRetentionHold.deletableCount(
-                expired.subList(
-                        0,
-                        copies.map(stored -> tieredRetentionHold.deletableCount(expired, stored))
-                                .orElse(expired.size())),
-                Math.max(partitionLog.logStartOffset(), Math.max(storeEnd, mark.endOffset())),
-                table.enabled() && !mark.isLowOnSpace() ? table.holdRetentionMs() : 0,
-                nowMs);
+    /** Deletes the expired segments that are not held. After a failure they remain until the next round. */
+    void applyRetention(long highWatermark, Optional<RemoteLogRange> remote, PartitionHolds holds) {
         try {
-            partitionLog.applyRetention(highWatermark, remoteEndOffset(tier), hold);
+            partitionLog.applyRetention(highWatermark, holds.copiedEndOffset(remote), holds.localHold(remote));
         } catch (IOException failure) {
             log.warn(
                     "{}: failed to apply retention in {}: {}",
@@ -90,19 +68,6 @@ final class LogCleanup {
                     partitionLog.directory(),
                     failure.toString());
         }
-    }
-
-    /**
-     * Returns the end offset of the data in tiered storage. If uploads are disabled, local retention ignores tiering,
-     * but only once the older remote data is gone.
-     */
-    private long remoteEndOffset(Optional<RemoteLogRange> tier) {
-        boolean nothingOlder = tier.isEmpty() || tier.get().isEmpty();
-        return partitionLog.config().tier().copyDisabled() && nothingOlder
-                ? Long.MAX_VALUE
-                : tier.filter(stored -> !stored.isTieringDisabled())
-                        .map(RemoteLogRange::endOffset)
-                        .orElse(0L);
     }
 
     /** Releases the preallocated space of a log that is no longer busy. */

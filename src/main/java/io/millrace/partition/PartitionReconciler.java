@@ -12,6 +12,7 @@ import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.runtime.ImageListener;
+import io.millrace.partition.retention.PartitionHold;
 import io.millrace.partition.role.PartitionLeadership;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Context;
@@ -48,6 +49,7 @@ public final class PartitionReconciler implements ImageListener {
     private final HostedPartitions hostedPartitions;
     private final PartitionVerticles verticles;
     private final BiFunction<ClusterImage, TopicRegistration, TopicConfig> configs;
+    private final List<PartitionHold.Factory> holds;
     private final Vertx vertx;
     private final Context control;
     private final BlockingPool files;
@@ -58,7 +60,7 @@ public final class PartitionReconciler implements ImageListener {
 
     private Future<Void> lastImage = Future.succeededFuture();
 
-    /** The tiered ranges in the last image, read by the workers that open logs. */
+    /** The remote ranges in the last image, read by the workers that open logs. */
     private volatile Map<PartitionId, RemoteLogRange> remoteRanges = Map.of();
 
     private record PendingOpen(
@@ -70,6 +72,7 @@ public final class PartitionReconciler implements ImageListener {
      * Creates an instance that has not applied an image yet.
      *
      * @param configs returns the effective config of a topic in an image
+     * @param holds creates the retention holds of each partition that is opened
      */
     public PartitionReconciler(
             Vertx vertx,
@@ -77,7 +80,9 @@ public final class PartitionReconciler implements ImageListener {
             LogManager logs,
             HostedPartitions hostedPartitions,
             PartitionVerticles verticles,
-            BiFunction<ClusterImage, TopicRegistration, TopicConfig> configs) {
+            BiFunction<ClusterImage, TopicRegistration, TopicConfig> configs,
+            List<PartitionHold.Factory> holds) {
+        this.holds = List.copyOf(holds);
         this.vertx = vertx;
         this.nodeId = nodeId;
         this.logs = logs;
@@ -124,8 +129,8 @@ public final class PartitionReconciler implements ImageListener {
                 Optional<HostedPartition> hosted = hostedPartitions.find(topic.id(), registration.partition());
                 PartitionLeadership partitionLeadership = new PartitionLeadership(nodeId, registration, readOnlyError);
                 if (hosted.isPresent()) {
-                    changes.add(hosted.get().updateConfig(control, config));
-                    changes.add(hosted.get().applyLeadership(control, partitionLeadership));
+                    changes.add(hosted.get().call(control, writer -> writer.updateConfig(config)));
+                    changes.add(hosted.get().call(control, writer -> writer.applyLeadership(partitionLeadership)));
                 } else {
                     openings.add(new PendingOpen(
                             new TopicPartition(topic.name(), registration.partition()),
@@ -142,7 +147,7 @@ public final class PartitionReconciler implements ImageListener {
                 .compose(ignored -> removed); // Fail while a log remains, so that its deletion is not forgotten.
     }
 
-    /** Applies the tiered ranges. Must precede the leader epochs that depend on them. */
+    /** Applies the remote ranges. Must precede the leader epochs that depend on them. */
     private void applyRemoteRanges(Map<PartitionId, RemoteLogRange> now) {
         if (now != remoteRanges) {
             remoteRanges = now;
@@ -185,7 +190,8 @@ public final class PartitionReconciler implements ImageListener {
             return Future.succeededFuture();
         }
         List<Future<Boolean>> retired = removed.stream()
-                .map(hosted -> hosted.retire(control, new OperationError(reason, hosted.topicPartition() + why)))
+                .map(hosted -> hosted.call(
+                        control, writer -> writer.retire(new OperationError(reason, hosted.topicPartition() + why))))
                 .toList();
         return Future.join(retired)
                 .compose(ignored -> files.run(() -> {
@@ -265,14 +271,14 @@ public final class PartitionReconciler implements ImageListener {
         }
         PartitionLog opened = logs.create(topicPartition, opening.topicId(), opening.config());
         opened.updateConfig(opening.config());
-        Optional<RemoteLogRange> tier =
+        Optional<RemoteLogRange> remote =
                 Optional.ofNullable(remoteRanges.get(new PartitionId(opening.topicId(), topicPartition.partition())));
         if (opening.leadership().isLeader() && !opening.leadership().followsSource()) {
-            TieredLogAlignment.alignWithRemote(opened, tier);
+            RemoteLogAlignment.alignWithRemote(opened, remote);
             opened.beginLeaderEpoch(opening.leadership().leaderEpoch());
         }
         PartitionOwner owner = verticles.ownerOf(opening.topicId(), topicPartition.partition());
-        return new HostedPartition(opened, verticles.budget(), owner, opening.leadership());
+        return new HostedPartition(opened, verticles.budget(), owner, opening.leadership(), holds);
     }
 
     private Future<Void> handToOwners(OpenResult opened) {
@@ -287,8 +293,10 @@ public final class PartitionReconciler implements ImageListener {
         }
         opened.hosted().forEach(hosted -> hosted.remoteRange(remoteRange(hosted)));
         byTopic.forEach(hostedPartitions::add);
-        List<Future<Boolean>> attached =
-                opened.hosted().stream().map(hosted -> hosted.attach(control)).toList();
+        // The first command attaches a partition to its owner, which flushes any data found unflushed at startup.
+        List<Future<Boolean>> attached = opened.hosted().stream()
+                .map(hosted -> hosted.call(control, writer -> true))
+                .toList();
         return Future.join(attached).mapEmpty();
     }
 

@@ -137,8 +137,7 @@ final class PartitionWriter implements FlushMember {
 
     void applyRetention() {
         if (!state.down()) {
-            cleanup.applyRetention(
-                    state.highWatermark(), partition.remoteRange(), partition.tieredHold(), partition.tableWatermark());
+            cleanup.applyRetention(state.highWatermark(), partition.remoteRange(), partition.holds());
         }
     }
 
@@ -206,7 +205,7 @@ final class PartitionWriter implements FlushMember {
         }
         try {
             if (partitionLeadership.isLeader() && !partitionLeadership.followsSource()) {
-                TieredLogAlignment.alignWithRemote(partitionLog, partition.remoteRange());
+                RemoteLogAlignment.alignWithRemote(partitionLog, partition.remoteRange());
                 partitionLog.beginLeaderEpoch(partitionLeadership.leaderEpoch());
             }
         } catch (IOException failure) {

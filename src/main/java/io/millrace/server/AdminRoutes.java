@@ -7,10 +7,6 @@ import io.millrace.common.metrics.Traffic.Counts;
 import io.millrace.feature.BrokerFeature;
 import io.millrace.feature.BrokerServices;
 import io.millrace.feature.HttpContext;
-import io.millrace.feature.tiering.http.DeletedTopicResource;
-import io.millrace.feature.tiering.http.StoredTopicResource;
-import io.millrace.feature.tiering.runtime.MissingRemoteStorageAlert;
-import io.millrace.feature.tiering.runtime.Tiering;
 import io.millrace.http.HealthCheck;
 import io.millrace.http.RouteTable;
 import io.millrace.http.admin.AdminBrokerResource;
@@ -35,7 +31,6 @@ import io.millrace.http.alert.AlertAggregator;
 import io.millrace.http.alert.AlertNotifier;
 import io.millrace.http.alert.AlertResource;
 import io.millrace.http.alert.AlertSource;
-import io.millrace.http.alert.LocalAlert;
 import io.millrace.http.alert.LocalAlertDetector;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.RoutedOffsets;
@@ -51,6 +46,7 @@ import io.millrace.metadata.service.UserService;
 import io.millrace.monitoring.BrokerDiagnostics;
 import io.millrace.monitoring.NodeTotals;
 import io.millrace.monitoring.UnavailablePartitions;
+import io.millrace.partition.service.ReadSource;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.server.port.UnauthenticatedPorts;
 import io.vertx.core.Vertx;
@@ -59,6 +55,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -75,16 +72,16 @@ final class AdminRoutes {
     private final BrokerDiagnostics diagnostics;
 
     private final List<BrokerFeature> features;
-    private final FeatureServices unmoved;
+    private final Optional<ReadSource> readSource;
 
-    AdminRoutes(HttpContext http, Clock clock, List<BrokerFeature> features, FeatureServices unmoved) {
+    AdminRoutes(HttpContext http, Clock clock, List<BrokerFeature> features, Optional<ReadSource> readSource) {
         this.config = http.services().config();
         this.clock = clock;
         this.services = http.services();
         this.mutatingServices = http.mutatingServices();
         this.diagnostics = http.diagnostics();
         this.features = features;
-        this.unmoved = unmoved;
+        this.readSource = readSource;
     }
 
     /** Adds the routes and returns a supplier of the current cluster and broker state. */
@@ -138,11 +135,7 @@ final class AdminRoutes {
             TopicUsage use) {
         BrokerServices tentative = services.dryRun();
         RetentionEffects effects = new RetentionEffects(
-                services.cluster(),
-                services.configs(),
-                diagnostics.replicas(),
-                unmoved.tiering().map(Tiering::retentionEstimator),
-                allBrokers);
+                services.cluster(), services.configs(), diagnostics.replicas(), readSource, allBrokers);
         new AdminTopicResource(
                         services.cluster(),
                         diagnostics.quorum(),
@@ -152,15 +145,6 @@ final class AdminRoutes {
                         figures,
                         use,
                         effects)
-                .addTo(routes);
-        new DeletedTopicResource(services.cluster(), mutatingServices.topics(), tentative.topics(), unmoved.tiering())
-                .addTo(routes);
-        new StoredTopicResource(
-                        services.cluster(),
-                        services.configs(),
-                        unmoved.tiering().map(Tiering::uploadStatus),
-                        allBrokers,
-                        config.nodeId())
                 .addTo(routes);
         new AdminReassignmentResource(services.cluster(), mutatingServices.partitions(), tentative.partitions())
                 .addTo(routes);
@@ -229,18 +213,6 @@ final class AdminRoutes {
             Supplier<List<HealthCheck>> health,
             BooleanSupplier serves) {
         List<AlertSource> sources = new ArrayList<>();
-        sources.add(() -> unmoved.tables().alerts(clock.nowMs()).stream()
-                .map(found -> LocalAlert.warning(found.kind(), found.message(), "table", found.table()))
-                .toList());
-        sources.add(() -> unmoved
-                .tiering()
-                .map(tiering -> tiering.alertMessages(0))
-                .orElseGet(() -> MissingRemoteStorageAlert.alertMessages(
-                        services.cluster().image(), config.nodeId()))
-                .entrySet()
-                .stream()
-                .map(found -> LocalAlert.failure(found.getKey(), found.getValue()))
-                .toList());
         features.forEach(feature -> sources.addAll(feature.alerts()));
         LocalAlertDetector here = new LocalAlertDetector(
                 services.groupDiagnostics(),

@@ -5,8 +5,6 @@ import io.millrace.common.metrics.MetricsSource;
 import io.millrace.feature.BrokerContext;
 import io.millrace.feature.BrokerFeature;
 import io.millrace.feature.BrokerServices;
-import io.millrace.feature.iceberg.runtime.TableMetrics;
-import io.millrace.feature.tiering.runtime.TieredStorageMetrics;
 import io.millrace.kafka.net.KafkaEndpoint;
 import io.millrace.log.directory.LogManager;
 import io.millrace.metadata.ClusterImage;
@@ -84,8 +82,7 @@ final class BrokerMetrics {
             KafkaEndpoint endpoint,
             BrokerServices services,
             BrokerDiagnostics diagnostics,
-            List<BrokerFeature> features,
-            FeatureServices unmoved) {
+            List<BrokerFeature> features) {
         LogManager logs = node.resources().logs();
         EventLoopLag lag = new EventLoopLag(node.clock());
         lag.startProbes(node.vertx(), node.config().networkInstances());
@@ -96,7 +93,6 @@ final class BrokerMetrics {
                         () -> UnavailablePartitions.of(cluster.image(), quorum()),
                         series * 20,
                         series * 20),
-                new TableMetrics(unmoved.tables()::statuses, series * 20),
                 new PartitionQueueMetrics(diagnostics.instances()),
                 new TrafficMetrics(directory, series),
                 replicas,
@@ -108,7 +104,6 @@ final class BrokerMetrics {
                 out -> offlineDirectories(out, logs),
                 services.clients(),
                 services.disks(),
-                new TieredStorageMetrics(unmoved.tiering(), directory, node.clock()),
                 services.auditLog(),
                 new ProcessMetrics(),
                 lag));

@@ -3,7 +3,6 @@ package io.millrace.server;
 import io.millrace.cli.CommandContext;
 import io.millrace.cli.CommandRunner;
 import io.millrace.cli.start.NodeStarter;
-import io.millrace.cli.start.RestoreCommand;
 import io.millrace.cli.terminal.Console;
 import io.millrace.common.Clock;
 
@@ -17,15 +16,9 @@ public final class CommandWiring {
         // A lambda, because a method reference would load the config classes for every command.
         CommandContext context =
                 new CommandContext(console, clock, request -> BrokerConfigLoader.load(request), Features::extensions);
-        return new CommandRunner(context, starter, commands -> {
-            commands.addAfter(
-                    "start",
-                    "restore",
-                    () -> new RestoreCommand(
-                            console,
-                            (request, cluster) -> NodeRestore.plan(
-                                    context.configLoader().apply(request), System.getenv(), cluster, clock)));
-            Features.all().forEach(feature -> feature.addCommands(commands, context));
-        });
+        return new CommandRunner(
+                context,
+                starter,
+                commands -> Features.all().forEach(feature -> feature.addCommands(commands, context)));
     }
 }

@@ -30,7 +30,6 @@ final class Coordinators {
     private final List<CoordinatorLifecycle> inOrder = new ArrayList<>();
     private final TransactionCoordination transactions;
     private final GroupCoordination groups;
-    private final TableCoordination tables;
     private final TransactionMarkers markers;
 
     Coordinators(FeatureContext context, NodeMetadata metadata, PeerCalls peers, List<BrokerFeature> features) {
@@ -42,7 +41,6 @@ final class Coordinators {
                 cluster, metadata.decisions(), () -> cluster.image().mirrors().firstProducerId());
         this.transactions = new TransactionCoordination(node, hosts, cluster, peers, producerIds);
         this.groups = new GroupCoordination(node, hosts, transactions.verification(), context.extensions());
-        this.tables = new TableCoordination(node, hosts, cluster);
         this.markers = groups.markers(transactions.logMarkers());
 
         Extensions extensions = context.extensions();
@@ -68,8 +66,6 @@ final class Coordinators {
                 () -> transactions.start(markers),
                 transactions::stop,
                 false));
-        inOrder.add(new CoordinatorLifecycle(
-                "the table coordinator", List.of(tables.listener()), tables::start, tables::stop, false));
         ofFeatures.stream().filter(coordinator -> !coordinator.beforeGroups()).forEach(inOrder::add);
     }
 
@@ -99,10 +95,6 @@ final class Coordinators {
 
     GroupCoordination groups() {
         return groups;
-    }
-
-    TableCoordination tables() {
-        return tables;
     }
 
     /** Returns the writer of transaction markers for all partitions that this broker leads. */

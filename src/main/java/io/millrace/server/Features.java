@@ -13,9 +13,11 @@ public final class Features {
     /** Returns the features in startup order: each comes after the features whose extensions it uses. */
     public static List<Feature> all() {
         List<Feature> features = new ArrayList<>();
+        features.add(new io.millrace.feature.tiering.TieringFeature());
         features.add(new io.millrace.feature.schemas.SchemasFeature());
         features.add(new io.millrace.feature.queues.QueuesFeature());
         features.add(new io.millrace.feature.mirror.MirrorFeature());
+        features.add(new io.millrace.feature.iceberg.IcebergFeature());
         features.add(new io.millrace.feature.search.SearchFeature());
         return features;
     }

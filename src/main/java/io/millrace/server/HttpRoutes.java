@@ -9,12 +9,6 @@ import io.millrace.feature.BrokerFeature;
 import io.millrace.feature.BrokerServices;
 import io.millrace.feature.FeatureContext;
 import io.millrace.feature.HttpContext;
-import io.millrace.feature.iceberg.http.CatalogResource;
-import io.millrace.feature.iceberg.http.FileResource;
-import io.millrace.feature.iceberg.http.TableKeys;
-import io.millrace.feature.iceberg.http.TableResource;
-import io.millrace.feature.iceberg.http.TableSchemaAccess;
-import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.http.HealthCheck;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.OpenApi;
@@ -40,8 +34,8 @@ import io.millrace.http.records.RecordProducer;
 import io.millrace.http.stream.BulkResource;
 import io.millrace.http.stream.TopicStreamResource;
 import io.millrace.metadata.service.TopicAutoCreation;
-import io.millrace.metadata.service.UserService;
 import io.millrace.monitoring.BrokerDiagnostics;
+import io.millrace.partition.service.ReadSource;
 import io.millrace.partition.service.ThrottledProduceService;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -72,15 +66,13 @@ final class HttpRoutes {
 
     private final Extensions extensions;
     private final List<BrokerFeature> features;
-    private final FeatureServices unmoved;
 
     HttpRoutes(
             FeatureContext context,
             HttpMemory memory,
             BrokerServices services,
             BrokerDiagnostics diagnostics,
-            List<BrokerFeature> features,
-            FeatureServices unmoved) {
+            List<BrokerFeature> features) {
         this.config = context.broker().config();
         this.clock = context.broker().clock();
         this.random = context.broker().random();
@@ -88,7 +80,6 @@ final class HttpRoutes {
         this.diagnostics = diagnostics;
         this.extensions = context.extensions();
         this.features = features;
-        this.unmoved = unmoved;
         this.services = services;
         this.mutatingServices = config.http().readOnly() ? services.readOnly() : services;
     }
@@ -132,8 +123,7 @@ final class HttpRoutes {
         InternalConsumerClient calls = consumers(vertx, routes, reads, offsets, forwarded, nodes, codec);
 
         new TopicStreamResource(vertx, services.cluster(), reads, offsets, calls, codec, memory).addTo(routes);
-        addTableRoutes(vertx, routes, peers, reads, offsets, forwarded, nodes);
-        Supplier<JsonObject> state = new AdminRoutes(http, clock, features, unmoved)
+        Supplier<JsonObject> state = new AdminRoutes(http, clock, features, extensions.find(ReadSource.class))
                 .addTo(vertx, routes, offsets, forwarded, nodes, health, serves);
         metrics.addTo(routes);
         new ClusterStream(vertx, state, serves).addTo(routes);
@@ -141,27 +131,6 @@ final class HttpRoutes {
         Future.all(appends.serve(), reads.serve(), offsets.serve(), forwarded.serve())
                 .await();
         return OpenApi.buildWithSpec(routes, BuildVersion.text());
-    }
-
-    /** Routes that expose topics as Apache Iceberg tables. */
-    private void addTableRoutes(
-            Vertx vertx,
-            RouteTable.Builder routes,
-            PeerCalls peers,
-            RoutedReads reads,
-            RoutedOffsets offsets,
-            ForwardedRequests forwarded,
-            ScatterGather nodes) {
-        TableServices.Components tables = unmoved.tables()
-                .open(peers, reads, offsets, extensions.require(SchemaLookup.class), services.configs());
-        UserService accounts = new UserService(services.metadata(), services.cluster());
-        Supplier<Future<String>> secret = () ->
-                accounts.ensureSharedSecret().map(shared -> accounts.users().secret());
-        TableKeys keys = new TableKeys(secret, services.access(), services.staleAclError(), clock);
-        TableSchemaAccess schemas = new TableSchemaAccess(extensions.require(SchemaLookup.class), services.cluster());
-        new CatalogResource(tables.tables(), services.cluster(), forwarded, nodes, keys, schemas).addTo(routes);
-        new TableResource(vertx, tables.tables(), services.cluster(), forwarded, nodes, schemas).addTo(routes);
-        new FileResource(tables.tables(), tables.files(), forwarded, memory, keys, schemas).addTo(routes);
     }
 
     private void addClientRoutes(

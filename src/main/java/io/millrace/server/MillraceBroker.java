@@ -19,7 +19,6 @@ import io.millrace.feature.BrokerServices;
 import io.millrace.feature.FeatureContext;
 import io.millrace.feature.ShardHosts;
 import io.millrace.feature.StartupSteps;
-import io.millrace.feature.iceberg.runtime.DeletedTopics;
 import io.millrace.http.RouteTable;
 import io.millrace.kafka.api.ApiTable;
 import io.millrace.kafka.net.GuardedTransport;
@@ -30,6 +29,7 @@ import io.millrace.metadata.runtime.ControllerVerticle;
 import io.millrace.monitoring.BrokerDiagnostics;
 import io.millrace.monitoring.prometheus.Telemetry;
 import io.millrace.partition.housekeeping.Housekeeping;
+import io.millrace.partition.retention.PartitionHold;
 import io.millrace.security.audit.AuditLog;
 import io.millrace.server.address.ClusterAddress;
 import io.millrace.server.address.ClusterAddressSelector;
@@ -225,10 +225,8 @@ public final class MillraceBroker implements RunningNode {
 
         metadata.subscribe(security::onImage);
         figures.subscribe();
-        DeletedTopics deletedTables = new DeletedTopics(open.directory(), node.nodeId());
-        metadata.subscribe(deletedTables);
         features.forEach(feature -> feature.listenersBeforePartitions().forEach(metadata::subscribe));
-        partitions.subscribe();
+        partitions.subscribe(context.extensions().all(PartitionHold.Factory.class));
         coordinators.subscribe();
         features.forEach(feature -> feature.listeners().forEach(metadata::subscribe));
         member.ifPresent(ClusterMember::subscribe);
@@ -238,10 +236,8 @@ public final class MillraceBroker implements RunningNode {
         member.ifPresent(ClusterMember::stopReplicationFirst);
         partitions.stopReadsFirst();
 
-        FeatureServices unmoved = new ServiceStartup(
-                        context, metadata, partitions, coordinators, auditLog, deletedTables)
-                .start(features);
-        BrokerServices services = unmoved.core();
+        BrokerServices services =
+                new ServiceStartup(context, metadata, partitions, coordinators, auditLog).start(features);
         auditLog.setAuthorizer(services.access());
         Housekeeping housekeeping = partitions.housekeeping();
         initialCredentials = InitialUser.create(config, services);
@@ -251,8 +247,8 @@ public final class MillraceBroker implements RunningNode {
         housekeeping.start();
         member.ifPresent(ClusterMember::awaitActive);
         BrokerDiagnostics diagnostics = figures.startDiagnostics(kafka.endpoint());
-        List<MetricsSource> sources = figures.sources(kafka.endpoint(), services, diagnostics, features, unmoved);
-        HttpRoutes routes = new HttpRoutes(context, http.memory(), services, diagnostics, features, unmoved);
+        List<MetricsSource> sources = figures.sources(kafka.endpoint(), services, diagnostics, features);
+        HttpRoutes routes = new HttpRoutes(context, http.memory(), services, diagnostics, features);
         addresses.addAll(http.open(base, services, routes, telemetry, sources));
         steps.done("HTTP request handling", http::close);
         InitialUser.finish(config);

@@ -12,6 +12,8 @@ import io.millrace.partition.housekeeping.Housekeeping;
 import io.millrace.partition.housekeeping.PartitionAccounting;
 import io.millrace.partition.housekeeping.PartitionOwnerScaler;
 import io.millrace.partition.housekeeping.ReplicaMoves;
+import io.millrace.partition.retention.PartitionHold;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -54,7 +56,7 @@ final class NodePartitions {
     }
 
     /** Subscribes to metadata images and opens the partitions that they assign to this broker. */
-    void subscribe() {
+    void subscribe(List<PartitionHold.Factory> holds) {
         BrokerConfig config = node.config();
         PartitionReconciler hosting = new PartitionReconciler(
                 node.vertx(),
@@ -62,7 +64,8 @@ final class NodePartitions {
                 node.resources().logs(),
                 openPartitions.directory(),
                 owners,
-                (image, topic) -> EffectiveConfigs.ofTopic(EffectiveConfigs.ofBroker(config, image), topic));
+                (image, topic) -> EffectiveConfigs.ofTopic(EffectiveConfigs.ofBroker(config, image), topic),
+                holds);
         metadata.subscribe(new PartitionAccounting(node.heap().account(HeapUse.PARTITIONS), node.nodeId()));
         metadata.subscribe(hosting);
         metadata.subscribe(new PartitionOwnerScaler(

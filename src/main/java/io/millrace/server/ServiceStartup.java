@@ -16,10 +16,6 @@ import io.millrace.feature.BrokerFeature;
 import io.millrace.feature.BrokerServices;
 import io.millrace.feature.FeatureContext;
 import io.millrace.feature.ReadServices;
-import io.millrace.feature.iceberg.runtime.DeletedTopics;
-import io.millrace.feature.iceberg.runtime.TableEndOffsetSync;
-import io.millrace.feature.iceberg.runtime.TableShards;
-import io.millrace.feature.tiering.runtime.Tiering;
 import io.millrace.http.cluster.RoutedAppends;
 import io.millrace.kafka.api.data.DataApis;
 import io.millrace.metadata.InternalTopics;
@@ -44,6 +40,8 @@ import io.millrace.partition.service.HostedProduceService;
 import io.millrace.partition.service.HostedProducerStateService;
 import io.millrace.partition.service.InternalAppends;
 import io.millrace.partition.service.ProduceValidator;
+import io.millrace.partition.service.ReadSource;
+import io.millrace.partition.service.RemoteRangeDeletions;
 import io.millrace.partition.service.ReplicaSelector;
 import io.millrace.partition.service.StaleAclFetchGuard;
 import io.millrace.partition.waiting.BlockingPool;
@@ -52,7 +50,6 @@ import io.millrace.security.quota.QuotaMeters;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Creates the services of a broker from its components, and starts the background work that only they need. Used only
@@ -72,18 +69,13 @@ final class ServiceStartup {
     private final BlockingPool coldReads;
     private final Coordinators coordinators;
     private final AuditLog auditLog;
-    private final DeletedTopics deletedTables;
-    private final Optional<Tiering> tiering;
 
     ServiceStartup(
             FeatureContext context,
             NodeMetadata metadata,
             NodePartitions partitions,
             Coordinators coordinators,
-            AuditLog auditLog,
-            DeletedTopics deletedTables)
-            throws IOException {
-        this.deletedTables = deletedTables;
+            AuditLog auditLog) {
         this.auditLog = auditLog;
         this.node = context.broker();
         this.extensions = context.extensions();
@@ -94,10 +86,9 @@ final class ServiceStartup {
         this.directory = partitions.openPartitions().directory();
         this.coldReads = partitions.openPartitions().coldReads();
         this.coordinators = coordinators;
-        this.tiering = TieredStorageWiring.open(node, metadata, directory);
     }
 
-    FeatureServices start(List<BrokerFeature> features) throws IOException {
+    BrokerServices start(List<BrokerFeature> features) throws IOException {
         for (BrokerFeature feature : features) {
             feature.prepareReads();
         }
@@ -108,20 +99,8 @@ final class ServiceStartup {
         TopicService topics = new TopicService(commands, decisions);
         InternalTopicService internalTopics =
                 new InternalTopicService(cluster, topics, config.cluster().expectedClusterSize());
-        TableShards tables = coordinators.tables().shards(internalTopics);
         FetchService fetches = fetches();
         DiskSpaceMonitor disks = diskSpaceMonitor(peers);
-        Runnable endTableEnds = new TableEndOffsetSync(
-                        node.vertx(),
-                        cluster,
-                        directory,
-                        deletedTables,
-                        disks::isLowOnSpace,
-                        tables,
-                        peers,
-                        node.nodeId())
-                .start();
-        node.steps().done("the retention holds for tables", endTableEnds::run);
         ReadServices reads = new ReadServices(peers, internalTopics, fetches, disks);
         features.forEach(feature -> feature.prepareWrites(reads));
         ProduceValidator validator = extensions.find(ProduceValidator.class).orElse(ProduceValidator.UNAVAILABLE);
@@ -168,7 +147,7 @@ final class ServiceStartup {
                 partitions.staleAclError());
 
         features.forEach(feature -> feature.start(services));
-        return new FeatureServices(services, new TableServices(node, cluster, coldReads, tables), tiering);
+        return services;
     }
 
     private QuotaMeters quotas(EventBusPeerCalls peers) {
@@ -203,7 +182,7 @@ final class ServiceStartup {
                 cluster,
                 new ReplicaSelector(cluster, config.fetchFromFollower()),
                 coldReads,
-                tiering.map(Tiering::reads));
+                extensions.find(ReadSource.class));
     }
 
     private DataApis.Services data(FetchService fetches, ProduceValidator validator, LowDiskSpaceState reserve) {
@@ -225,8 +204,8 @@ final class ServiceStartup {
                         directory,
                         cluster,
                         coldReads,
-                        tiering.map(Tiering::reads),
-                        (hosted, offset) -> Tiering.deleteBefore(cluster, node.nodeId(), hosted, offset)),
+                        extensions.find(ReadSource.class),
+                        new RemoteRangeDeletions(cluster, node.nodeId())),
                 new HostedProducerStateService(vertx, directory, cluster),
                 coordinators.markers());
     }

@@ -28,6 +28,7 @@ final class CodingRules {
             "coordinator.group.service.GroupMonitor",
             "coordinator.group.service.RaisedAlerts",
             "coordinator.runtime.LoadedShard",
+            "feature.iceberg.IcebergWiring",
             "feature.iceberg.http.TableKeys",
             "feature.iceberg.runtime.OrphanFileCleaner",
             "feature.iceberg.runtime.TableUpdater",

@@ -62,7 +62,8 @@ class PartitionOwnerTest {
                 log,
                 new QueueBudget(10, 1 << 20),
                 owner,
-                new PartitionLeadership(1, new PartitionRegistration(0, 1, 0, 0, List.of(1), List.of(1))));
+                new PartitionLeadership(1, new PartitionRegistration(0, 1, 0, 0, List.of(1), List.of(1))),
+                List.of());
     }
 
     @AfterEach

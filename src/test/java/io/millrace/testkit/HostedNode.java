@@ -79,7 +79,13 @@ public final class HostedNode implements AutoCloseable {
                 vertx, config, SystemClock.INSTANCE, directory, new SocketWorkers(vertx)::contextOn);
         await(verticles.start());
         hosting = new PartitionReconciler(
-                vertx, NODE_ID, logs, directory, verticles, (seen, topic) -> TopicConfig.of(config, topic.overrides()));
+                vertx,
+                NODE_ID,
+                logs,
+                directory,
+                verticles,
+                (seen, topic) -> TopicConfig.of(config, topic.overrides()),
+                List.of());
         coldReads = new BlockingPool(vertx, "test-cold-reads", 2);
         produce = new HostedProduceService(
                 vertx,

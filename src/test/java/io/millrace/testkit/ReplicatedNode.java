@@ -24,6 +24,7 @@ import io.millrace.partition.replication.ReplicaFetchers;
 import io.millrace.partition.replication.ReplicaTransport;
 import io.millrace.partition.replication.ReplicationThrottle;
 import io.millrace.partition.replication.ReplicationThrottle.Side;
+import io.millrace.partition.retention.PartitionHold;
 import io.millrace.partition.service.HostedProduceService;
 import io.millrace.partition.service.ProduceValidator;
 import io.millrace.partition.waiting.BlockingPool;
@@ -32,6 +33,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -68,6 +70,7 @@ public final class ReplicatedNode {
             Set<Integer> cutOff,
             IsrChanges isrChanges,
             IsrWithdrawals isrWithdrawals,
+            List<PartitionHold.Factory> holds,
             ClusterImage empty)
             throws IOException {
         this.id = id;
@@ -117,7 +120,13 @@ public final class ReplicatedNode {
                 new ReplicationThrottle(Side.LEADER, config, view, SteadyClock.INSTANCE));
         HostedNode.await(server.start());
         hosting = new PartitionReconciler(
-                vertx, id, logs, directory, verticles, (seen, topic) -> TopicConfig.of(config, topic.overrides()));
+                vertx,
+                id,
+                logs,
+                directory,
+                verticles,
+                (seen, topic) -> TopicConfig.of(config, topic.overrides()),
+                holds);
         disks = new DiskSpaceMonitor(
                 id,
                 minFreeBytes::get,

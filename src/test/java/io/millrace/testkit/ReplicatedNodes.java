@@ -22,6 +22,7 @@ import io.millrace.metadata.controller.IsrMember;
 import io.millrace.metadata.controller.IsrOutcome;
 import io.millrace.metadata.controller.IsrProposal;
 import io.millrace.metadata.runtime.MetadataCommands;
+import io.millrace.partition.retention.PartitionHold;
 import io.millrace.partition.service.AppendCommand;
 import io.millrace.partition.service.AppendReply;
 import io.vertx.core.Future;
@@ -61,6 +62,7 @@ public final class ReplicatedNodes implements AutoCloseable {
     private final Set<Integer> cutOff = CuttableTransport.whole();
     private final Map<Integer, ReplicatedNode> nodes = new TreeMap<>();
     private final Map<String, String> overrides;
+    private final List<PartitionHold.Factory> holds;
 
     /** The truth about each partition. */
     private final ConcurrentSkipListMap<Integer, PartitionRegistration> truth = new ConcurrentSkipListMap<>();
@@ -72,9 +74,14 @@ public final class ReplicatedNodes implements AutoCloseable {
 
     /** Starts nodes 1 to {@code count} on one Vert.x; node 1 leads all partitions, all nodes are in sync. */
     public ReplicatedNodes(
-            Path dir, int count, int partitions, Map<String, String> configs, Map<String, String> overrides)
+            Path dir,
+            int count,
+            int partitions,
+            Map<String, String> configs,
+            Map<String, String> overrides,
+            PartitionHold.Factory... holds)
             throws IOException {
-        this(dir, Collections.nCopies(count, Vertx.vertx(options())), partitions, configs, overrides);
+        this(dir, Collections.nCopies(count, Vertx.vertx(options())), partitions, configs, overrides, holds);
     }
 
     /** Starts one node on each Vert.x, which this closes in the end. */
@@ -83,8 +90,10 @@ public final class ReplicatedNodes implements AutoCloseable {
             List<Vertx> vertxOfNodes,
             int partitions,
             Map<String, String> configs,
-            Map<String, String> overrides)
+            Map<String, String> overrides,
+            PartitionHold.Factory... holds)
             throws IOException {
+        this.holds = List.of(holds);
         this.dir = dir;
         this.vertxOfNodes = List.copyOf(vertxOfNodes);
         this.vertx = vertxOfNodes.get(0);
@@ -147,6 +156,7 @@ public final class ReplicatedNodes implements AutoCloseable {
                 cutOff,
                 proposal -> propose(id, proposal),
                 (topic, partition) -> withdraw(id, partition),
+                holds,
                 image(List.of()));
         nodes.put(id, node);
         HostedNode.await(node.take(image()));

@@ -1,6 +1,7 @@
 package io.millrace.cli.topic;
 
 import io.millrace.cli.terminal.Console;
+import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -16,15 +17,16 @@ public final class TopicCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    public static CommandLine withSubcommands(Console console) {
-        return new CommandLine(new TopicCommand())
+    public static CommandLine withSubcommands(Console console, List<TopicSubcommand> more) {
+        CommandLine line = new CommandLine(new TopicCommand())
                 .addSubcommand("create", new TopicCreateCommand(console))
                 .addSubcommand("list", new TopicListCommand(console))
                 .addSubcommand("describe", new TopicDescribeCommand(console))
                 .addSubcommand("alter", new TopicAlterCommand(console))
-                .addSubcommand("delete", new TopicDeleteCommand(console))
-                .addSubcommand("storage", new TopicStoreCommand(console))
-                .addSubcommand("restore", new TopicRestoreCommand(console));
+                .addSubcommand("delete", new TopicDeleteCommand(console));
+        more.forEach(
+                command -> line.addSubcommand(command.name(), command.factory().apply(console)));
+        return line;
     }
 
     @Override

@@ -20,8 +20,10 @@ public record TableSettings(
         long loadTimeoutMs,
         long holdRetentionMs,
         long retentionMs) {
+    public static final String ENABLE_KEY = "table.enable";
+
     /** Whether the overrides of a topic enable its table. Accepts every spelling that the config parser does. */
     public static boolean isEnabled(Map<String, String> overrides) {
-        return overrides.getOrDefault("table.enable", "").trim().equalsIgnoreCase("true");
+        return overrides.getOrDefault(ENABLE_KEY, "").trim().equalsIgnoreCase("true");
     }
 }

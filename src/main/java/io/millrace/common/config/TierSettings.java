@@ -22,12 +22,14 @@ public record TierSettings(
         long retentionBytes,
         long lagMs,
         long lagBytes) {
+    public static final String ENABLE_KEY = "remote.storage.enable";
+
     private static final long SAME_AS_TOTAL_RETENTION = -2;
     private static final long UNLIMITED = -1;
 
     static TierSettings of(ConfigValues values) {
         return new TierSettings(
-                values.flag("remote.storage.enable"),
+                values.flag(ENABLE_KEY),
                 values.flag("remote.log.copy.disable"),
                 values.flag("remote.log.delete.on.disable"),
                 values.number("local.retention.ms"),

@@ -1,6 +1,7 @@
 package io.millrace.common.config;
 
 import io.millrace.common.config.key.ConfigTable;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -227,6 +228,18 @@ public final class TopicConfig {
     /** The configs that materialize the topic as a table. */
     public TableSettings table() {
         return settings.table();
+    }
+
+    /** Returns the enabled keys that make retention wait until the records have been copied elsewhere. */
+    public List<String> retentionHoldKeys() {
+        List<String> keys = new ArrayList<>();
+        if (tier.enabled()) {
+            keys.add(TierSettings.ENABLE_KEY);
+        }
+        if (table().enabled() && table().holdRetentionMs() > 0) {
+            keys.add(TableSettings.ENABLE_KEY);
+        }
+        return keys;
     }
 
     @Override

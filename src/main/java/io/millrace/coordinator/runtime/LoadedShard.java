@@ -180,7 +180,8 @@ final class LoadedShard<E> implements ServingShard {
             return;
         }
         partition
-                .appendAsCoordinator(context, batch.get(), leaderEpoch, deadlineNanos())
+                .coordinatorAppends()
+                .appendState(context, batch.get(), leaderEpoch, deadlineNanos())
                 .onComplete(appended -> onAppended(runIteration, appended));
     }
 

@@ -4,11 +4,14 @@ import io.millrace.cli.CommandContext;
 import io.millrace.cli.CommandTable;
 import io.millrace.cli.group.GroupSubcommand;
 import io.millrace.common.Extensions;
+import io.millrace.coordinator.restore.Correction;
 import io.millrace.feature.BrokerFeature;
 import io.millrace.feature.Feature;
 import io.millrace.feature.FeatureContext;
 import io.millrace.feature.queues.cli.DeadLetterCommand;
 import io.millrace.feature.queues.cli.GroupDeadLetterCommand;
+import io.millrace.feature.queues.coordinator.ShareStateCorrection;
+import io.millrace.metadata.InternalTopics;
 
 /** Share consumers and dead-letter queues. Stateless. */
 public final class QueuesFeature implements Feature {
@@ -20,6 +23,9 @@ public final class QueuesFeature implements Feature {
     @Override
     public void provideExtensions(Extensions extensions) {
         extensions.provide(GroupSubcommand.class, new GroupSubcommand("dead-letter", GroupDeadLetterCommand::new));
+        extensions.provide(
+                Correction.ForTopic.class,
+                new Correction.ForTopic(InternalTopics.SHARE_GROUP_STATE, ShareStateCorrection::new));
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.millrace.http.admin;
 import io.millrace.common.RecordAmount;
 import io.millrace.common.TopicId;
 import io.millrace.common.config.TopicConfig;
-import io.millrace.feature.tiering.runtime.RemoteRetentionEstimator;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.cluster.ScatterGather;
@@ -14,6 +13,7 @@ import io.millrace.metadata.MetadataChange.TopicConfigChanged;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.service.ConfigService;
 import io.millrace.monitoring.LocalReplicas;
+import io.millrace.partition.service.ReadSource;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
@@ -37,16 +37,16 @@ public final class RetentionEffects {
     private final ClusterView cluster;
     private final ConfigService configs;
     private final LocalReplicas replicas;
-    private final Optional<RemoteRetentionEstimator> remoteEstimator;
+    private final Optional<ReadSource> readSource;
     private final ScatterGather nodes;
 
     public RetentionEffects(
             ClusterView cluster,
             ConfigService configs,
             LocalReplicas replicas,
-            Optional<RemoteRetentionEstimator> remoteEstimator,
+            Optional<ReadSource> readSource,
             ScatterGather nodes) {
-        this.remoteEstimator = remoteEstimator;
+        this.readSource = readSource;
         this.cluster = cluster;
         this.configs = configs;
         this.replicas = replicas;
@@ -119,7 +119,7 @@ public final class RetentionEffects {
                 looked.add(Future.succeededFuture(loss(topic, "store", replicas.remoteOnlyData(topic))));
             }
             if (deletesMore(now, then)) {
-                Future<RecordAmount> expiring = remoteEstimator
+                Future<RecordAmount> expiring = readSource
                         .filter(stored -> now.tier().enabled())
                         .map(stored -> stored.expiring(topic, now, then))
                         .orElseGet(() -> replicas.expiring(topic, now, then));

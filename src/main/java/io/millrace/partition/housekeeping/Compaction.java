@@ -137,7 +137,8 @@ final class Compaction {
             return Future.succeededFuture();
         }
         OptionalLong firstDirty = checkpoint.firstDirtyOffset(hosted.topicPartition());
-        return hosted.planCompaction(context, firstDirty, clock.nowMs())
+        return hosted.maintenance()
+                .planCompaction(context, firstDirty, clock.nowMs())
                 .compose(
                         plan -> plan.isEmpty() ? Future.succeededFuture() : executePlan(hosted, plan.get(), checkpoint))
                 .onSuccess(done -> failing.remove(hosted))
@@ -156,7 +157,8 @@ final class Compaction {
 
     private Future<Void> executePlan(HostedPartition hosted, CleaningPlan plan, CleanerCheckpoint checkpoint) {
         return cleaners.run(() -> new LogCleaner(mapBytes, () -> stopping).clean(plan))
-                .compose(cleaned -> hosted.installCompacted(context, cleaned)
+                .compose(cleaned -> hosted.maintenance()
+                        .installCompacted(context, cleaned)
                         .compose(installed -> installed
                                 ? advance(hosted, cleaned.firstDirtyOffset(), checkpoint)
                                 : Future.succeededFuture()));

@@ -129,7 +129,7 @@ public final class ReplicaMoves {
                     copy.catchUp(maxBytes);
                     return copy;
                 })
-                .compose(ignored -> hosted.promoteFutureReplica(context, moves, copy))
+                .compose(ignored -> hosted.maintenance().promoteFutureReplica(context, moves, copy))
                 .compose(outcome -> {
                     if (outcome instanceof Outcome.Refused<Boolean> refused) {
                         return Future.failedFuture(

@@ -106,7 +106,7 @@ public final class ReplicaState {
     /** Assumes the role that {@code partitionLeadership} assigns to this broker, carrying over the high watermark. */
     public void beginEpoch(PartitionLeadership partitionLeadership, long nowMs) {
         this.partitionLeadership = partitionLeadership;
-        // The high watermark is outside the log only if the log was restarted at the end of tiered storage.
+        // The high watermark is outside the log only if the log was restarted at the end of remote storage.
         long committed = Math.max(
                 log.logStartOffset(),
                 Math.min(role.highWatermark(), log.logEnd().offset()));

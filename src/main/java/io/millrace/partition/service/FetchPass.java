@@ -6,7 +6,6 @@ import io.millrace.common.EpochEnd;
 import io.millrace.common.FileErrorMessages;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.feature.tiering.runtime.TieredReads;
 import io.millrace.log.LogPosition;
 import io.millrace.log.record.RecordSlice;
 import io.millrace.metadata.RemoteLogRange;
@@ -36,7 +35,7 @@ final class FetchPass {
     private final FetchCommand command;
     private final PartitionLookup lookup;
     private final ReplicaSelector replicaSelector;
-    private final Optional<TieredReads> tiered;
+    private final Optional<ReadSource> readSource;
     private final int[] remoteReadCounts;
     private final @Nullable HostedPartition[] partitions;
     private final @Nullable PartitionSnapshot[] seen;
@@ -49,12 +48,12 @@ final class FetchPass {
             FetchCommand command,
             PartitionLookup lookup,
             ReplicaSelector replicaSelector,
-            Optional<TieredReads> tiered) {
+            Optional<ReadSource> readSource) {
         int count = command.reads().size();
         this.command = command;
         this.lookup = lookup;
         this.replicaSelector = replicaSelector;
-        this.tiered = tiered;
+        this.readSource = readSource;
         this.remoteReadCounts = new int[count];
         this.partitions = new HostedPartition[count];
         this.seen = new PartitionSnapshot[count];
@@ -233,24 +232,26 @@ final class FetchPass {
      */
     private void readRemote(
             HostedPartition hosted, PartitionSnapshot snapshot, PartitionRead read, int maxBytes, boolean first) {
-        Optional<RemoteLogRange> mark = hosted.remoteRange().filter(known -> known.contains(read.offset()));
-        if (mark.isEmpty() || tiered.isEmpty()) {
+        Optional<RemoteLogRange> range = hosted.remoteRange().filter(known -> known.contains(read.offset()));
+        if (range.isEmpty() || readSource.isEmpty()) {
             addError(new OperationError(
-                    tiered.isEmpty() ? OperationError.Reason.STORAGE_ERROR : OperationError.Reason.OFFSET_NOT_AVAILABLE,
+                    readSource.isEmpty()
+                            ? OperationError.Reason.STORAGE_ERROR
+                            : OperationError.Reason.OFFSET_NOT_AVAILABLE,
                     hosted.topicPartition() + ": offset " + read.offset() + " is in remote storage, "
-                            + (tiered.isEmpty()
+                            + (readSource.isEmpty()
                                     ? "but tiered storage is not enabled on this broker. Set remote.log.storage.system.enable and"
                                             + " remote.store.bucket"
                                     : "but this broker has not loaded the remote log metadata yet")));
             return;
         }
-        TieredReads.ReadResult answer = tiered.get().read(hosted, mark.get(), read.offset(), maxBytes, first);
-        if (answer instanceof TieredReads.Records records) {
+        ReadSource.ReadResult answer = readSource.get().read(hosted, range.get(), read.offset(), maxBytes, first);
+        if (answer instanceof ReadSource.Records records) {
             mustRespondNow |= records.slice().sizeBytes() > 0;
             boolean committed = command.isolation() == FetchIsolation.LAST_STABLE_OFFSET;
             addResult(snapshot, records.slice(), committed ? records.aborted() : List.of(), Optional.empty());
             hosted.traffic().fetched(records.slice().sizeBytes());
-        } else if (answer instanceof TieredReads.Unreadable unreadable) {
+        } else if (answer instanceof ReadSource.Unreadable unreadable) {
             needsErrorBackoff = true;
             outcomes.add(Outcome.refused(OperationError.Reason.RECORDS_UNREADABLE, unreadable.message()));
         } else {

@@ -2,7 +2,6 @@ package io.millrace.partition.service;
 
 import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
-import io.millrace.feature.tiering.runtime.TieredReads;
 import io.millrace.metadata.ClusterView;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.BlockingPool;
@@ -22,14 +21,14 @@ public final class HostedFetchService implements FetchService {
     private final PartitionLookup lookup;
     private final ReplicaSelector replicaSelector;
     private final BlockingPool coldReads;
-    private final Optional<TieredReads> tiered;
+    private final Optional<ReadSource> readSource;
 
     /**
      * Creates the service.
      *
      * @param replicaSelector selects the preferred read replica
      * @param coldReads the pool for reads that may block on disk; its queue is bounded by the fetches in flight
-     * @param tiered reads records that are only in remote storage; empty without tiered storage
+     * @param readSource reads records that are only in remote storage; empty if this broker has none
      */
     public HostedFetchService(
             Vertx vertx,
@@ -38,20 +37,20 @@ public final class HostedFetchService implements FetchService {
             ClusterView cluster,
             ReplicaSelector replicaSelector,
             BlockingPool coldReads,
-            Optional<TieredReads> tiered) {
+            Optional<ReadSource> readSource) {
         this.vertx = vertx;
         this.clock = clock;
         this.lookup = new PartitionLookup(directory, cluster);
         this.replicaSelector = replicaSelector;
         this.coldReads = coldReads;
-        this.tiered = tiered;
+        this.readSource = readSource;
     }
 
     @Override
     public Future<List<Outcome<FetchedPartition>>> fetch(FetchCommand command) {
         Context caller = vertx.getOrCreateContext();
         WaitingFetch fetch =
-                new WaitingFetch(command, lookup, replicaSelector, tiered, vertx, caller, coldReads, clock);
+                new WaitingFetch(command, lookup, replicaSelector, readSource, vertx, caller, coldReads, clock);
         if (Vertx.currentContext() == null) {
             caller.runOnContext(ignored -> fetch.read(false));
         } else {

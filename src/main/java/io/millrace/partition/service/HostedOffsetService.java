@@ -6,7 +6,6 @@ import io.millrace.common.FileErrorMessages;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.TimestampOffset;
-import io.millrace.feature.tiering.runtime.TieredReads;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.partition.HostedPartition;
@@ -36,7 +35,7 @@ public final class HostedOffsetService implements OffsetService {
     private final Vertx vertx;
     private final PartitionLookup lookup;
     private final BlockingPool coldReads;
-    private final Optional<TieredReads> tiered;
+    private final Optional<ReadSource> readSource;
     private final RemoteDeletions deletions;
 
     /** Marks the records before an offset as deleted in remote storage, for a partition that this broker leads. */
@@ -48,16 +47,16 @@ public final class HostedOffsetService implements OffsetService {
     /**
      * Creates the service.
      *
-     * @param tiered reads records that are only in remote storage; empty without tiered storage
+     * @param readSource reads records that are only in remote storage; empty if this broker has none
      */
     public HostedOffsetService(
             Vertx vertx,
             HostedPartitions directory,
             ClusterView cluster,
             BlockingPool coldReads,
-            Optional<TieredReads> tiered,
+            Optional<ReadSource> readSource,
             RemoteDeletions deletions) {
-        this.tiered = tiered;
+        this.readSource = readSource;
         this.deletions = deletions;
         this.vertx = vertx;
         this.lookup = new PartitionLookup(directory, cluster);
@@ -75,13 +74,14 @@ public final class HostedOffsetService implements OffsetService {
     private Future<Outcome<TimestampOffset>> find(HostedPartition hosted, OffsetQuery query) {
         PartitionSnapshot snapshot = hosted.snapshot();
         long first = hosted.firstOffset();
-        Optional<RemoteLogRange> stored = hosted.remoteRange().filter(mark -> mark.contains(first));
-        if (query instanceof OffsetQuery.Earliest && tiered.isPresent() && stored.isPresent()) {
+        Optional<RemoteLogRange> stored = hosted.remoteRange().filter(range -> range.contains(first));
+        if (query instanceof OffsetQuery.Earliest && readSource.isPresent() && stored.isPresent()) {
             return remoteEpochAt(hosted, stored.get(), first)
                     .map(epoch -> Outcome.done(new TimestampOffset(-1, first, epoch.orElse(-1))));
         }
         if (query instanceof OffsetQuery.EarliestReadable readable) {
-            long next = tiered.map(reads -> reads.readableFrom(hosted, readable.fromOffset()))
+            long next = readSource
+                    .map(reads -> reads.readableFrom(hosted, readable.fromOffset()))
                     .orElse(readable.fromOffset());
             return Future.succeededFuture(Outcome.done(new TimestampOffset(-1, next, -1)));
         }
@@ -96,17 +96,17 @@ public final class HostedOffsetService implements OffsetService {
     }
 
     /** The local log knows only the leader epochs of local records. */
-    private Future<OptionalInt> remoteEpochAt(HostedPartition hosted, RemoteLogRange mark, long offset) {
+    private Future<OptionalInt> remoteEpochAt(HostedPartition hosted, RemoteLogRange range, long offset) {
         Optional<Integer> here = hosted.log().epochOf(offset);
-        return here.isPresent() || tiered.isEmpty()
+        return here.isPresent() || readSource.isEmpty()
                 ? Future.succeededFuture(here.map(OptionalInt::of).orElse(OptionalInt.empty()))
-                : tiered.get().epochOf(hosted, mark, offset);
+                : readSource.get().epochOf(hosted, range, offset);
     }
 
     /** Returns the requested boundary of the local or remote log; empty for other queries. */
     private static Optional<TimestampOffset> boundaryOffset(
             HostedPartition hosted, PartitionSnapshot snapshot, OffsetQuery query) {
-        Optional<RemoteLogRange> mark = hosted.remoteRange();
+        Optional<RemoteLogRange> range = hosted.remoteRange();
         if (query instanceof OffsetQuery.Earliest) {
             return Optional.of(at(hosted, hosted.firstOffset()));
         }
@@ -114,24 +114,24 @@ public final class HostedOffsetService implements OffsetService {
             return Optional.of(at(hosted, snapshot.logStartOffset()));
         }
         if (query instanceof OffsetQuery.LatestTiered) {
-            return Optional.of(mark.map(known -> latestTiered(known, snapshot)).orElse(NONE));
+            return Optional.of(range.map(known -> latestTiered(known, snapshot)).orElse(NONE));
         }
         if (query instanceof OffsetQuery.EarliestPendingUpload) {
-            boolean tiered = hosted.log().config().tier().enabled();
-            long next = Math.max(mark.map(RemoteLogRange::endOffset).orElse(0L), hosted.firstOffset());
-            return Optional.of(tiered && next < snapshot.highWatermark().offset() ? at(hosted, next) : NONE);
+            boolean uploads = hosted.log().config().tier().enabled();
+            long next = Math.max(range.map(RemoteLogRange::endOffset).orElse(0L), hosted.firstOffset());
+            return Optional.of(uploads && next < snapshot.highWatermark().offset() ? at(hosted, next) : NONE);
         }
         return Optional.empty();
     }
 
     /** A Kafka leader remembers the last offset it uploaded even after that data is deleted; its successor does not. */
-    private static TimestampOffset latestTiered(RemoteLogRange mark, PartitionSnapshot snapshot) {
-        if (mark.isEmpty()) {
-            return mark.leaderEpoch() == snapshot.leaderEpoch()
-                    ? new TimestampOffset(-1, mark.endOffset() - 1, -1)
+    private static TimestampOffset latestTiered(RemoteLogRange range, PartitionSnapshot snapshot) {
+        if (range.isEmpty()) {
+            return range.leaderEpoch() == snapshot.leaderEpoch()
+                    ? new TimestampOffset(-1, range.endOffset() - 1, -1)
                     : NONE;
         }
-        return new TimestampOffset(-1, mark.endOffset() - 1, mark.lastEpoch());
+        return new TimestampOffset(-1, range.endOffset() - 1, range.lastEpoch());
     }
 
     private static TimestampOffset at(HostedPartition hosted, long offset) {
@@ -154,17 +154,18 @@ public final class HostedOffsetService implements OffsetService {
         }
         Callable<Outcome<TimestampOffset>> search = () -> search(hosted, query, bound);
         Optional<RemoteLogRange> elsewhere = hosted.remoteRange()
-                .filter(mark -> mark.contains(hosted.firstOffset())
+                .filter(range -> range.contains(hosted.firstOffset())
                         && hosted.firstOffset() < hosted.log().logStartOffset());
-        if (tiered.isPresent() && elsewhere.isPresent() && query instanceof OffsetQuery.AtTimestamp at) {
-            return tiered.get()
+        if (readSource.isPresent() && elsewhere.isPresent() && query instanceof OffsetQuery.AtTimestamp at) {
+            return readSource
+                    .get()
                     .offsetForTimestamp(hosted, elsewhere.get(), at.timestampMs(), hosted.firstOffset())
                     .compose(found -> found.isPresent()
                             ? Future.succeededFuture(Outcome.done(found.get()))
                             : coldReads.run(search))
                     .timeout(REMOTE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .recover(failed -> Future.succeededFuture(Outcome.refused(
-                            TieredReads.isPermanent(failed)
+                            readSource.get().isPermanentFailure(failed)
                                     ? OperationError.Reason.RECORDS_UNREADABLE
                                     : OperationError.Reason.TIMED_OUT,
                             hosted.topicPartition() + ": timestamp lookup in remote storage failed: "

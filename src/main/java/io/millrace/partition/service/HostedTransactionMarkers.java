@@ -61,6 +61,7 @@ public final class HostedTransactionMarkers implements TransactionMarkers {
         }
         boolean bumped = marker.transactionVersion() >= EPOCH_PER_TRANSACTION;
         return hosted.get()
+                .coordinatorAppends()
                 .appendMarker(caller, batch(marker), bumped, deadlineNanos)
                 .map(HostedTransactionMarkers::errorOf);
     }

@@ -2,7 +2,6 @@ package io.millrace.partition.service;
 
 import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
-import io.millrace.feature.tiering.runtime.TieredReads;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -25,7 +24,7 @@ final class WaitingFetch {
     private final FetchCommand command;
     private final PartitionLookup lookup;
     private final ReplicaSelector replicaSelector;
-    private final Optional<TieredReads> tiered;
+    private final Optional<ReadSource> readSource;
     private final Vertx vertx;
     private final Context context;
     private final BlockingPool coldReads;
@@ -37,7 +36,7 @@ final class WaitingFetch {
             FetchCommand command,
             PartitionLookup lookup,
             ReplicaSelector replicaSelector,
-            Optional<TieredReads> tiered,
+            Optional<ReadSource> readSource,
             Vertx vertx,
             Context context,
             BlockingPool coldReads,
@@ -45,7 +44,7 @@ final class WaitingFetch {
         this.command = command;
         this.lookup = lookup;
         this.replicaSelector = replicaSelector;
-        this.tiered = tiered;
+        this.readSource = readSource;
         this.vertx = vertx;
         this.context = context;
         this.coldReads = coldReads;
@@ -59,7 +58,7 @@ final class WaitingFetch {
 
     /** Reads, then responds or parks. Runs on {@link #context}. */
     void read(boolean timeIsUp) {
-        FetchPass pass = new FetchPass(command, lookup, replicaSelector, tiered);
+        FetchPass pass = new FetchPass(command, lookup, replicaSelector, readSource);
         if (pass.readHot()) {
             respondOrPark(pass, timeIsUp);
             return;

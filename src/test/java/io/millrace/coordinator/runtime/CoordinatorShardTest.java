@@ -394,8 +394,9 @@ class CoordinatorShardTest {
     }
 
     private void append(ByteBuffer batch) {
-        AppendOutcome outcome =
-                await(partition().appendAsCoordinator(node.vertx.getOrCreateContext(), batch, 0, Long.MAX_VALUE / 2));
+        AppendOutcome outcome = await(partition()
+                .coordinatorAppends()
+                .appendState(node.vertx.getOrCreateContext(), batch, 0, Long.MAX_VALUE / 2));
         assertThat(outcome).isInstanceOf(AppendOutcome.Appended.class);
     }
 }

@@ -13,7 +13,6 @@ import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
-import io.millrace.partition.TableWatermark;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -160,10 +159,11 @@ public final class TableEndOffsetSync {
 
     /** The last known end offset stays valid until a new one arrives or the table is known to be gone. */
     private void applyEndOffset(HostedPartition hosted, @Nullable Map<Integer, Long> endOffsets, boolean isAllHeard) {
+        TablePartitionHold hold = TablePartitionHold.of(hosted);
         long end = endOffsets != null
                 ? endOffsets.getOrDefault(hosted.topicPartition().partition(), 0L)
-                : isAllHeard ? 0 : hosted.tableWatermark().endOffset();
-        hosted.tableWatermark(new TableWatermark(end, isLowOnDisk.test(hosted)));
+                : isAllHeard ? 0 : hold.watermark().endOffset();
+        hold.watermark(new TableWatermark(end, isLowOnDisk.test(hosted)));
     }
 
     // ---- deleted topics

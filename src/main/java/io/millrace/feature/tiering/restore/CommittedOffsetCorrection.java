@@ -6,6 +6,7 @@ import io.millrace.coordinator.group.event.CommittedOffset;
 import io.millrace.coordinator.group.event.GroupEvent.OffsetCommitted;
 import io.millrace.coordinator.group.event.GroupEvent.OffsetForgotten;
 import io.millrace.coordinator.group.event.GroupEventCodec;
+import io.millrace.coordinator.restore.Correction;
 import io.millrace.log.record.ControlRecord;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordBatchBuilder;

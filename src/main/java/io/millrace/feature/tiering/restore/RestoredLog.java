@@ -1,5 +1,6 @@
 package io.millrace.feature.tiering.restore;
 
+import io.millrace.coordinator.restore.CorrectedLog;
 import io.millrace.log.directory.RestoredSegment;
 import io.millrace.log.record.RecordBatch;
 import java.io.BufferedInputStream;

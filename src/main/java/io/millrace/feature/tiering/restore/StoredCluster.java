@@ -3,6 +3,7 @@ package io.millrace.feature.tiering.restore;
 import io.millrace.common.Clock;
 import io.millrace.common.PartitionId;
 import io.millrace.common.config.RemoteStoreConfig;
+import io.millrace.coordinator.restore.Correction;
 import io.millrace.feature.tiering.format.ObjectNames;
 import io.millrace.feature.tiering.restore.RestorePlan.ReplicaPlan;
 import io.millrace.feature.tiering.runtime.Tiering;
@@ -87,10 +88,15 @@ public final class StoredCluster implements AutoCloseable {
      * Writes the broker's log directories according to the last plan, and verifies the logs. The metadata log is
      * written last; the broker does not start without it.
      *
+     * @param provided the corrections that other features provide for their internal topics
      * @param allowDefects whether to keep logs that fail verification
      * @return a line for each such log
      */
-    public List<String> restore(RestorePlan restorePlan, List<Path> logDirs, boolean allowDefects) throws IOException {
+    public List<String> restore(
+            RestorePlan restorePlan, List<Path> logDirs, List<Correction.ForTopic> provided, boolean allowDefects)
+            throws IOException {
+        Corrections corrections = new Corrections(restorePlan, provided);
+        corrections.requireComplete();
         RestoreDirectories directories = new RestoreDirectories(logDirs);
         directories.requireEmpty();
         directories.begin();
@@ -104,7 +110,7 @@ public final class StoredCluster implements AutoCloseable {
         for (ReplicaPlan plan : restorePlan.logs()) {
             RestoredLog log = logs.get(key(plan));
             if (log != null) {
-                log.finish(CorrectedLog.of(plan, restorePlan))
+                log.finish(corrections.of(plan))
                         .ifPresent(defect -> defects.add(plan.partition() + " failed verification: " + defect + "."));
             }
         }

@@ -10,7 +10,6 @@ import io.millrace.log.remote.UploadableSegment;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
-import io.millrace.partition.TieredRetentionHold;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -81,7 +80,7 @@ final class RemoteSegmentVerifier {
 
     /** Returns the first offset whose remote segment is waiting to be verified. */
     private static Optional<Long> firstUnverified(HostedPartition hosted) {
-        TieredRetentionHold hold = hosted.tieredHold();
+        TieredRetentionHold hold = TieredRetentionHold.of(hosted);
         return hosted.remoteRange()
                 .filter(mark -> hosted.log().config().tier().enabled())
                 .flatMap(mark -> Optional.of(Math.max(
@@ -113,8 +112,13 @@ final class RemoteSegmentVerifier {
                 .compose(segment -> loads.readFooter(key, segment)
                         .recover(cause ->
                                 rewrite(hosted, segment, cause).compose(done -> loads.readFooter(key, segment)))
-                        .onSuccess(tail -> hosted.onUploadVerified(segment.endOffset())))
+                        .onSuccess(footer -> onVerified(hosted, segment)))
                 .compose(seen -> check(hosted));
+    }
+
+    private static void onVerified(HostedPartition hosted, StoredSegment segment) {
+        TieredRetentionHold.of(hosted).markVerified(segment.endOffset());
+        hosted.maintenance().applyRetention();
     }
 
     /** Fails with {@code cause} if the local segment does not produce the same object. */

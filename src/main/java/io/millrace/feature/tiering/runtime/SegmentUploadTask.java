@@ -9,13 +9,13 @@ import io.millrace.feature.tiering.format.ManifestTracker.Draft;
 import io.millrace.feature.tiering.format.ObjectNames;
 import io.millrace.feature.tiering.format.StoredSegment;
 import io.millrace.feature.tiering.s3.StoreSettings;
+import io.millrace.log.RetentionHold;
 import io.millrace.log.RetentionHold.OffsetRange;
 import io.millrace.log.remote.UploadableSegment;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.metadata.controller.TierDecisions;
 import io.millrace.metadata.controller.TierProposal;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.TableRetentionHold;
 import io.millrace.partition.waiting.PartitionSnapshot;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -43,7 +43,7 @@ final class SegmentUploadTask {
     private final TieringContext tieringContext;
     private final SegmentDeletionTask deletions;
 
-    private final TableRetentionHold tableRetentionHold = new TableRetentionHold();
+    private final RetentionHold remoteHold;
 
     private @Nullable ManifestTracker ledger;
 
@@ -59,6 +59,7 @@ final class SegmentUploadTask {
         this.hosted = hosted;
         this.key = new PartitionId(hosted.topicId(), hosted.topicPartition().partition());
         this.tieringContext = tieringContext;
+        this.remoteHold = hosted.holds().newRemoteHold();
         this.deletions = new SegmentDeletionTask(hosted, tieringContext);
     }
 
@@ -263,8 +264,7 @@ final class SegmentUploadTask {
                                 before,
                                 hosted.log().bytesFrom(end),
                                 config,
-                                tieringContext.clock().nowMs()),
-                        config)
+                                tieringContext.clock().nowMs()))
                 : Math.max(
                         before,
                         book.remoteRange().map(RemoteLogRange::endOffset).orElse(end));
@@ -289,17 +289,13 @@ final class SegmentUploadTask {
                         tieringContext.random().nextLong()));
     }
 
-    /** Holds back retention until the records are in the topic's Iceberg table, if it has one. */
-    private long held(List<StoredSegment> all, long before, long start, TopicConfig config) {
+    /** Returns the new start offset, lowered so that it keeps the expired segments that are still held. */
+    private long held(List<StoredSegment> all, long before, long start) {
         List<OffsetRange> expired = all.stream()
                 .filter(segment -> segment.endOffset() > before && segment.endOffset() <= start)
                 .map(segment -> new OffsetRange(segment.baseOffset(), segment.endOffset()))
                 .toList();
-        int count = tableRetentionHold.deletableCount(
-                expired,
-                hosted.tableWatermark().endOffset(),
-                config.table().enabled() ? config.table().holdRetentionMs() : 0,
-                tieringContext.clock().nowMs());
+        int count = remoteHold.deletableCount(expired, tieringContext.clock().nowMs());
         return count == expired.size()
                 ? start
                 : count == 0 ? before : expired.get(count - 1).endOffset();

@@ -4,14 +4,18 @@ import io.millrace.common.AbortedTransaction;
 import io.millrace.common.Clock;
 import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.PartitionId;
+import io.millrace.common.RecordAmount;
 import io.millrace.common.TimestampOffset;
+import io.millrace.common.config.TopicConfig;
 import io.millrace.feature.tiering.format.Manifest;
 import io.millrace.feature.tiering.runtime.UnreadableRanges.Hole;
 import io.millrace.feature.tiering.s3.StoreFailure;
 import io.millrace.log.record.RecordSlice;
 import io.millrace.log.remote.CachedRemoteChunk;
 import io.millrace.metadata.RemoteLogRange;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.HostedPartition;
+import io.millrace.partition.service.ReadSource;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -33,7 +37,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Thread-safe: readers query concurrent maps, which {@link ChunkLoader} fills on its own context.
  */
-public final class TieredReads {
+public final class TieredReads implements ReadSource {
     private static final Logger log = LoggerFactory.getLogger(TieredReads.class);
 
     /**
@@ -51,6 +55,7 @@ public final class TieredReads {
             + " remote.log.manager.fetch.max.bytes.per.second.";
 
     private final ChunkLoader loader;
+    private final RemoteRetentionEstimator retentionEstimator;
     private final Vertx vertx;
     private final Context control;
     private final BlockingPool files;
@@ -93,24 +98,9 @@ public final class TieredReads {
         }
     }
 
-    /** The result of a read. */
-    public sealed interface ReadResult {}
-
-    /**
-     * Records that were read. The reader must close the slice.
-     *
-     * @param aborted the aborted transactions that overlap the slice
-     */
-    public record Records(RecordSlice slice, List<AbortedTransaction> aborted) implements ReadResult {}
-
-    /** The records are still loading. The partition notifies the reader when to retry. */
-    public record Loading() implements ReadResult {}
-
-    /** The records are unreadable, for the given reason. */
-    public record Unreadable(String message) implements ReadResult {}
-
     TieredReads(
             ChunkLoader loader,
+            RemoteRetentionEstimator retentionEstimator,
             UnreadableRanges unreadableRanges,
             Vertx vertx,
             Context control,
@@ -121,15 +111,13 @@ public final class TieredReads {
         this.unreadableRanges = unreadableRanges;
         this.monitor = new UnreadableRangeMonitor(loader, unreadableRanges);
         this.loader = loader;
+        this.retentionEstimator = retentionEstimator;
         this.vertx = vertx;
         this.control = control;
         this.files = files;
     }
 
-    /**
-     * Reads from the batch that contains the offset, which must satisfy {@link RemoteLogRange#contains}. Blocks only on local file
-     * I/O.
-     */
+    @Override
     public ReadResult read(
             HostedPartition hosted, RemoteLogRange mark, long offset, int maxBytes, boolean minOneBatch) {
         PartitionId key = keyOf(hosted);
@@ -260,9 +248,19 @@ public final class TieredReads {
         return waits.alertMessage("Consumers are waiting for remote reads of");
     }
 
-    /** Returns the first offset at or after the given one that is not known to be unreadable. */
+    @Override
     public long readableFrom(HostedPartition hosted, long offset) {
         return unreadableRanges.readableFrom(hosted, offset);
+    }
+
+    @Override
+    public Future<RecordAmount> expiring(TopicRegistration topic, TopicConfig now, TopicConfig then) {
+        return retentionEstimator.expiring(topic, now, then);
+    }
+
+    @Override
+    public boolean isPermanentFailure(Throwable failure) {
+        return isPermanent(failure);
     }
 
     /** Returns whether the failure is permanent rather than retriable. */
@@ -270,10 +268,7 @@ public final class TieredReads {
         return failure instanceof UnreadableRecordsException what && what.permanent();
     }
 
-    /**
-     * Returns the leader epoch of a remote record. The result is empty if the lookup fails or is slow, since callers
-     * can do without it.
-     */
+    @Override
     public Future<OptionalInt> epochOf(HostedPartition hosted, RemoteLogRange mark, long offset) {
         Promise<OptionalInt> answer = Promise.promise();
         control.runOnContext(ignored -> epochOf(keyOf(hosted), mark, offset)
@@ -293,10 +288,7 @@ public final class TieredReads {
         });
     }
 
-    /**
-     * Returns the first remote record at or after {@code fromOffset} whose timestamp is at least {@code timestampMs},
-     * if any.
-     */
+    @Override
     public Future<Optional<TimestampOffset>> offsetForTimestamp(
             HostedPartition hosted, RemoteLogRange mark, long timestampMs, long fromOffset) {
         Promise<Optional<TimestampOffset>> answer = Promise.promise();

@@ -1,8 +1,6 @@
 package io.millrace.feature.tiering.runtime;
 
 import io.millrace.common.Clock;
-import io.millrace.common.OperationError.Reason;
-import io.millrace.common.Outcome;
 import io.millrace.common.config.RemoteStoreConfig;
 import io.millrace.common.metrics.Exposition;
 import io.millrace.feature.tiering.backup.Steps;
@@ -14,13 +12,8 @@ import io.millrace.feature.tiering.s3.RequestRate;
 import io.millrace.feature.tiering.s3.TransferThrottle;
 import io.millrace.log.remote.ChunkFiles;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.RemoteLogRange;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.metadata.controller.Decision;
-import io.millrace.metadata.controller.TierDecisions;
-import io.millrace.metadata.controller.TierProposal;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Context;
@@ -33,7 +26,6 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -165,6 +157,7 @@ public final class Tiering {
                 new ChunkLoader(forReads, traffic, cache, files, dependencies.chunkFiles(), directory, control);
         this.reads = new TieredReads(
                 loads,
+                new RemoteRetentionEstimator(dependencies.directory(), access, control, files, dependencies.clock()),
                 new UnreadableRanges(dependencies.clock()),
                 dependencies.vertx(),
                 control,
@@ -258,11 +251,6 @@ public final class Tiering {
         return reads;
     }
 
-    /** Returns the estimator of how much tiered data a config change would delete. */
-    public RemoteRetentionEstimator retentionEstimator() {
-        return new RemoteRetentionEstimator(dependencies.directory(), access, control, files, dependencies.clock());
-    }
-
     /** Returns the view of upload progress by topic. */
     public UploadStatus uploadStatus() {
         return new UploadStatus(dependencies.directory(), health, scheduler.stalls(), requests, dependencies.clock());
@@ -329,34 +317,5 @@ public final class Tiering {
     /** Returns the bucket address for display. */
     public String address() {
         return uploads.address().toString();
-    }
-
-    /** Advances the remote log start offset of a partition that this broker leads. The objects are deleted later. */
-    public static Future<Outcome<Boolean>> deleteBefore(
-            MetadataCommands metadata, int nodeId, HostedPartition hosted, long offset) {
-        Optional<RemoteLogRange> mark = hosted.remoteRange();
-        if (mark.isEmpty() || mark.get().startOffset() >= offset) {
-            return Future.succeededFuture(Outcome.done(true));
-        }
-        return metadata.submit(state -> {
-                    Optional<RemoteLogRange> now = state.image()
-                            .remoteLogRange(
-                                    hosted.topicId(), hosted.topicPartition().partition());
-                    return now.isEmpty()
-                            ? new Decision<>(List.of(), true)
-                            : TierDecisions.change(
-                                    state,
-                                    new TierProposal(
-                                            hosted.topicId(),
-                                            hosted.topicPartition().partition(),
-                                            nodeId,
-                                            hosted.snapshot().leaderEpoch(),
-                                            now,
-                                            now.get().startingAt(offset)));
-                })
-                .map(outcome -> outcome instanceof Outcome.Done<Boolean> done && !done.value()
-                        ? Outcome.refused(
-                                Reason.NOT_LEADER, "This broker is no longer the leader of " + hosted.topicPartition())
-                        : outcome);
     }
 }

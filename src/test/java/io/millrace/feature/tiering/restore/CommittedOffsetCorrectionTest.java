@@ -10,6 +10,7 @@ import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.GroupEvent.OffsetCommitted;
 import io.millrace.coordinator.group.event.GroupEvent.OffsetForgotten;
 import io.millrace.coordinator.group.event.GroupEventCodec;
+import io.millrace.coordinator.restore.CorrectedLog;
 import io.millrace.log.record.ControlRecord;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordBatchBuilder;

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.cli.CommandContext;
 import io.millrace.cli.CommandRunner;
-import io.millrace.cli.start.RestoreCommand;
 import io.millrace.cli.terminal.CapturedConsole;
 import io.millrace.common.Extensions;
 import io.millrace.common.SystemClock;
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.feature.tiering.cli.BrokerRestore;
+import io.millrace.feature.tiering.cli.RestoreCommand;
 import io.millrace.feature.tiering.format.ObjectNames;
-import io.millrace.server.NodeRestore;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.HttpNode;
@@ -233,8 +233,8 @@ class RestoreChecksTest {
                                 "restore",
                                 () -> new RestoreCommand(
                                         console.console(),
-                                        (request, cluster) ->
-                                                NodeRestore.plan(ofNode, Map.of(), clusterId, SystemClock.INSTANCE))))
+                                        (request, cluster) -> BrokerRestore.plan(
+                                                ofNode, Map.of(), clusterId, List.of(), SystemClock.INSTANCE))))
                 .run(Stream.concat(Stream.of("restore", "--yes"), Stream.of(options))
                         .toArray(String[]::new));
     }

@@ -92,7 +92,8 @@ class TieringClusterTest {
                         "remote.storage.enable", "true",
                         "segment.bytes", "20000",
                         "retention.bytes", retentionBytes,
-                        "local.retention.bytes", "20000"));
+                        "local.retention.bytes", "20000"),
+                TieredRetentionHold::new);
         for (int id = 1; id <= NODES; id++) {
             open(id);
         }

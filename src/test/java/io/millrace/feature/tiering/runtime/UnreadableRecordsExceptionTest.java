@@ -18,6 +18,8 @@ import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.FetchIsolation;
 import io.millrace.partition.service.FetchedPartition;
 import io.millrace.partition.service.HostedFetchService;
+import io.millrace.partition.service.ReadSource;
+import io.millrace.partition.service.RemoteRangeDeletions;
 import io.millrace.partition.service.ReplicaSelector;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.testkit.Await;
@@ -69,7 +71,7 @@ class UnreadableRecordsExceptionTest {
                 "segment.bytes", "20000",
                 "retention.bytes", "-1",
                 "local.retention.bytes", "20000");
-        nodes = new ReplicatedNodes(directory, 1, 1, settings, topic);
+        nodes = new ReplicatedNodes(directory, 1, 1, settings, topic, TieredRetentionHold::new);
         cache = directory.resolve("cache");
         open();
         write();
@@ -221,7 +223,7 @@ class UnreadableRecordsExceptionTest {
         int before = hosted().remoteReadCount();
 
         for (int asked = 0; asked < 1_000 && hosted().remoteReadCount() == before; asked++) {
-            if (tiering.reads().read(hosted(), mark, 0, 1 << 20, true) instanceof TieredReads.Records records) {
+            if (tiering.reads().read(hosted(), mark, 0, 1 << 20, true) instanceof ReadSource.Records records) {
                 records.slice().close();
             }
         }
@@ -295,7 +297,7 @@ class UnreadableRecordsExceptionTest {
         Await.until(
                 "files wait",
                 () -> hosted().log().logStartOffset() == copied
-                        && hosted().tieredHold().requestedEnd() > copied);
+                        && TieredRetentionHold.of(hosted()).requestedEnd() > copied);
         return copied;
     }
 
@@ -373,7 +375,7 @@ class UnreadableRecordsExceptionTest {
         isRefused(0, keys.get(0));
         assertThat(tiering.alertMessages(0)).containsKey(ALERT);
 
-        await(Tiering.deleteBefore(nodes.metadata(1), 1, hosted(), baseOffset(keys.get(1))));
+        await(new RemoteRangeDeletions(nodes.metadata(1), 1).deleteBefore(hosted(), baseOffset(keys.get(1))));
 
         awaitWell();
     }
@@ -392,7 +394,7 @@ class UnreadableRecordsExceptionTest {
                 .contains(".manifest", "remote.store.prefix was changed", "Uploads are suspended", "offset " + end);
         assertThat(hosted().remoteRange().orElseThrow().endOffset()).isEqualTo(end);
 
-        await(Tiering.deleteBefore(nodes.metadata(1), 1, hosted(), end));
+        await(new RemoteRangeDeletions(nodes.metadata(1), 1).deleteBefore(hosted(), end));
 
         Await.until(
                 "copying goes on", () -> hosted().remoteRange().orElseThrow().endOffset() > end);
@@ -405,7 +407,7 @@ class UnreadableRecordsExceptionTest {
         List<String> keys = objects();
         memory.forbid((method, key) -> method.equals("DELETE") && key.equals(keys.get(0)));
 
-        await(Tiering.deleteBefore(nodes.metadata(1), 1, hosted(), baseOffset(keys.get(2))));
+        await(new RemoteRangeDeletions(nodes.metadata(1), 1).deleteBefore(hosted(), baseOffset(keys.get(2))));
         Await.until("the next list", () -> hosted().remoteRange().orElseThrow().segments() < keys.size());
         Await.until("others are gone", () -> {
             clock.advanceMs(1_000);

@@ -1,5 +1,6 @@
-package io.millrace.cli.start;
+package io.millrace.feature.tiering.cli;
 
+import io.millrace.cli.start.StartRequest;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;

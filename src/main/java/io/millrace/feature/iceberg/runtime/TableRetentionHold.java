@@ -1,4 +1,4 @@
-package io.millrace.partition;
+package io.millrace.feature.iceberg.runtime;
 
 import io.millrace.log.RetentionHold.OffsetRange;
 import java.util.List;
@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 
 /**
  * Retains expired segments until the topic's table has their records, up to a maximum hold time per segment. The time
- * starts again after a restart. Owned by the partition's context; bounded by the number of segments.
+ * starts again after a restart. Confined to one context; bounded by the number of segments.
  */
 public final class TableRetentionHold {
     /** When each segment expired, by base offset. */

@@ -1,5 +1,6 @@
-package io.millrace.cli.start;
+package io.millrace.feature.tiering.cli;
 
+import io.millrace.cli.start.StartRequest;
 import java.util.List;
 
 /** A planned restore of a broker from its cluster's remote storage. Confined to the thread that created it. */
@@ -22,7 +23,7 @@ public interface Restoration extends AutoCloseable {
     @Override
     void close();
 
-    /** Plans a restore. Provided by the composition root. */
+    /** Plans a restore. */
     @FunctionalInterface
     interface Planner {
         /**

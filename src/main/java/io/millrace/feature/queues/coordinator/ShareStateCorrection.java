@@ -1,13 +1,8 @@
-package io.millrace.feature.tiering.restore;
+package io.millrace.feature.queues.coordinator;
 
 import io.millrace.common.PartitionId;
 import io.millrace.coordinator.EncodedEvent;
-import io.millrace.feature.queues.coordinator.RecordState;
-import io.millrace.feature.queues.coordinator.ShareEvent;
-import io.millrace.feature.queues.coordinator.ShareEventCodec;
-import io.millrace.feature.queues.coordinator.ShareKey;
-import io.millrace.feature.queues.coordinator.ShareState;
-import io.millrace.feature.queues.coordinator.StoredRun;
+import io.millrace.coordinator.restore.Correction;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordBatchBuilder;
 import java.nio.ByteBuffer;
@@ -21,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Resets share group state beyond the restored log end offset, because new records will reuse those offsets. Confined
  * to one thread.
  */
-final class ShareStateCorrection implements Correction {
+public final class ShareStateCorrection implements Correction {
     private final ShareEventCodec codec = new ShareEventCodec();
     private final Map<PartitionId, Long> ends;
     private final Map<ShareKey, Progress> shares = new TreeMap<>(Comparator.comparing(ShareKey::groupId)
@@ -49,7 +44,7 @@ final class ShareStateCorrection implements Correction {
      *
      * @param ends the restored log end offsets of all partitions
      */
-    ShareStateCorrection(Map<PartitionId, Long> ends) {
+    public ShareStateCorrection(Map<PartitionId, Long> ends) {
         this.ends = ends;
     }
 

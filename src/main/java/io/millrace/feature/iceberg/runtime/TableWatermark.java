@@ -1,4 +1,4 @@
-package io.millrace.partition;
+package io.millrace.feature.iceberg.runtime;
 
 /**
  * The progress of a topic's table, as used by retention. Immutable.

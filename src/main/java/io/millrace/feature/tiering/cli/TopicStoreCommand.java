@@ -1,4 +1,4 @@
-package io.millrace.cli.topic;
+package io.millrace.feature.tiering.cli;
 
 import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.NodeOptions;
@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
         name = "storage",
         aliases = "store",
         description = "Show a topic's tiered storage status: local and remote size, cost, and the next upload.")
-final class TopicStoreCommand implements Callable<Integer> {
+public final class TopicStoreCommand implements Callable<Integer> {
     private final Console console;
 
     @Mixin
@@ -30,7 +30,7 @@ final class TopicStoreCommand implements Callable<Integer> {
     @Parameters(paramLabel = "topic", description = "Name of the topic.")
     private String topic = "";
 
-    TopicStoreCommand(Console console) {
+    public TopicStoreCommand(Console console) {
         this.console = console;
     }
 

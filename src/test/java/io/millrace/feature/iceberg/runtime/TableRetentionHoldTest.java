@@ -1,4 +1,4 @@
-package io.millrace.partition;
+package io.millrace.feature.iceberg.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A log of offsets 0 to 9 in epoch 1 and 10 to 19 in epoch 2 meets what the object store has. */
-class TieredLogAlignmentTest {
+class RemoteLogAlignmentTest {
     private LogManager logs;
     private PartitionLog log;
 
@@ -46,9 +46,9 @@ class TieredLogAlignmentTest {
 
     @Test
     void leavesALogAloneThatHasWhatWasCopied() throws IOException {
-        TieredLogAlignment.alignWithRemote(log, Optional.empty());
-        TieredLogAlignment.alignWithRemote(log, Optional.of(copied(0, 10, 1)));
-        TieredLogAlignment.alignWithRemote(log, Optional.of(copied(0, 20, 2)));
+        RemoteLogAlignment.alignWithRemote(log, Optional.empty());
+        RemoteLogAlignment.alignWithRemote(log, Optional.of(copied(0, 10, 1)));
+        RemoteLogAlignment.alignWithRemote(log, Optional.of(copied(0, 20, 2)));
 
         assertThat(log.logStartOffset()).isZero();
         assertThat(log.logEnd().offset()).isEqualTo(20);
@@ -56,7 +56,7 @@ class TieredLogAlignmentTest {
 
     @Test
     void goesOnBehindTheCopiesWhereTheLogIsShorter() throws IOException {
-        TieredLogAlignment.alignWithRemote(log, Optional.of(copied(0, 50, 4)));
+        RemoteLogAlignment.alignWithRemote(log, Optional.of(copied(0, 50, 4)));
 
         assertThat(log.logStartOffset()).isEqualTo(50);
         assertThat(log.logEnd().offset()).isEqualTo(50);
@@ -64,7 +64,7 @@ class TieredLogAlignmentTest {
 
     @Test
     void keepsAsideWhatWasWrittenBehindOtherRecords() throws IOException {
-        TieredLogAlignment.alignWithRemote(log, Optional.of(copied(0, 10, 3)));
+        RemoteLogAlignment.alignWithRemote(log, Optional.of(copied(0, 10, 3)));
 
         assertThat(log.logEnd().offset()).isEqualTo(10);
         assertThat(Files.exists(log.directory().resolve("replaced-10.log"))).isTrue();
@@ -72,7 +72,7 @@ class TieredLogAlignmentTest {
 
     @Test
     void keepsALogOfWhichNothingIsInTheStoreAnyMore() throws IOException {
-        TieredLogAlignment.alignWithRemote(log, Optional.of(copied(50, 50, 4)));
+        RemoteLogAlignment.alignWithRemote(log, Optional.of(copied(50, 50, 4)));
 
         assertThat(log.logEnd().offset()).isEqualTo(20);
     }

@@ -1,4 +1,4 @@
-package io.millrace.cli.topic;
+package io.millrace.feature.tiering.cli;
 
 import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.NodeOptions;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
         name = "restore",
         description = "Restore a deleted topic from tiered storage. Without a topic name, list the topics that can"
                 + " be restored.")
-final class TopicRestoreCommand implements Callable<Integer> {
+public final class TopicRestoreCommand implements Callable<Integer> {
     private static final String DELETED = "/admin/deleted-topics";
 
     private final Console console;
@@ -49,7 +49,7 @@ final class TopicRestoreCommand implements Callable<Integer> {
     @Option(names = "--allow-missing", description = "Restore the topic even if some of its objects are missing.")
     private boolean allowMissing;
 
-    TopicRestoreCommand(Console console) {
+    public TopicRestoreCommand(Console console) {
         this.console = console;
     }
 

@@ -1,11 +1,9 @@
-package io.millrace.feature.tiering.restore;
+package io.millrace.coordinator.restore;
 
-import io.millrace.feature.tiering.restore.RestorePlan.ReplicaPlan;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.log.record.RecordReader;
-import io.millrace.metadata.InternalTopics;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -14,31 +12,19 @@ import java.util.Optional;
  * Applies a {@link Correction} to a log whose records refer to offsets in other logs, which may be restored only
  * partially. Confined to one thread.
  */
-final class CorrectedLog {
+public final class CorrectedLog {
     private final String topic;
     private final Correction correction;
     private long nextOffset;
     private int leaderEpoch = RecordBatch.NO_LEADER_EPOCH;
 
-    CorrectedLog(String topic, Correction correction) {
+    public CorrectedLog(String topic, Correction correction) {
         this.topic = topic;
         this.correction = correction;
     }
 
-    /** Returns empty if the log does not refer to other logs. */
-    static Optional<CorrectedLog> of(ReplicaPlan log, RestorePlan restorePlan) {
-        String topic = log.partition().topic();
-        return switch (topic) {
-            case InternalTopics.CONSUMER_OFFSETS ->
-                Optional.of(new CorrectedLog(topic, new CommittedOffsetCorrection(restorePlan.ends())));
-            case InternalTopics.SHARE_GROUP_STATE ->
-                Optional.of(new CorrectedLog(topic, new ShareStateCorrection(restorePlan.endsById())));
-            default -> Optional.empty();
-        };
-    }
-
     /** Consumes the next batches of the log. */
-    void read(byte[] batches) throws IOException {
+    public void read(byte[] batches) throws IOException {
         ByteBuffer bytes = ByteBuffer.wrap(batches);
         RecordBatch batch = new RecordBatch();
         for (int position = 0; position < batches.length; position += batch.sizeBytes()) {
@@ -62,7 +48,7 @@ final class CorrectedLog {
     }
 
     /** Returns the batch to append after all records read, or empty if no correction is needed. */
-    Optional<byte[]> correction() {
+    public Optional<byte[]> correction() {
         RecordBatchBuilder batch =
                 RecordBatchBuilder.uncompressed().baseOffset(nextOffset).leaderEpoch(leaderEpoch);
         correction.addTo(batch);

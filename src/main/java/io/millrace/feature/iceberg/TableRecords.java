@@ -1,4 +1,4 @@
-package io.millrace.server;
+package io.millrace.feature.iceberg;
 
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;

@@ -1,6 +1,5 @@
-package io.millrace.server;
+package io.millrace.feature.tiering.cli;
 
-import io.millrace.cli.start.Restoration;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.common.Clock;
@@ -8,6 +7,7 @@ import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.FileErrorMessages;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.RemoteStoreConfig;
+import io.millrace.coordinator.restore.Correction;
 import io.millrace.feature.tiering.restore.RestorePlan;
 import io.millrace.feature.tiering.restore.RestorePlan.Source;
 import io.millrace.feature.tiering.restore.StoredCluster;
@@ -19,19 +19,30 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Implements the steps of the restore command for one broker. Confined to one thread. */
-public final class NodeRestore implements Restoration {
+public final class BrokerRestore implements Restoration {
     private final BrokerConfig config;
     private final StoredCluster cluster;
     private final RestorePlan restorePlan;
+    private final List<Correction.ForTopic> corrections;
 
-    private NodeRestore(BrokerConfig config, StoredCluster cluster, RestorePlan restorePlan) {
+    private BrokerRestore(
+            BrokerConfig config,
+            StoredCluster cluster,
+            RestorePlan restorePlan,
+            List<Correction.ForTopic> corrections) {
+        this.corrections = corrections;
         this.config = config;
         this.cluster = cluster;
         this.restorePlan = restorePlan;
     }
 
     /** Determines what remote storage holds for the configured broker. */
-    public static NodeRestore plan(BrokerConfig config, Map<String, String> environment, String id, Clock clock) {
+    public static BrokerRestore plan(
+            BrokerConfig config,
+            Map<String, String> environment,
+            String id,
+            List<Correction.ForTopic> corrections,
+            Clock clock) {
         RemoteStoreConfig remote = config.remoteStore()
                 .orElseThrow(() -> CommandFailure.usage(
                         "Remote storage is not configured. Use the broker's original configuration, including"
@@ -39,7 +50,7 @@ public final class NodeRestore implements Restoration {
         StoredCluster cluster = open(remote, environment, clock);
         try {
             new RestoreDirectories(config.logDirs()).requireEmpty();
-            return new NodeRestore(config, cluster, cluster.plan(id, config.nodeId()));
+            return new BrokerRestore(config, cluster, cluster.plan(id, config.nodeId()), corrections);
         } catch (IOException refused) {
             cluster.close();
             throw failure(refused);
@@ -98,7 +109,7 @@ public final class NodeRestore implements Restoration {
     @Override
     public List<String> execute(boolean allowMissing) {
         try {
-            List<String> defects = cluster.restore(restorePlan, config.logDirs(), allowMissing);
+            List<String> defects = cluster.restore(restorePlan, config.logDirs(), corrections, allowMissing);
             return defects.isEmpty() && restorePlan.missing().isEmpty()
                     ? List.of("Verified: the checksums, sizes and end offsets of " + count(Source.COPY)
                             + " on the disk, and the presence and size of every segment of " + count(Source.STORE)

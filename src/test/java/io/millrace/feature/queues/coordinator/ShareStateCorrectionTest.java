@@ -1,16 +1,11 @@
-package io.millrace.feature.tiering.restore;
+package io.millrace.feature.queues.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.PartitionId;
 import io.millrace.common.TopicId;
 import io.millrace.coordinator.EncodedEvent;
-import io.millrace.feature.queues.coordinator.RecordState;
-import io.millrace.feature.queues.coordinator.ShareEvent;
-import io.millrace.feature.queues.coordinator.ShareEventCodec;
-import io.millrace.feature.queues.coordinator.ShareKey;
-import io.millrace.feature.queues.coordinator.ShareState;
-import io.millrace.feature.queues.coordinator.StoredRun;
+import io.millrace.coordinator.restore.CorrectedLog;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.log.record.RecordReader;

@@ -1,4 +1,4 @@
-package io.millrace.server;
+package io.millrace.feature.iceberg;
 
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.feature.BrokerContext;

@@ -1,0 +1,44 @@
+package io.millrace.feature.tiering;
+
+import io.millrace.cli.CommandContext;
+import io.millrace.cli.CommandTable;
+import io.millrace.cli.topic.TopicSubcommand;
+import io.millrace.common.Extensions;
+import io.millrace.coordinator.restore.Correction;
+import io.millrace.feature.BrokerFeature;
+import io.millrace.feature.Feature;
+import io.millrace.feature.FeatureContext;
+import io.millrace.feature.tiering.cli.BrokerRestore;
+import io.millrace.feature.tiering.cli.RestoreCommand;
+import io.millrace.feature.tiering.cli.TopicRestoreCommand;
+import io.millrace.feature.tiering.cli.TopicStoreCommand;
+
+/** Tiered storage, backup and restore. Stateless. */
+public final class TieringFeature implements Feature {
+
+    @Override
+    public void addCommands(CommandTable commands, CommandContext context) {
+        commands.addAfter(
+                "start",
+                "restore",
+                () -> new RestoreCommand(
+                        context.console(),
+                        (request, clusterId) -> BrokerRestore.plan(
+                                context.configLoader().apply(request),
+                                System.getenv(),
+                                clusterId,
+                                context.extensions().get().all(Correction.ForTopic.class),
+                                context.clock())));
+    }
+
+    @Override
+    public void provideExtensions(Extensions extensions) {
+        extensions.provide(TopicSubcommand.class, new TopicSubcommand("storage", TopicStoreCommand::new));
+        extensions.provide(TopicSubcommand.class, new TopicSubcommand("restore", TopicRestoreCommand::new));
+    }
+
+    @Override
+    public BrokerFeature create(FeatureContext context) {
+        return new TieringWiring(context);
+    }
+}

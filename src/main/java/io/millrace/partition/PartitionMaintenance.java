@@ -1,0 +1,43 @@
+package io.millrace.partition;
+
+import io.millrace.common.Outcome;
+import io.millrace.log.compaction.CleaningPlan;
+import io.millrace.log.compaction.LogCleaner;
+import io.millrace.log.directory.FutureReplica;
+import io.millrace.log.directory.LogMoves;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The steps of background jobs that must run on a partition's owner. Futures complete on {@code caller}. Thread-safe
+ * because it only queues commands.
+ */
+public final class PartitionMaintenance {
+    private final HostedPartition partition;
+
+    PartitionMaintenance(HostedPartition partition) {
+        this.partition = partition;
+    }
+
+    /** Applies retention without waiting for the next check, because a hold has released segments. */
+    public void applyRetention() {
+        partition.command(PartitionWriter::applyRetention);
+    }
+
+    /** Returns the plan for the next compaction, if one is due. */
+    public Future<Optional<CleaningPlan>> planCompaction(Context caller, OptionalLong checkpoint, long nowMs) {
+        return partition.call(caller, writer -> writer.planCompaction(checkpoint, nowMs));
+    }
+
+    /** Swaps in the cleaned segments. The result is whether all were installed. */
+    public Future<Boolean> installCompacted(Context caller, LogCleaner.Cleaned cleaned) {
+        return partition.call(caller, writer -> writer.installCompacted(cleaned));
+    }
+
+    /** Switches to the future replica. The result is false if too much remains to be copied. */
+    public Future<Outcome<Boolean>> promoteFutureReplica(Context caller, LogMoves moves, FutureReplica copy) {
+        return partition.call(caller, writer -> writer.promoteFutureReplica(moves, copy));
+    }
+}

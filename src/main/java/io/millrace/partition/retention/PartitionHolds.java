@@ -1,0 +1,96 @@
+package io.millrace.partition.retention;
+
+import io.millrace.log.PartitionLog;
+import io.millrace.log.RetentionHold;
+import io.millrace.log.RetentionHold.OffsetRange;
+import io.millrace.metadata.RemoteLogRange;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The retention holds of one partition. A segment is deleted only if all of them release it. If the topic's config asks
+ * for a hold that no feature of this build provides, nothing expires, and only DeleteRecords removes records.
+ *
+ * <p>Thread-safe because the list of holds never changes. {@link PartitionHold} says where each hold may be used.
+ */
+public final class PartitionHolds {
+    private static final Logger log = LoggerFactory.getLogger(PartitionHolds.class);
+
+    private final PartitionLog partitionLog;
+    private final List<PartitionHold> holds;
+    private final AtomicBoolean warned = new AtomicBoolean();
+
+    public PartitionHolds(PartitionLog partitionLog, List<PartitionHold.Factory> factories) {
+        this.partitionLog = partitionLog;
+        this.holds =
+                factories.stream().map(factory -> factory.create(partitionLog)).toList();
+    }
+
+    /** Returns the hold that the calling feature provided. */
+    public <H extends PartitionHold> H get(Class<H> type) {
+        for (PartitionHold hold : holds) {
+            if (type.isInstance(hold)) {
+                return type.cast(hold);
+            }
+        }
+        throw new IllegalStateException(partitionLog.topicPartition() + " was opened without a " + type.getName());
+    }
+
+    /** Returns the lowest {@link PartitionHold#copiedEndOffset}. */
+    public long copiedEndOffset(Optional<RemoteLogRange> remote) {
+        return holds.stream()
+                .mapToLong(hold -> hold.copiedEndOffset(remote))
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /** Returns the combined hold on local segments for one round of retention. */
+    public RetentionHold localHold(Optional<RemoteLogRange> remote) {
+        return (expired, nowMs) -> {
+            int count = isHoldMissing() ? countBelowLogStart(expired) : expired.size();
+            for (PartitionHold hold : holds) {
+                count = hold.deletableCount(expired.subList(0, count), remote, nowMs);
+            }
+            return count;
+        };
+    }
+
+    /** Creates the combined hold on remote segments, which is confined to the caller. */
+    public RetentionHold newRemoteHold() {
+        List<RetentionHold> remoteHolds =
+                holds.stream().map(PartitionHold::newRemoteHold).toList();
+        return (expired, nowMs) -> {
+            int count = isHoldMissing() ? 0 : expired.size();
+            for (RetentionHold hold : remoteHolds) {
+                count = hold.deletableCount(expired.subList(0, count), nowMs);
+            }
+            return count;
+        };
+    }
+
+    private int countBelowLogStart(List<OffsetRange> expired) {
+        long logStartOffset = partitionLog.logStartOffset();
+        return (int) expired.stream()
+                .takeWhile(segment -> segment.endOffset() <= logStartOffset)
+                .count();
+    }
+
+    private boolean isHoldMissing() {
+        for (String key : partitionLog.config().retentionHoldKeys()) {
+            if (holds.stream().noneMatch(hold -> hold.configKey().equals(key))) {
+                if (!warned.getAndSet(true)) {
+                    log.warn(
+                            "{}: retention is suspended, because the topic has {}=true and this build does not include"
+                                    + " that feature. Run a build that includes it, or disable it for the topic",
+                            partitionLog.topicPartition(),
+                            key);
+                }
+                return true;
+            }
+        }
+        return false;
+    }
+}
