@@ -6,7 +6,7 @@
 
   <groupId>io.millrace</groupId>
   <artifactId>millrace</artifactId>
-  <version>0.1.0</version>
+  <version>0.2.0</version>
   <name>Millrace</name>
   <description>A distributed log broker that any Apache Kafka client can talk to, in one jar</description>
   <licenses>
@@ -26,8 +26,8 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <vertx.version>5.2.3</vertx.version>
-    <!-- Not past 5.3: from 5.5 on the CP subsystem of the open-source edition is a stub. -->
-    <hazelcast.version>5.3.8</hazelcast.version>
+    <!-- Members of different minor releases do not join each other: changing this takes a full restart of every cluster. -->
+    <hazelcast.version>5.7.0</hazelcast.version>
     <kafka.version>4.4.0</kafka.version>
     <kafka.tools.version>4.3.1</kafka.tools.version>
     <!-- The one that vertx-micrometer-metrics is built with. -->
@@ -37,9 +37,9 @@
     <!-- The one that the Netty of this Vert.x names. -->
     <tcnative.version>2.0.85.Final</tcnative.version>
     <zstd.version>1.5.7-17</zstd.version>
-    <lz4.version>1.11.4</lz4.version>
-    <snappy.version>1.1.10.7</snappy.version>
-    <re2j.version>1.8</re2j.version>
+    <lz4.version>1.16.0</lz4.version>
+    <snappy.version>1.1.10.12</snappy.version>
+    <re2j.version>1.9</re2j.version>
     <cel.version>0.14.0</cel.version>
     <!-- The one that CEL brings. -->
     <protobuf.version>4.35.1</protobuf.version>
@@ -54,8 +54,8 @@
     <htm.version>3.1.1</htm.version>
     <uplot.version>1.6.30</uplot.version>
     <logback.version>1.5.21</logback.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.1</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.4.1</archunit.version>
@@ -98,7 +98,7 @@
       <artifactId>vertx-core</artifactId>
     </dependency>
     <dependency>
-      <!-- Brings Hazelcast 5.3.8, the last open-source one whose CP subsystem is real: see its version above. -->
+      <!-- Runs the event bus over the Hazelcast release below. -->
       <groupId>io.vertx</groupId>
       <artifactId>vertx-hazelcast</artifactId>
     </dependency>

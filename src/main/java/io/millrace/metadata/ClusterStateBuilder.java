@@ -167,6 +167,9 @@ final class ClusterStateBuilder {
                             () -> softDeleted.remove(shelf.topicId()));
         } else if (change instanceof QuorumElectionsEnabled) {
             quorumElections = true;
+        } else {
+            throw new IllegalArgumentException(
+                    "no rule to apply " + change.getClass().getSimpleName());
         }
     }
 

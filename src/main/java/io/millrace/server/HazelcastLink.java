@@ -4,9 +4,7 @@ import io.millrace.cluster.hazelcast.ClusterSettings;
 import io.millrace.cluster.hazelcast.HazelcastClusterStore;
 import io.millrace.cluster.hazelcast.HazelcastNode;
 import io.millrace.cluster.hazelcast.KnownPeersFile;
-import io.millrace.cluster.hazelcast.RegisterMode;
 import io.millrace.cluster.tls.MemberSockets;
-import io.millrace.cluster.tls.MemberTransport;
 import io.millrace.common.Clock;
 import io.millrace.common.ListenException;
 import io.millrace.common.config.BrokerConfig;
@@ -21,6 +19,7 @@ import io.millrace.monitoring.prometheus.Telemetry;
 import io.millrace.security.tls.SocketPurpose;
 import io.millrace.server.address.ClusterAddress;
 import io.millrace.server.port.InterBrokerTls;
+import io.millrace.server.port.MemberTransport;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -83,7 +82,6 @@ final class HazelcastLink {
                         config.cluster().nodes(),
                         config.cluster().hazelcast(),
                         secured.map(InterBrokerTls::memberTls),
-                        RegisterMode.of(journal.tail()),
                         Optional.of(met)),
                 clock);
         steps.done("cluster membership", node::close);

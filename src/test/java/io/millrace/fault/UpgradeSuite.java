@@ -23,8 +23,8 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Nodes of an older version become nodes of this one, one after the other, under load, and then get lists of addresses of another
- * length: {@code bin/upgrade-test}. Owned by one thread.
+ * Upgrades a cluster from an older version to this one under load, and then changes the length of the brokers' address
+ * lists: {@code bin/upgrade-test}. Owned by one thread.
  */
 final class UpgradeSuite {
     private static final String TOPIC = "watched";
@@ -42,19 +42,24 @@ final class UpgradeSuite {
         this.count = count;
     }
 
-    /** Arguments: the older jar, this one, an empty directory for the data, and the number of nodes, three unless told. */
+    /**
+     * Arguments: the older jar, this one, an empty directory for the data, the number of brokers, and either {@code
+     * rolling} or the plan of a {@link FullRestart}.
+     */
     public static void main(String[] arguments) throws Exception {
-        int count = arguments.length > 3 ? Integer.parseInt(arguments[3]) : REPLICAS;
+        int count = Integer.parseInt(arguments[3]);
+        boolean kept;
         try (FatJarCluster nodes = new FatJarCluster(Path.of(arguments[2]), count, Map.of())) {
-            boolean kept = new UpgradeSuite(nodes, count)
+            kept = new UpgradeSuite(nodes, count)
                     .run(
                             Path.of(arguments[0]).toAbsolutePath(),
-                            Path.of(arguments[1]).toAbsolutePath());
-            System.exit(kept ? 0 : 1);
+                            Path.of(arguments[1]).toAbsolutePath(),
+                            arguments[4]);
         }
+        System.exit(kept ? 0 : 1);
     }
 
-    private boolean run(Path older, Path newer) throws Exception {
+    private boolean run(Path older, Path newer, String plan) throws Exception {
         for (int id = 1; id <= count; id++) {
             nodes.node(id).setJar(older);
         }
@@ -66,10 +71,20 @@ final class UpgradeSuite {
         deeds.begin(nodes.bootstrap());
         try (WatchedLoad load = new WatchedLoad(nodes.bootstrap(), TOPIC, PARTITIONS)) {
             Await.passing(BETWEEN);
-            for (int id = 1; id <= count; id++) {
-                upgrade(id, newer, deeds);
+            if (plan.equals("rolling")) {
+                for (int id = 1; id <= count; id++) {
+                    upgrade(id, newer, deeds);
+                }
+            } else {
+                new FullRestart(nodes, count, load, id -> {
+                            nodes.node(id).setJar(newer);
+                            deeds.allow(id, nodes.node(id));
+                        })
+                        .run(plan);
+                nodes.awaitInSync(TOPIC);
+                shorten();
             }
-            awaitElections();
+            restartMajority();
             changeLists();
             deeds.tryAll(count, true);
             deeds.expectAll();
@@ -95,13 +110,8 @@ final class UpgradeSuite {
         Await.passing(BETWEEN);
     }
 
-    /** All nodes know that journals elect: after a while they do, and a majority needs nobody else to begin again. */
-    private void awaitElections() throws Exception {
-        for (int id = 1; id <= count; id++) {
-            FatJarNode node = nodes.node(id);
-            Await.until("node " + id + " elects", PATIENCE, () -> node.story().contains("quorum uses leader election"));
-        }
-        System.out.println("the journals elect");
+    /** Kills all brokers, and checks that a majority starts without the others. */
+    private void restartMajority() throws Exception {
         for (int id = 1; id <= count; id++) {
             nodes.node(id).kill();
         }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The port between nodes, as somebody finds it who has the open-source Hazelcast and knows the name of the cluster. */
 @Tag("slow")
 class NodePortIT {
-    private static final String CLUSTER = "millrace-cp3";
+    private static final String CLUSTER = "millrace-v2";
     private static final int CLIENT_PATIENCE_MS = 5_000;
 
     private static final int port = FreePorts.next();
@@ -78,8 +78,11 @@ class NodePortIT {
     }
 
     private static Config memberConfig() {
-        Config config = new Config().setClusterName(CLUSTER).setProperty("hazelcast.partition.count", "31");
-        config.getCPSubsystemConfig().setCPMemberCount(3);
+        Config config = new Config()
+                .setClusterName(CLUSTER)
+                .setProperty("hazelcast.partition.count", "31")
+                .setProperty("hazelcast.phone.home.enabled", "false");
+
         config.getNetworkConfig()
                 .setPort(FreePorts.next())
                 .getInterfaces()

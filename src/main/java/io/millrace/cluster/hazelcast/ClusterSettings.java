@@ -14,7 +14,6 @@ import java.util.UUID;
  *     discovery
  * @param configFile a Hazelcast config file, XML or YAML
  * @param tls mutual TLS between members; empty if members are not authenticated
- * @param register whether this broker participates in a head register
  * @param knownPeers the last known addresses of the other brokers, which are also tried if there are seeds
  */
 public record ClusterSettings(
@@ -26,8 +25,10 @@ public record ClusterSettings(
         List<String> seeds,
         Optional<Path> configFile,
         Optional<MemberTls> tls,
-        RegisterMode register,
+
         Optional<KnownPeersFile> knownPeers) {
+    private static final int DEFAULT_INITIAL_VOTERS = 3;
+
     /** Creates the settings for a cluster without member authentication. */
     public ClusterSettings(
             int nodeId,
@@ -37,26 +38,11 @@ public record ClusterSettings(
             int port,
             List<String> seeds,
             Optional<Path> configFile) {
-        this(
-                nodeId,
-                incarnation,
-                clusterName,
-                host,
-                port,
-                seeds,
-                configFile,
-                Optional.empty(),
-                RegisterMode.WHERE_OTHERS_DO,
-                Optional.empty());
+        this(nodeId, incarnation, clusterName, host, port, seeds, configFile, Optional.empty(), Optional.empty());
     }
 
     public ClusterSettings {
         seeds = List.copyOf(seeds);
-    }
-
-    /** Returns the number of CP members that hold the head register; 0 if this broker does not use one. */
-    int cpMemberCount() {
-        return register == RegisterMode.ALWAYS ? HazelcastTuning.cpMemberCount(seeds) : 0;
     }
 
     /**
@@ -64,12 +50,6 @@ public record ClusterSettings(
      * since one name may resolve to many hosts.
      */
     int minInitialVoters() {
-        return seeds.size() > 1 ? seeds.size() : HazelcastTuning.cpMemberCount(seeds);
-    }
-
-    /** Returns a copy for joining members that use a head register. */
-    ClusterSettings withRegister() {
-        return new ClusterSettings(
-                nodeId, incarnation, clusterName, host, port, seeds, configFile, tls, RegisterMode.ALWAYS, knownPeers);
+        return seeds.size() > 1 ? seeds.size() : DEFAULT_INITIAL_VOTERS;
     }
 }

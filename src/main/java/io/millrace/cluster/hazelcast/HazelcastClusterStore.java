@@ -96,11 +96,12 @@ public final class HazelcastClusterStore implements ClusterStore {
             while (!ready.await(LOG_WAITING_SECONDS, TimeUnit.SECONDS)) {
                 LOG.warn("Waiting for the metadata quorum: {}", quorum.waitReason());
                 Optional<InetSocketAddress> outside = node.seedInOtherCluster();
-                apart = outside.isPresent() ? apart + 1 : 0;
+                // A restart does not help while the other broker runs an incompatible version.
+                apart = outside.isPresent() && node.otherVersions().describe().isEmpty() ? apart + 1 : 0;
                 if (apart >= SPLIT_CLUSTER_CHECKS) {
                     node.requestRestart("the broker at " + outside.get()
                             + " is reachable but has not admitted this broker; if this persists, check that both have the"
-                            + " same cluster.name");
+                            + " same cluster.name, and that neither runs version 0.1");
                 }
             }
             if (quorum.newerVersionError().isPresent()) {

@@ -76,37 +76,10 @@ final class HazelcastMembership implements Membership, MembershipListener {
         return followed;
     }
 
-    boolean supportsElections(int nodeId) {
-        return cluster.getMembers().stream()
-                .filter(member -> nodeIdOf(member).filter(id -> id == nodeId).isPresent())
-                .allMatch(HazelcastMembership::supportsElections);
-    }
-
-    private static boolean supportsElections(Member member) {
-        return member.getAttribute(HazelcastSettings.REGISTER) != null
-                && supportedLevelOf(member) >= ChangeKind.JOURNALS_ELECT.number();
-    }
-
     private static int supportedLevelOf(Member member) {
         return Optional.ofNullable(member.getAttribute(HazelcastSettings.SUPPORTED_LEVEL))
                 .map(Integer::valueOf)
                 .orElse(ChangeKind.FIRST.number());
-    }
-
-    /** Returns whether all members support leader election. */
-    boolean allSupportElections() {
-        return cluster.getMembers().stream().allMatch(HazelcastMembership::supportsElections);
-    }
-
-    /** Returns whether another member participates in a head register. A member without the attribute does. */
-    boolean hasRegister() {
-        return cluster.getMembers().stream()
-                .filter(member -> !member.localMember())
-                .anyMatch(member -> hasRegister(member.getAttributes()));
-    }
-
-    static boolean hasRegister(Map<String, String> attributes) {
-        return !"false".equals(attributes.get(HazelcastSettings.REGISTER));
     }
 
     @Override

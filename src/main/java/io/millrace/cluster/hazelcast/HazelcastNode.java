@@ -8,9 +8,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.instance.impl.HazelcastInstanceFactory;
-import io.millrace.cluster.register.RegisterDriver;
 import io.millrace.common.Clock;
-import io.millrace.metadata.log.NewerVersionException;
 import io.millrace.metadata.quorum.InitialVoters;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -26,9 +24,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,7 +47,7 @@ public final class HazelcastNode implements AutoCloseable {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final HazelcastInstance instance;
-    private final ClusterNameInterceptor names;
+    private final OtherVersionDetector otherVersions;
     private final HazelcastMembership membership;
     private final NodeAddressCache clusterManager;
     private final Clock clock;
@@ -64,16 +60,15 @@ public final class HazelcastNode implements AutoCloseable {
      */
     private volatile Optional<String> terminationReason = Optional.empty();
 
-    private final int cpMemberCount;
     private final SeedListVoters initialVoters;
     private final Optional<MemberTls> tls;
 
     private HazelcastNode(
-            HazelcastInstance instance, ClusterNameInterceptor names, ClusterSettings settings, Clock clock) {
+            HazelcastInstance instance, OtherVersionDetector otherVersions, ClusterSettings settings, Clock clock) {
         this.instance = instance;
-        this.names = names;
+        this.otherVersions = otherVersions;
         this.clock = clock;
-        this.cpMemberCount = settings.cpMemberCount();
+
         this.initialVoters = new SeedListVoters(
                 instance.getCluster(),
                 settings.seeds(),
@@ -94,27 +89,24 @@ public final class HazelcastNode implements AutoCloseable {
         if (settings.tls().isEmpty()) {
             failIfPeersRequireTls(settings);
         }
-        ClusterNameInterceptor names = new ClusterNameInterceptor(settings.register() == RegisterMode.NEVER);
-        HazelcastNode node = new HazelcastNode(instance(settings, names), names, settings, clock);
+        OtherVersionDetector otherVersions = new OtherVersionDetector(clock);
+        HazelcastNode node = new HazelcastNode(instance(settings, otherVersions), otherVersions, settings, clock);
         try {
             node.failIfDuplicateId(settings);
         } catch (IOException refused) {
             node.close();
             throw refused;
         }
-        if (settings.register() == RegisterMode.WHERE_OTHERS_DO && node.membership.hasRegister()) {
-            node.close();
-            return start(settings.withRegister(), clock);
-        }
+
         return node;
     }
 
-    private static HazelcastInstance instance(ClusterSettings settings, ClusterNameInterceptor names)
+    private static HazelcastInstance instance(ClusterSettings settings, OtherVersionDetector otherVersions)
             throws IOException {
         try {
-            Config config = HazelcastSettings.of(settings).setManagedContext(names);
+            Config config = HazelcastSettings.of(settings).setManagedContext(otherVersions);
             return HazelcastInstanceFactory.newHazelcastInstance(
-                    config, config.getInstanceName(), new MemberContext(settings, names));
+                    config, config.getInstanceName(), new MemberContext(settings));
         } catch (InvalidConfigurationException wrong) {
             throw new IOException("Cannot load the file specified by cluster.config: " + wrong.getMessage(), wrong);
         } catch (HazelcastException | IllegalStateException failed) {
@@ -287,24 +279,8 @@ public final class HazelcastNode implements AutoCloseable {
         return instance.getLifecycleService().isRunning();
     }
 
-    /** Returns this broker's driver for the head register; empty if it does not use one. */
-    Optional<RegisterDriver> register(int nodeId, RandomGenerator random, Consumer<NewerVersionException> onNewer) {
-        return cpMemberCount == 0
-                ? Optional.empty()
-                : Optional.of(new RegisterDriver(
-                        nodeId,
-                        instance,
-                        cpMemberCount,
-                        initialVoters,
-                        random,
-                        membership::allSupportElections,
-                        this::requestRestart,
-                        onNewer));
-    }
-
-    /** Returns whether other members use a head register but this broker does not. */
-    boolean lacksRegister() {
-        return cpMemberCount == 0 && membership.hasRegister();
+    OtherVersionDetector otherVersions() {
+        return otherVersions;
     }
 
     /** Returns a broker from the seed list that is running but belongs to a separate cluster. Probes sockets. */
@@ -312,14 +288,12 @@ public final class HazelcastNode implements AutoCloseable {
         return initialVoters.seedInOtherCluster(address -> MemberProbe.of(address, tls) == MemberProbe.ANSWERED);
     }
 
-    /** Called when this broker's metadata log switches to leader election. */
-    void onElections() {
-        names.onElections();
-    }
-
-    /** Returns the policy for which brokers may bootstrap a cluster. */
+    /** Returns the policy for which brokers may bootstrap a cluster. None may while versions are mixed. */
     InitialVoters initialVoters() {
-        return initialVoters;
+        return nodes -> {
+            String mixed = otherVersions.describe();
+            return mixed.isEmpty() ? initialVoters.describeMissing(nodes) : mixed;
+        };
     }
 
     HazelcastInstance instance() {

@@ -22,10 +22,7 @@ final class HazelcastSettings {
     static final String NODE_ID = "millrace.node.id";
     static final String INCARNATION = "millrace.incarnation";
 
-    /** Member attribute: whether the broker participates in a head register. Older versions always do. */
-    static final String REGISTER = "millrace.register";
-
-    /** Member attribute: the highest feature level that the broker supports. Older versions do not set it. */
+    /** Member attribute: the highest feature level that the broker supports.  */
     static final String SUPPORTED_LEVEL = "millrace.follows";
 
     /** Without this attribute, Vert.x rejects an instance that it did not start itself. */
@@ -37,21 +34,26 @@ final class HazelcastSettings {
      */
     private static final int CONNECT_SECONDS = 3;
 
+    /**
+     * Makes brokers of version 0.1 treat this one as part of another cluster. Under the same name they would try to
+     * join it, and Hazelcast shuts down a joining member whose release differs.
+     */
+    private static final String NAME_SUFFIX = "-v2";
+
     private HazelcastSettings() {}
 
     static Config of(ClusterSettings settings) throws IOException {
         Config config =
                 settings.configFile().isPresent() ? load(settings.configFile().get()) : new Config();
-        config.setClusterName(HazelcastTuning.clusterName(settings.clusterName(), settings.seeds()));
+        config.setClusterName(settings.clusterName() + NAME_SUFFIX);
         config.setInstanceName("millrace-" + settings.nodeId() + "-" + settings.incarnation());
         config.getMemberAttributeConfig()
                 .setAttribute(NODE_ID, Integer.toString(settings.nodeId()))
                 .setAttribute(INCARNATION, settings.incarnation().toString())
-                .setAttribute(REGISTER, Boolean.toString(settings.cpMemberCount() > 0))
                 .setAttribute(SUPPORTED_LEVEL, Integer.toString(ChangeKind.HIGHEST))
                 .setAttribute(VERTX_NODE_ID, settings.incarnation().toString());
         network(config, settings);
-        HazelcastTuning.apply(config, settings.cpMemberCount());
+        HazelcastTuning.apply(config);
         return config;
     }
 

@@ -8,11 +8,9 @@ import com.hazelcast.internal.cluster.Joiner;
 /** Plugs Millrace's custom components into a Hazelcast member. Immutable. */
 final class MemberContext extends DefaultNodeContext {
     private final ClusterSettings settings;
-    private final ClusterNameInterceptor names;
 
-    MemberContext(ClusterSettings settings, ClusterNameInterceptor names) {
+    MemberContext(ClusterSettings settings) {
         this.settings = settings;
-        this.names = names;
     }
 
     @Override
@@ -24,7 +22,7 @@ final class MemberContext extends DefaultNodeContext {
 
     @Override
     public Joiner createJoiner(Node node) {
-        names.attach(node);
+
         return settings.seeds().isEmpty()
                 ? super.createJoiner(node)
                 : new SeedJoiner(

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Restricts the cluster port to members. By default Hazelcast also serves clients on it, and they could write arbitrary
- * values to the head register. Stateless.
+ * values to the event bus's subscription table. Stateless.
  */
 final class MemberPort {
     private static final Logger LOG = LoggerFactory.getLogger(MemberPort.class);
@@ -46,7 +46,7 @@ final class MemberPort {
      * Also copies the encryption settings, with which this edition fails to start: a broker configured for encryption
      * must not run without it.
      */
-    @SuppressWarnings("deprecation")
+    @SuppressWarnings({"deprecation", "removal"})
     private static void copySettings(NetworkConfig from, AdvancedNetworkConfig to) {
         ServerSocketEndpointConfig port = new ServerSocketEndpointConfig()
                 .setPublicAddress(from.getPublicAddress())

@@ -1,6 +1,5 @@
 package io.millrace.cluster.hazelcast;
 
-import io.millrace.cluster.register.RegisterDriver;
 import io.millrace.common.BusAddress;
 import io.millrace.common.Clock;
 import io.millrace.common.FileErrorMessages;
@@ -8,7 +7,6 @@ import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.log.FileMetadataLog;
 import io.millrace.metadata.log.NewerVersionException;
 import io.millrace.metadata.log.QuorumCodec;
-import io.millrace.metadata.quorum.LegacyCpOrdering;
 import io.millrace.metadata.quorum.Message;
 import io.millrace.metadata.quorum.Proposal;
 import io.millrace.metadata.quorum.QuorumNode;
@@ -66,14 +64,12 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Environmen
     private final Clock clock;
     private final Consumer<ClusterState> onCommitted;
     private final Runnable onReady;
-    /** Empty if the quorum already uses leader election. */
-    private final Optional<RegisterDriver> register;
 
     private final QuorumNode node;
     private volatile boolean stopped;
     private volatile @Nullable MessageConsumer<Buffer> messages;
     private final ForeignMemberFilter foreignMemberFilter = new ForeignMemberFilter();
-    private boolean usesElections;
+
     private String metadataLogError = "";
     private long lastErrorLoggedMs;
     private long logFailingSinceMs = NEVER;
@@ -101,25 +97,13 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Environmen
         this.clock = clock;
         this.onCommitted = onCommitted;
         this.onReady = onReady;
-        this.register = hazelcast.register(nodeId, random, this::onNewerVersion);
-        this.node = new QuorumNode(
-                nodeId,
-                hazelcast.initialVoters(),
-                metadataLog,
-                this,
-                random,
-                register.map(LegacyCpOrdering.Factory.class::cast));
+
+        this.node = new QuorumNode(nodeId, hazelcast.initialVoters(), metadataLog, this, random);
     }
 
     @Override
     public Future<?> start() {
-        register.ifPresent(driver -> driver.start(
-                vertx,
-                context,
-                turn -> guarded(() -> {
-                    turn.run();
-                    node.proceed();
-                })));
+
         membership.onChange(this::onMembersChange);
         return consume()
                 .onSuccess(listening -> context.runOnContext(begun -> {
@@ -220,9 +204,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Environmen
             node.abandon(waitReason);
             return;
         }
-        if (!node.logUsesElections()) {
-            register.ifPresent(driver -> driver.tick(nowMs()));
-        }
+
         guarded(() -> node.tick(nowMs()));
         checkMetadataLog();
         reportStatus();
@@ -247,11 +229,13 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Environmen
 
     /** Reports changes in this broker's quorum status. */
     private void reportStatus() {
-        String here = foreignMemberFilter.waitReason(
-                node.waitReason(), membership.members().values());
+        String here = hazelcast
+                .otherVersions()
+                .waitReason(foreignMemberFilter.waitReason(
+                        node.waitReason(), membership.members().values()));
         if (!here.equals(waitReason)) {
             waitReason = here;
-            LOG.info("Metadata quorum status at commit {}: {}", node.committed(), here.isEmpty() ? "healthy" : here);
+            LOG.info("Metadata quorum status: {}", here.isEmpty() ? "healthy at commit " + node.committed() : here);
         }
         if (here.isEmpty()) {
             wasReady = true;
@@ -267,12 +251,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Environmen
     }
 
     private void onMembers() {
-        register.ifPresent(driver -> driver.onMembers(nowMs()));
-        if (!node.logUsesElections() && hazelcast.lacksRegister()) {
-            hazelcast.requestRestart(
-                    "the other brokers order metadata changes through the legacy CP register, in which this"
-                            + " broker does not participate");
-        }
+
         guarded(() -> node.onMembers(List.copyOf(membership.members().keySet())));
     }
 
@@ -309,7 +288,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Environmen
     @Override
     public void send(int to, Message message) {
         Map<Integer, UUID> members = membership.members();
-        if (!members.containsKey(to) || (message.requiresElections() && !membership.supportsElections(to))) {
+        if (!members.containsKey(to)) {
             return;
         }
         DeliveryOptions options = new DeliveryOptions()
@@ -325,11 +304,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Environmen
 
     @Override
     public void onCommit(ClusterState state) {
-        if (state.quorumElections() && !usesElections) {
-            usesElections = true;
-            hazelcast.onElections();
-            LOG.info("The metadata quorum uses leader election; the legacy CP register is not needed");
-        }
+
         onCommitted.accept(state);
     }
 
@@ -337,9 +312,9 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Environmen
      * If the metadata log cannot be written, acknowledges nothing and resigns leadership. The next message or tick
      * retries.
      */
-    private void guarded(RegisterDriver.Turn turn) {
+    private void guarded(LogAction action) {
         try {
-            turn.run();
+            action.run();
         } catch (IOException failed) {
             if (!stopped) { // After a stop, the log is closed.
                 logWriteFailure(FileErrorMessages.describe(failed), FileErrorMessages.remedy(failed));
@@ -363,5 +338,10 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Environmen
 
     private long nowMs() {
         return clock.monotonicMs();
+    }
+
+    /** A step of the quorum that may write to the metadata log. */
+    private interface LogAction {
+        void run() throws IOException;
     }
 }

@@ -53,6 +53,7 @@ final class SeedJoiner extends QuickJoiner {
                 rejectionLogged |= isRejectedBy(address);
             }
         }
+        blacklistedAddresses.clear(); // A broker that rejected this one may have been upgraded since.
         super.searchForOtherClusters();
     }
 

@@ -1,7 +1,6 @@
 /**
- * Runs the cluster on Hazelcast: membership, the head register in the CP subsystem, the maintenance of that subsystem,
- * and the store that drives {@link io.millrace.metadata.quorum.QuorumNode} with them. Apart from {@code
- * cluster.register}, the only package that uses Hazelcast. May depend on cluster, cluster.quorum, cluster.journal and
+ * Runs the cluster on Hazelcast: discovery, membership,
+ * and the store that drives {@link io.millrace.metadata.quorum.QuorumNode} with them. The only package that uses Hazelcast. May depend on cluster, cluster.quorum, cluster.journal and
  * common.
  */
 @NullMarked

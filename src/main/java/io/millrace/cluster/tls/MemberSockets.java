@@ -85,7 +85,7 @@ public final class MemberSockets {
         secured.add(new InetSocketAddress(host, port));
     }
 
-    boolean isSecured(SocketAddress remote) {
+    public boolean isSecured(SocketAddress remote) {
         return required || secured.contains(remote);
     }
 
@@ -95,12 +95,12 @@ public final class MemberSockets {
     }
 
     /** Returns the first handler for an inbound socket from another broker. */
-    ChannelHandler inboundHandler(ByteBufAllocator allocator) {
+    public ChannelHandler inboundHandler(ByteBufAllocator allocator) {
         SslContext server = contexts.server();
         return required ? server.newHandler(allocator) : new OptionalSslHandler(server);
     }
 
-    ChannelHandler outboundHandler(ByteBufAllocator allocator) {
+    public ChannelHandler outboundHandler(ByteBufAllocator allocator) {
         return contexts.client().newHandler(allocator);
     }
 }

@@ -66,6 +66,9 @@ final class FeatureChangeCodec {
             TierFields.write(out, tier);
         } else if (change instanceof TopicSoftDeleted shelved) {
             TierFields.write(out, shelved);
+        } else if (!(change instanceof QuorumElectionsEnabled)) { // This one has no fields.
+            throw new IllegalArgumentException(
+                    "no encoding for " + change.getClass().getSimpleName());
         }
     }
 

@@ -1,7 +1,6 @@
 package io.millrace.metadata.log;
 
 import io.millrace.metadata.ClusterState;
-import io.millrace.metadata.quorum.Entry;
 import io.millrace.metadata.quorum.EntryId;
 import io.millrace.metadata.quorum.Message;
 import io.millrace.metadata.quorum.MetadataLogState;
@@ -13,22 +12,19 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Set;
 
-/** Serializes quorum messages and the entries in the head register: a kind byte, then the fields. Stateless. */
+/** Serializes quorum messages : a kind byte, then the fields. Stateless. */
 public final class QuorumCodec {
-    private static final byte ENTRY = 1;
-    private static final byte APPEND_REQUEST = 11;
+    // Kinds 1, 11, 14 and 18 were used before version 0.2. Do not reuse them.
     private static final byte APPEND_RESPONSE = 12;
     private static final byte REJECTED = 13;
-    private static final byte VOTE_REQUEST = 14;
+
     private static final byte VOTE_RESPONSE = 15;
     private static final byte FETCH_SNAPSHOT = 16;
     private static final byte SNAPSHOT = 17;
-    private static final byte COMMIT_NOTICE = 18;
 
-    // These kinds are sent only to brokers that support leader election.
-    private static final byte ELECTED_APPEND_REQUEST = 19;
-    private static final byte ELECTED_VOTE_REQUEST = 20;
-    private static final byte ELECTED_COMMIT_NOTICE = 21;
+    private static final byte APPEND_REQUEST = 19;
+    private static final byte VOTE_REQUEST = 20;
+    private static final byte COMMIT_NOTICE = 21;
     private static final byte PRE_VOTE_REQUEST = 22;
     private static final byte PRE_VOTE_RESPONSE = 23;
     private static final byte HEARTBEAT = 24;
@@ -40,24 +36,6 @@ public final class QuorumCodec {
 
     private QuorumCodec() {}
 
-    /** Encodes an entry for the head register. */
-    public static byte[] encode(Entry entry) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        DataOutputStream out = new DataOutputStream(bytes);
-        out.writeByte(ENTRY);
-        EntryFields.writeEntry(out, entry);
-        return bytes.toByteArray();
-    }
-
-    /** Decodes the entry in the head register. */
-    public static Entry decodeEntry(byte[] bytes) throws IOException {
-        DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
-        if (in.readByte() != ENTRY) {
-            throw newerVersionError("the CP register value");
-        }
-        return EntryFields.readEntry(in);
-    }
-
     public static byte[] encode(Message message) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         write(new DataOutputStream(bytes), message);
@@ -66,7 +44,7 @@ public final class QuorumCodec {
 
     private static void write(DataOutputStream out, Message message) throws IOException {
         if (message instanceof Message.AppendRequest append) {
-            out.writeByte(append.elected() ? ELECTED_APPEND_REQUEST : APPEND_REQUEST);
+            out.writeByte(APPEND_REQUEST);
             EntryFields.writeEntry(out, append.entry());
         } else if (message instanceof Message.AppendResponse appended) {
             out.writeByte(APPEND_RESPONSE);
@@ -75,7 +53,7 @@ public final class QuorumCodec {
             out.writeByte(REJECTED);
             out.writeLong(refused.votedTerm());
         } else if (message instanceof Message.VoteRequest prepare) {
-            out.writeByte(prepare.elected() ? ELECTED_VOTE_REQUEST : VOTE_REQUEST);
+            out.writeByte(VOTE_REQUEST);
             out.writeLong(prepare.term());
         } else if (message instanceof Message.VoteResponse promised) {
             out.writeByte(VOTE_RESPONSE);
@@ -86,7 +64,7 @@ public final class QuorumCodec {
             out.writeByte(SNAPSHOT);
             writeSnapshot(out, history);
         } else if (message instanceof Message.CommitNotice effective) {
-            out.writeByte(effective.elected() ? ELECTED_COMMIT_NOTICE : COMMIT_NOTICE);
+            out.writeByte(COMMIT_NOTICE);
             EntryFields.writeEntryId(out, effective.last());
             out.writeLong(effective.term());
         } else {
@@ -125,23 +103,25 @@ public final class QuorumCodec {
         } else if (message instanceof Message.Resigned resigned) {
             out.writeByte(RESIGNED);
             out.writeLong(resigned.term());
+        } else {
+            throw new IllegalArgumentException(
+                    "no encoding for " + message.getClass().getSimpleName());
         }
     }
 
     public static Message decodeMessage(byte[] bytes) throws IOException {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
         return switch (in.readByte()) {
-            case APPEND_REQUEST -> new Message.AppendRequest(EntryFields.readEntry(in), false);
-            case ELECTED_APPEND_REQUEST -> new Message.AppendRequest(EntryFields.readEntry(in), true);
+            case APPEND_REQUEST -> new Message.AppendRequest(EntryFields.readEntry(in));
             case APPEND_RESPONSE -> new Message.AppendResponse(EntryFields.readEntryId(in));
             case REJECTED -> new Message.Rejected(in.readLong());
-            case VOTE_REQUEST -> new Message.VoteRequest(in.readLong(), false);
-            case ELECTED_VOTE_REQUEST -> new Message.VoteRequest(in.readLong(), true);
+
+            case VOTE_REQUEST -> new Message.VoteRequest(in.readLong());
             case VOTE_RESPONSE -> readVoteResponse(in);
             case FETCH_SNAPSHOT -> new Message.FetchSnapshot();
             case SNAPSHOT -> readSnapshot(in);
-            case COMMIT_NOTICE -> new Message.CommitNotice(EntryFields.readEntryId(in), in.readLong(), false);
-            case ELECTED_COMMIT_NOTICE -> new Message.CommitNotice(EntryFields.readEntryId(in), in.readLong(), true);
+
+            case COMMIT_NOTICE -> new Message.CommitNotice(EntryFields.readEntryId(in), in.readLong());
             case PRE_VOTE_REQUEST -> new Message.PreVoteRequest();
             case PRE_VOTE_RESPONSE -> new Message.PreVoteResponse(in.readLong(), readVoteResponse(in));
             case HEARTBEAT -> new Message.Heartbeat(in.readLong(), in.readLong(), EntryFields.readEntryId(in));

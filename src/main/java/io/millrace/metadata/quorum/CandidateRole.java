@@ -143,14 +143,14 @@ final class CandidateRole {
         VoteTally voteTally = new VoteTally(term, initialVoters);
         voteTally.onVoteResponse(nodeId, quorumLog.voteResponse(term));
         quorumState.transitionTo(new Candidate(voteTally));
-        peers.broadcast(new VoteRequest(term, true));
+        peers.broadcast(new VoteRequest(term));
         countVotes(voteTally);
     }
 
     /** Resends the vote request, in case messages were lost. */
     void resendVoteRequest() {
         if (quorumState.role() instanceof Candidate campaigning) {
-            peers.broadcast(new VoteRequest(campaigning.tally().term(), true));
+            peers.broadcast(new VoteRequest(campaigning.tally().term()));
         }
     }
 
@@ -191,6 +191,7 @@ final class CandidateRole {
             return;
         }
         EntryId entryId = new EntryId(voteTally.term(), base.last().version() + 1, nodeId, sequence++);
+        // Also marks a log from before quorum elections, so that a version without them refuses to open it.
         List<MetadataChange> changes =
                 base.state().quorumElections() ? List.of() : List.of(new QuorumElectionsEnabled());
         Entry start = new Entry(entryId, base.last(), won.voters(), changes);

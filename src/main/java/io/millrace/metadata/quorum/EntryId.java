@@ -4,11 +4,11 @@ package io.millrace.metadata.quorum;
  * The position of an entry in the metadata log, and the identity of its proposer. Immutable.
  *
  * <p>Term and version, the equivalent of Raft's term and index, order all entries. Within a term each version is
- * assigned once, by the leader or, in the legacy protocol, by a compare-and-set on the head register. A term starts
+ * assigned once, by the leader. A term starts
  * after everything committed before it. Writer and sequence distinguish entries that were proposed for the same
  * position.
  *
- * @param term increases with every election or, in the legacy protocol, whenever the register is rebuilt from the logs
+ * @param term increases with every election
  * @param version the image version after this entry
  * @param proposer the proposer's node ID
  * @param sequence never reused by a writer, even after a restart

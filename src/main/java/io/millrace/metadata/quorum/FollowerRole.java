@@ -24,7 +24,7 @@ final class FollowerRole {
     private final Peers peers;
     private final QuorumState quorumState;
     private final LeaderTracker leaderTracker;
-    private final Optional<LegacyCpOrdering> legacyOrdering;
+
     /** Identifies the snapshots that this process requested. */
     private final long nonce;
     /** The target of the last unanswered fetch, which may be unreachable from this node. */
@@ -34,18 +34,13 @@ final class FollowerRole {
     /** The commit position last reported by the leader. */
     private EntryId leaderCommit = EntryId.NONE;
 
-    FollowerRole(
-            QuorumLog quorumLog,
-            Peers peers,
-            QuorumState quorumState,
-            LeaderTracker leaderTracker,
-            Optional<LegacyCpOrdering> legacyOrdering,
-            long nonce) {
+    FollowerRole(QuorumLog quorumLog, Peers peers, QuorumState quorumState, LeaderTracker leaderTracker, long nonce) {
+
         this.quorumLog = quorumLog;
         this.peers = peers;
         this.quorumState = quorumState;
         this.leaderTracker = leaderTracker;
-        this.legacyOrdering = legacyOrdering;
+
         this.nonce = nonce;
     }
 
@@ -58,14 +53,14 @@ final class FollowerRole {
     /** Handles a request to append an entry. */
     void onAppend(int from, AppendRequest append) throws IOException {
         EntryId entryId = append.entry().id();
-        if (append.elected() && entryId.term() >= quorumLog.term()) {
+        if (entryId.term() >= quorumLog.term()) {
             recordLeaderContact(from, entryId.term());
         }
         Optional<Message> answer = quorumLog.handleAppendRequest(append);
         if (answer.isPresent()) {
             peers.send(from, answer.get());
         } else {
-            requestSnapshot(from, entryId.term(), append.elected());
+            requestSnapshot(from, entryId.term());
         }
     }
 
@@ -79,7 +74,7 @@ final class FollowerRole {
         }
         recordLeaderContact(from, beat.term());
         leaderCommit = beat.committed();
-        onCommitNotice(from, new CommitNotice(beat.committed(), beat.term(), true));
+        onCommitNotice(from, new CommitNotice(beat.committed(), beat.term()));
         if (!quorumLog.tail().isEmpty()) {
             peers.send(
                     from,
@@ -100,23 +95,15 @@ final class FollowerRole {
     /** Handles another node's commit position. */
     void onCommitNotice(int from, CommitNotice said) {
         EntryId last = said.last();
-        if (said.elected() || !quorumLog.usesElections()) {
-            quorumLog.observeTerm(said.term());
-            legacyOrdering.ifPresent(way -> way.onTerm(said.term()));
-        } else if (quorumLog.isMissing(last)) {
-            quorumLog.observeTerm(
-                    last.term()); // the legacy protocol committed without this node; its terms alone are ignored
-        } else {
-            return;
-        }
+        quorumLog.observeTerm(said.term());
         quorumLog.onMajority(last);
         if (quorumLog.isMissing(last)) {
-            requestSnapshot(from, last.term(), said.elected());
+            requestSnapshot(from, last.term());
         }
     }
 
     /** Requests a snapshot, at most once per tick because snapshots are large. */
-    private void requestSnapshot(int from, long term, boolean elected) {
+    private void requestSnapshot(int from, long term) {
         if (fetchSentAtMs == quorumState.nowMs()) {
             return;
         }
@@ -129,11 +116,9 @@ final class FollowerRole {
                 fetchTarget = from;
                 peers.send(from, new FetchSnapshot());
             }
-        } else if (elected) {
+        } else {
             fetchSentAtMs = quorumState.nowMs();
             peers.send(from, new BootstrapRequest(nonce));
-        } else {
-            legacyOrdering.ifPresent(LegacyCpOrdering::onMissingEntries);
         }
     }
 

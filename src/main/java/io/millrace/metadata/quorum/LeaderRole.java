@@ -49,7 +49,7 @@ final class LeaderRole {
     void start(Entry start) {
         ReplicationRound replicationRound = new ReplicationRound(start, nodeId);
         quorumState.transitionTo(new StartingTerm(replicationRound));
-        peers.broadcast(new AppendRequest(start, true));
+        peers.broadcast(new AppendRequest(start));
         maybeCommit(replicationRound);
     }
 
@@ -59,7 +59,7 @@ final class LeaderRole {
                 .role()
                 .pending()
                 .ifPresent(replicationRound ->
-                        peers.send(replicationRound::awaitsAckFrom, new AppendRequest(replicationRound.entry(), true)));
+                        peers.send(replicationRound::awaitsAckFrom, new AppendRequest(replicationRound.entry())));
         if (!quorumState.isLeader()) {
             return;
         }
@@ -113,13 +113,13 @@ final class LeaderRole {
         Entry entry = propose.entry();
         boolean isNext = quorumLog.tail().last().equals(entry.base()) && !entry.startsTerm();
         if (isNext && quorumState.role().pending().isEmpty()) {
-            peers.broadcast(new AppendRequest(entry, true));
+            peers.broadcast(new AppendRequest(entry));
             quorumLog.appendEntry(entry);
             ReplicationRound replicationRound = new ReplicationRound(entry, nodeId);
             quorumState.transitionTo(new Leader(Optional.of(replicationRound)));
             maybeCommit(replicationRound);
         } else if (from != nodeId) {
-            peers.send(from, new CommitNotice(quorumLog.committed().last(), quorumLog.term(), true));
+            peers.send(from, new CommitNotice(quorumLog.committed().last(), quorumLog.term()));
         }
     }
 

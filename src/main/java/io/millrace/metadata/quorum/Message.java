@@ -5,17 +5,10 @@ import java.util.Set;
 
 /**
  * The messages of the metadata quorum protocol. Any message may be lost, delayed, duplicated or reordered. Immutable.
- *
- * <p>A message with {@code elected} set belongs to the leader election protocol. Without it, the message belongs to the
- * legacy protocol, which does not understand any {@linkplain #requiresElections election message}.
  */
 public sealed interface Message {
-    /**
-     * Append request.
-     *
-     * @param elected whether the sender is an elected leader
-     */
-    record AppendRequest(Entry entry, boolean elected) implements Message {}
+    /** Append request. */
+    record AppendRequest(Entry entry) implements Message {}
 
     /** Append response: the sender's log has everything up to this position in its term. */
     record AppendResponse(EntryId last) implements Message {}
@@ -23,12 +16,8 @@ public sealed interface Message {
     /** Rejection: the sender has already voted in the given term. */
     record Rejected(long votedTerm) implements Message {}
 
-    /**
-     * Vote request.
-     *
-     * @param elected whether the sender intends to lead the term
-     */
-    record VoteRequest(long term, boolean elected) implements Message {}
+    /** Vote request. */
+    record VoteRequest(long term) implements Message {}
 
     /**
      * Vote response: grants the vote and describes the sender's log.
@@ -62,9 +51,8 @@ public sealed interface Message {
      * Announces the sender's commit position. A receiver that lacks the entry should fetch it.
      *
      * @param term the highest term that the sender has voted in
-     * @param elected whether the log had switched to leader election as of this entry
      */
-    record CommitNotice(EntryId last, long term, boolean elected) implements Message {}
+    record CommitNotice(EntryId last, long term) implements Message {}
 
     /** Pre-vote request from a node that has no leader. Non-binding. */
     record PreVoteRequest() implements Message {}
@@ -109,22 +97,4 @@ public sealed interface Message {
 
     /** The sender has stepped down as leader or candidate. */
     record Resigned(long term) implements Message {}
-
-    /** Returns whether only nodes that support leader election understand this message. */
-    default boolean requiresElections() {
-        if (this instanceof AppendRequest append) {
-            return append.elected();
-        }
-        if (this instanceof VoteRequest prepare) {
-            return prepare.elected();
-        }
-        if (this instanceof CommitNotice effective) {
-            return effective.elected();
-        }
-        return !(this instanceof AppendResponse
-                || this instanceof Rejected
-                || this instanceof VoteResponse
-                || this instanceof FetchSnapshot
-                || this instanceof Snapshot);
-    }
 }

@@ -70,16 +70,6 @@ public final class Peers {
         return oldestFirst;
     }
 
-    /** Returns whether this node is the oldest member. */
-    public boolean isOldest() {
-        return oldestFirst.indexOf(nodeId) == 0;
-    }
-
-    /** Returns this node and the nodes that have sent a message since they joined. */
-    public SortedSet<Integer> responsive() {
-        return responsive;
-    }
-
     public SortedSet<Integer> alive() {
         return alive;
     }
@@ -96,13 +86,9 @@ public final class Peers {
         send(member -> member != nodeId, message);
     }
 
-    /**
-     * Announces the commit position again if that is due.
-     *
-     * @param settled whether this node is not waiting for any response from the others
-     */
-    public void maybeAnnounceCommit(CommitNotice effective, boolean settled, long nowMs) {
-        if (!settled || !effective.equals(lastNotice)) {
+    /** Announces the commit position again if that is due. */
+    public void maybeAnnounceCommit(CommitNotice effective, long nowMs) {
+        if (!effective.equals(lastNotice)) {
             lastNotice = effective;
             eagerResendUntilMs = nowMs + EAGER_RESEND_MS;
         }

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  * <p>Invariants: the log's last position never decreases; the log accepts no entry from a term below the last one voted
  * in; and the committed log is a prefix of every future committed log.
  */
-public final class QuorumLog {
+final class QuorumLog {
     private static final int NO_NODE = -1;
 
     private final MetadataLog metadataLog;
@@ -43,20 +43,20 @@ public final class QuorumLog {
         this.onCommitted = onCommitted;
     }
 
-    public MetadataLogState tail() {
+    MetadataLogState tail() {
         return metadataLog.tail();
     }
 
-    public MetadataLogState committed() {
+    MetadataLogState committed() {
         return committed;
     }
 
-    public RecentEntryIds recent() {
+    RecentEntryIds recent() {
         return recent;
     }
 
     /** Returns the current term of this log. Writes from lower terms are rejected. */
-    public long term() {
+    long term() {
         return Math.max(metadataLog.votedTerm(), tail().last().term());
     }
 
@@ -70,18 +70,13 @@ public final class QuorumLog {
         return Math.max(term(), highestSeenTerm);
     }
 
-    /** Returns whether the log has switched to leader election, whether or not that entry is committed. */
-    boolean usesElections() {
-        return tail().state().quorumElections();
-    }
-
     /** Votes for this node. */
-    public void voteForSelf(long term) throws IOException {
+    void voteForSelf(long term) throws IOException {
         metadataLog.recordVote(term);
         votedFor = NO_NODE;
     }
 
-    public VoteResponse voteResponse(long term) {
+    VoteResponse voteResponse(long term) {
         ClusterState state = tail().state();
         ClusterState blank = MetadataLogState.EMPTY.state();
         ClusterState founded = blank.apply(List.of(new QuorumElectionsEnabled()));
@@ -96,22 +91,18 @@ public final class QuorumLog {
     }
 
     /**
-     * Handles a vote request. A repeated request from the same candidate is granted again. Returns empty for a legacy
-     * request once this log has switched to leader election.
+     * Handles a vote request. A repeated request from the same candidate is granted again.
      */
-    Optional<Message> handleVoteRequest(int from, VoteRequest handleVoteRequest) throws IOException {
-        if (!handleVoteRequest.elected() && usesElections()) {
-            return Optional.empty();
-        }
-        boolean again = handleVoteRequest.term() == metadataLog.votedTerm() && from == votedFor;
-        if (!again && handleVoteRequest.term() <= term()) {
-            return Optional.of(new Rejected(term()));
+    Message handleVoteRequest(int from, VoteRequest request) throws IOException {
+        boolean again = request.term() == metadataLog.votedTerm() && from == votedFor;
+        if (!again && request.term() <= term()) {
+            return new Rejected(term());
         }
         if (!again) {
-            metadataLog.recordVote(handleVoteRequest.term());
+            metadataLog.recordVote(request.term());
             votedFor = from;
         }
-        return Optional.of(voteResponse(handleVoteRequest.term()));
+        return voteResponse(request.term());
     }
 
     /** Handles an append request. Returns empty if preceding entries are missing. */
@@ -134,7 +125,7 @@ public final class QuorumLog {
     }
 
     /** Appends the next entry. Its existence proves that the previous entry is committed, unless it starts a term. */
-    public void appendEntry(Entry entry) throws IOException {
+    void appendEntry(Entry entry) throws IOException {
         MetadataLogState before = tail();
         metadataLog.append(entry);
         recent.add(entry.id());
@@ -148,12 +139,12 @@ public final class QuorumLog {
      * this node voted in, because that term started with everything the node may have acknowledged before it lost its
      * log.
      */
-    public boolean acceptsSnapshotFrom(long term) {
+    boolean acceptsSnapshotFrom(long term) {
         return !tail().isEmpty() || metadataLog.votedTerm() == term;
     }
 
     /** Installs a more up-to-date snapshot unless its term is stale. Returns false if nothing changed. */
-    public boolean installSnapshot(Snapshot snapshot) throws IOException {
+    boolean installSnapshot(Snapshot snapshot) throws IOException {
         EntryId last = snapshot.logState().last();
         if (last.term() < term() || !last.isAfter(tail().last())) {
             return false;
@@ -167,7 +158,7 @@ public final class QuorumLog {
     }
 
     /** Installs a snapshot followed by an entry that the caller created or read. */
-    public void installSnapshot(MetadataLogState base, Entry entry, List<EntryId> recentStamps) throws IOException {
+    void installSnapshot(MetadataLogState base, Entry entry, List<EntryId> recentStamps) throws IOException {
         Invariants.check(
                 entry.id().term() >= term(),
                 "entry term %d is below the current term %d",
@@ -185,7 +176,7 @@ public final class QuorumLog {
      * Marks the log as committed if the given position, which is on a majority, is its last entry. Any other position
      * is ignored.
      */
-    public void onMajority(EntryId entryId) {
+    void onMajority(EntryId entryId) {
         if (tail().last().equals(entryId)) {
             markCommitted(tail());
         }

@@ -41,7 +41,7 @@ public final class QuorumNode {
     private final LeaderRole leaderRole;
     private final CandidateRole candidateRole;
     private final FollowerRole followerRole;
-    private final Optional<LegacyCpOrdering> legacyOrdering;
+
     private final Proposals proposals;
     private boolean started;
 
@@ -57,15 +57,13 @@ public final class QuorumNode {
      * Creates a node on an open metadata log.
      *
      * @param initialVoters decides which nodes with empty logs may bootstrap a cluster
-     * @param legacyOrdering the legacy protocol, which orders commits until all members support leader election
      */
     public QuorumNode(
             int nodeId,
             InitialVoters initialVoters,
             MetadataLog metadataLog,
             Environment environment,
-            RandomGenerator random,
-            Optional<LegacyCpOrdering.Factory> legacyOrdering) {
+            RandomGenerator random) {
         this.environment = environment;
         this.peers = new Peers(nodeId, environment, random);
         this.quorumLog = new QuorumLog(metadataLog, effective -> environment.onCommit(effective.state()));
@@ -74,9 +72,8 @@ public final class QuorumNode {
         this.candidateRole = new CandidateRole(
                 nodeId, initialVoters, quorumLog, peers, quorumState, leaderTracker, leaderRole, random);
         this.proposals = new Proposals(nodeId, quorumLog, peers, quorumState, leaderTracker, leaderRole, random);
-        this.legacyOrdering = legacyOrdering.map(maker -> maker.create(quorumLog, peers));
-        this.followerRole =
-                new FollowerRole(quorumLog, peers, quorumState, leaderTracker, this.legacyOrdering, random.nextLong());
+
+        this.followerRole = new FollowerRole(quorumLog, peers, quorumState, leaderTracker, random.nextLong());
     }
 
     /** Returns the commit position known to this node. */
@@ -94,16 +91,9 @@ public final class QuorumNode {
         return quorumState.isLeader();
     }
 
-    /** Returns whether this node's log has switched to leader election. */
-    public boolean logUsesElections() {
-        return quorumLog.usesElections();
-    }
-
     /** Returns why this node cannot read or change the metadata, as a sentence fragment; empty if it can. */
     public String waitReason() {
-        if (!usesElections()) {
-            return legacyOrdering.map(LegacyCpOrdering::waitReason).orElse("");
-        }
+
         if (quorumState.isLeader()) {
             return "";
         }
@@ -122,13 +112,8 @@ public final class QuorumNode {
             leaderTracker.onNewMember();
         }
         leaderTracker.onMembers(peers.alive());
-        legacyOrdering.ifPresent(LegacyCpOrdering::onMembers);
-        maybeStartElection();
-        advance();
-    }
 
-    /** Resumes after the legacy protocol has made progress. */
-    public void proceed() throws IOException {
+        maybeStartElection();
         advance();
     }
 
@@ -153,37 +138,22 @@ public final class QuorumNode {
         if (quorumState.isOverdue()) {
             candidateRole.abandon();
         }
-        if (usesElections()) {
-            maybeStartElection();
-        } else if (legacyOrdering.isPresent()) {
-            legacyOrdering.get().tick(now);
-        }
+        maybeStartElection();
         if (!quorumState.isLeader() && !leaderTracker.hasLeader(now)) {
-            peers.maybeAnnounceCommit(
-                    commitNotice(), usesElections() || waitReason().isEmpty(), now);
+            peers.maybeAnnounceCommit(commitNotice(), now);
         }
         advance();
     }
 
     /** Runs for election if there is no leader. */
     private void maybeStartElection() throws IOException {
-        if (started && usesElections() && quorumState.isFollower() && !leaderTracker.hasLeader(quorumState.nowMs())) {
+        if (started && quorumState.isFollower() && !leaderTracker.hasLeader(quorumState.nowMs())) {
             candidateRole.runForElection();
         }
     }
 
-    /** Returns whether this node uses leader election rather than the legacy protocol. */
-    private boolean usesElections() {
-        return legacyOrdering.isEmpty()
-                || quorumLog.usesElections()
-                || !quorumState.isFollower()
-                || leaderTracker.hasLeader(quorumState.nowMs())
-                || legacyOrdering.get().canSwitchToElections();
-    }
-
     private CommitNotice commitNotice() {
-        return new CommitNotice(
-                committed(), quorumLog.term(), quorumLog.committed().state().quorumElections());
+        return new CommitNotice(committed(), quorumLog.term());
     }
 
     /**
@@ -245,9 +215,6 @@ public final class QuorumNode {
         } else if (message instanceof Rejected refused) {
             onRejected(refused.votedTerm());
         }
-        if (legacyOrdering.isPresent()) {
-            legacyOrdering.get().onResponse(from, message);
-        }
     }
 
     private void onRejected(long term) {
@@ -260,21 +227,19 @@ public final class QuorumNode {
 
     private void onVoteRequest(int from, VoteRequest prepare) throws IOException {
         long before = quorumLog.term();
-        Optional<Message> answer = quorumLog.handleVoteRequest(from, prepare);
+        Message response = quorumLog.handleVoteRequest(from, prepare);
         if (quorumLog.term() > before) {
             quorumState.becomeFollower();
-            if (prepare.elected()) {
-                leaderTracker.onVoteGranted(quorumState.nowMs());
-            }
+            leaderTracker.onVoteGranted(quorumState.nowMs());
         }
-        answer.ifPresent(word -> environment.send(from, word));
+        environment.send(from, response);
     }
 
     private void onPreVoteRequest(int from) {
         if (quorumState.isLeader()) {
             leaderRole.heartbeat();
         } else if (leaderTracker.hasLeaderOtherThan(from, quorumState.nowMs())) {
-            environment.send(from, new CommitNotice(committed(), quorumLog.term(), true));
+            environment.send(from, commitNotice());
         } else {
             candidateRole.yieldTo(from);
             environment.send(from, candidateRole.preVote());
@@ -282,9 +247,7 @@ public final class QuorumNode {
     }
 
     private void onSnapshot(int from, Snapshot history) throws IOException {
-        boolean taken = candidateRole.acceptSnapshot(history)
-                || (legacyOrdering.isPresent() && legacyOrdering.get().acceptSnapshot(history));
-        if (!taken) {
+        if (!candidateRole.acceptSnapshot(history)) {
             followerRole.onSnapshot(from, history);
         }
     }
@@ -292,12 +255,8 @@ public final class QuorumNode {
     /** Completes the pending proposal if its outcome is known, and otherwise resends it. */
     private void advance() throws IOException {
         Optional<Entry> waiting = proposals.next();
-        if (usesElections()) {
-            if (waiting.isPresent()) {
-                proposals.maybeSend(waiting.get());
-            }
-        } else if (leaderTracker.isBackoffOver(quorumState.nowMs())) {
-            legacyOrdering.ifPresent(way -> way.advance(waiting));
+        if (waiting.isPresent()) {
+            proposals.maybeSend(waiting.get());
         }
     }
 

@@ -32,16 +32,6 @@ final class ClusterProcess {
     /** Starts it and returns once it knows the metadata. */
     static ClusterProcess start(int nodeId, List<Integer> ports, Path directory) throws IOException {
         FileMetadataLog journal = FileMetadataLog.open(directory);
-        return start(nodeId, ports, journal, RegisterMode.of(journal.tail()));
-    }
-
-    /** As one of a cluster that began with a register. */
-    static ClusterProcess startWithRegister(int nodeId, List<Integer> ports, Path directory) throws IOException {
-        return start(nodeId, ports, FileMetadataLog.open(directory), RegisterMode.ALWAYS);
-    }
-
-    private static ClusterProcess start(int nodeId, List<Integer> ports, FileMetadataLog journal, RegisterMode register)
-            throws IOException {
         ClusterSettings settings = new ClusterSettings(
                 nodeId,
                 UUID.randomUUID(),
@@ -51,7 +41,6 @@ final class ClusterProcess {
                 ports.stream().map(port -> "127.0.0.1:" + port).toList(),
                 Optional.empty(),
                 Optional.empty(),
-                register,
                 Optional.empty());
         HazelcastNode hazelcast = HazelcastNode.start(settings, SystemClock.INSTANCE);
         Vertx vertx = Vertx.builder()

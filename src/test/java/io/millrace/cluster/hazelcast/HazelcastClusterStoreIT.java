@@ -6,7 +6,10 @@ import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
 import io.millrace.metadata.MetadataChange.ClusterIdSet;
 import io.millrace.metadata.MetadataChange.ProducerIdsAllocated;
+import io.millrace.metadata.log.FileMetadataLog;
 import io.millrace.metadata.log.StandaloneClusterStore;
+import io.millrace.metadata.quorum.Entry;
+import io.millrace.metadata.quorum.EntryId;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.FreePorts;
 import java.io.IOException;
@@ -120,16 +123,22 @@ class HazelcastClusterStoreIT {
     }
 
     @Test
-    void twoNodesOfAClusterWithARegisterBeginAgainWithoutIt() throws Exception {
-        start(Set.of(1, 2, 3), ClusterProcess::startWithRegister);
-        for (ClusterProcess process : processes.values()) {
-            process.register();
+    void theNewestCommitOfALogFromBeforeElectionsSurvivesOnTwoOfThreeNodes() throws Exception {
+        Set<Integer> voters = Set.of(1, 2, 3);
+        Entry first = new Entry(new EntryId(1, 1, 1, 1), EntryId.NONE, voters, List.of());
+        Entry newest =
+                new Entry(new EntryId(1, 2, 2, 1), first.id(), voters, List.of(new ProducerIdsAllocated(++claimed)));
+        for (int node : voters) {
+            try (FileMetadataLog log = FileMetadataLog.open(dir.resolve("node-" + node))) {
+                log.recordVote(1);
+                log.append(first);
+                if (node != 1) {
+                    log.append(newest);
+                }
+            }
         }
-        commitOn(1);
-        assertThat(process(1).store().state().quorumElections()).isFalse();
-
-        kill(Set.of(1, 2, 3));
-        timed("two leave the register", () -> start(Set.of(1, 3)));
+        start(Set.of(1, 3));
+        assertThat(process(1).store().state().nextProducerId()).isEqualTo(claimed);
         commitOn(3);
         assertThat(process(3).store().state().quorumElections()).isTrue();
         start(Set.of(2), five(), ClusterProcess::start);
@@ -157,7 +166,7 @@ class HazelcastClusterStoreIT {
         commitOn(2);
     }
 
-    /** A list of addresses by which a register would take more nodes. */
+    /** A longer list of addresses. */
     private List<Integer> five() {
         return Stream.concat(ports.stream(), Stream.of(FreePorts.next(), FreePorts.next()))
                 .toList();

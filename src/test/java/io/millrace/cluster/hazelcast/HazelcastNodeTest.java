@@ -131,7 +131,6 @@ class HazelcastNodeTest {
                 List.of("127.0.0.1:" + port),
                 Optional.empty(),
                 Optional.empty(),
-                RegisterMode.NEVER,
                 met);
     }
 

@@ -3,7 +3,6 @@ package io.millrace.cluster.hazelcast;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.hazelcast.cp.IAtomicReference;
 import io.millrace.common.SystemClock;
 import io.millrace.security.keys.CertificateAuthority;
 import io.millrace.security.keys.Identity;
@@ -44,15 +43,10 @@ class MemberTlsInterceptorTest {
         byte[] large = new byte[LARGE_BYTES];
         new Random(1).nextBytes(large);
 
-        IAtomicReference<byte[]> written =
-                nodes.get(0).instance().getCPSubsystem().getAtomicReference("value");
-        written.set(large);
+        nodes.get(0).instance().getMap("values").set("large", large);
 
         for (HazelcastNode node : nodes) {
-            byte[] read = node.instance()
-                    .getCPSubsystem()
-                    .<byte[]>getAtomicReference("value")
-                    .get();
+            byte[] read = node.instance().<String, byte[]>getMap("values").get("large");
             assertThat(Arrays.equals(read, large)).isTrue();
         }
     }
@@ -114,7 +108,6 @@ class MemberTlsInterceptorTest {
                         seeds,
                         Optional.empty(),
                         tls,
-                        RegisterMode.NEVER,
                         Optional.empty()),
                 SystemClock.INSTANCE);
         nodes.add(node);

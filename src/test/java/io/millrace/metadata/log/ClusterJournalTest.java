@@ -110,17 +110,14 @@ class ClusterJournalTest {
         }
         Entry last = entry(journal, changes.nextCommit(journal.state()), 1);
         List<Message> messages = List.of(
-                new Message.AppendRequest(last, false),
-                new Message.AppendRequest(last, true),
+                new Message.AppendRequest(last),
                 new Message.AppendResponse(last.id()),
                 new Message.Rejected(7),
-                new Message.VoteRequest(8, false),
-                new Message.VoteRequest(8, true),
+                new Message.VoteRequest(8),
                 new Message.VoteResponse(8, last.base(), VOTERS, "cluster", true),
                 new Message.FetchSnapshot(),
                 new Message.Snapshot(journal, journal.last(), List.of(journal.last(), last.id())),
-                new Message.CommitNotice(last.id(), 9, false),
-                new Message.CommitNotice(last.id(), 9, true),
+                new Message.CommitNotice(last.id(), 9),
                 new Message.PreVoteRequest(),
                 new Message.PreVoteResponse(9, new Message.VoteResponse(0, last.base(), VOTERS, "cluster", true)),
                 new Message.Heartbeat(8, 3, last.id()),
@@ -133,7 +130,6 @@ class ClusterJournalTest {
         for (Message message : messages) {
             assertThat(QuorumCodec.decodeMessage(QuorumCodec.encode(message))).isEqualTo(message);
         }
-        assertThat(QuorumCodec.decodeEntry(QuorumCodec.encode(last))).isEqualTo(last);
     }
 
     private static Entry entry(MetadataLogState behind, List<MetadataChange> changes, int raise) {

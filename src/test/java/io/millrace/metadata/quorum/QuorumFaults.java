@@ -8,7 +8,7 @@ import java.util.function.BiPredicate;
 
 /** What goes wrong in a {@link SimulatedQuorum}, one after the other, each before the last one has healed. Confined to one test. */
 final class QuorumFaults {
-    private static final int KINDS = 17;
+    private static final int KINDS = 15;
 
     private final SimulatedQuorum world;
     private final SimulatedTime time;
@@ -37,28 +37,25 @@ final class QuorumFaults {
         switch (time.random.nextInt(KINDS)) {
             case 0, 1, 2 -> world.crash(node);
             case 3 -> crashAll();
-            case 4 -> world.register.forget();
-            case 5 -> world.register.reachable = !world.register.reachable;
+
             case 6 -> world.freeze(node, time.random.nextInt(6_000));
             case 7 -> cut((from, to) -> from == node || to == node);
             case 8 -> world.cut.add(new Link(node, anyNode()));
             case 9, 10 -> world.cut.clear();
             case 11 -> wipe(node, 5_000);
             case 12 -> changeNodes(node);
-            case 13, 14 -> isolate();
-            case 15 -> cutBetween(node, anyNode());
+            case 5, 13 -> isolate();
+            case 4 -> cutBetween(node, anyNode());
             default -> grow();
         }
-        if (time.random.nextInt(3) == 0) {
-            upgrade();
-        }
+
         world.look();
         time.after(300 + time.random.nextInt(4_000), this::next);
     }
 
     private void crashAll() {
         world.nodes().forEach(node -> world.crash(node, 300));
-        world.register.forget();
+
         world.cut.clear();
         cutBetween(anyNode(), anyNode()); // two that may both stand
     }
@@ -120,9 +117,9 @@ final class QuorumFaults {
         if (!world.faults.grows() || before >= world.named.size() + 2) {
             return;
         }
-        boolean allModern = world.nodes().stream().allMatch(world::isModern);
+
         Set<Integer> together = new TreeSet<>(Set.of(before + 1, before + 2));
-        together.forEach(node -> world.add(node, allModern));
+        together.forEach(world::add);
         time.after(100 + time.random.nextInt(900), () -> {
             if (!time.calm) {
                 world.leader().ifPresent(together::add);
@@ -145,21 +142,6 @@ final class QuorumFaults {
             Set<Integer> back = Set.copyOf(world.gone);
             world.gone.clear();
             back.forEach(world::start);
-        }
-    }
-
-    private void upgrade() {
-        List<Integer> old =
-                world.nodes().stream().filter(node -> !world.isModern(node)).toList();
-        if (!old.isEmpty()) {
-            int node = old.get(time.random.nextInt(old.size()));
-            world.install(node, true);
-            world.crash(node);
-            if (time.random.nextInt(10) == 0) {
-                int back = anyNode(); // somebody goes back to the older version
-                world.install(back, false);
-                world.crash(back);
-            }
         }
     }
 }

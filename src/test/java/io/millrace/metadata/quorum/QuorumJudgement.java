@@ -26,18 +26,15 @@ final class QuorumJudgement {
     void judge() {
         world.repair();
         world.nodes().forEach(world::kill);
-        world.register.forget();
-        world.register.reachable = false; // there are too few for one
+
         time.run(6_000);
         smallestMajority().forEach(world::start);
         expectService("a majority alone");
-        world.register.reachable = world.nodes().size() > 2;
+
         world.nodes().forEach(world::start);
         expectService("all");
         expectNoDisturbance();
-        if (world.hasRegister && world.history.voters().size() > 2) {
-            expectNoDisturbanceByOlderVersion();
-        }
+
         world.letNobodyPropose();
         time.run(8_000);
         Set<EntryId> ends = new HashSet<>();
@@ -103,56 +100,6 @@ final class QuorumJudgement {
         time.run(4_000);
         check(world.history.terms() == terms, "elections because node %d did not reach the leader".formatted(other));
         check(world.history.size() >= commits + 10, "no commits after a link was cut");
-    }
-
-    /** A node goes back to the older version after the switch, and is the oldest member. */
-    private void expectNoDisturbanceByOlderVersion() {
-        int old = world.history.voters().iterator().next();
-        world.kill(old);
-        world.install(old, false);
-        world.replaceDisk(old);
-        world.register.reachable = true;
-        world.register.forget();
-        time.run(300);
-        world.start(old);
-        time.run(4_000);
-        for (int node : world.nodes()) {
-            if (node != old) {
-                world.kill(node);
-                time.run(300);
-                world.start(node);
-                time.run(4_000);
-            }
-        }
-        int terms = world.history.terms();
-        int commits = world.history.size();
-        time.run(8_000);
-        check(world.history.terms() == terms, "elections because of an older version on node " + old);
-        check(world.history.size() >= commits + 10, "no commits beside an older version on node " + old);
-        world.install(old, true);
-        world.kill(old);
-        time.run(300);
-        world.start(old);
-    }
-
-    /** Node by node comes to the new version, and each time another one is killed for three seconds. */
-    void judgeUpgrade() {
-        time.calm = true;
-        time.run(12_000);
-        for (int node : List.copyOf(world.nodes())) {
-            List<Integer> others =
-                    world.nodes().stream().filter(other -> other != node).toList();
-            int other = others.get(time.random.nextInt(others.size()));
-            world.install(node, true);
-            for (int killed : List.of(node, other)) {
-                world.kill(killed);
-                time.after(3_000, () -> world.start(killed));
-                int commits = world.history.size();
-                time.run(2_900);
-                check(world.history.size() >= commits + 2, "no commits while node %d was away".formatted(killed));
-                time.run(5_000);
-            }
-        }
     }
 
     private SimulatedLife lifeOf(int node) {

@@ -42,18 +42,13 @@ class QuorumSimulationTest {
     }
 
     @Test
-    void aClusterLeavesItsRegisterUnderFaults() {
+    void logsFromBeforeElectionsLoseNoCommitUnderFaults() {
         run(seed -> live(seed, 3, WILD, true));
     }
 
     @Test
-    void aLargerClusterLeavesItsRegisterWhileNodesComeAndGo() {
+    void logsFromBeforeElectionsLoseNoCommitWhileNodesComeAndGo() {
         run(seed -> live(seed, 5, ELASTIC, true));
-    }
-
-    @Test
-    void anUpgradeNodeByNodeNeverStandsStill() {
-        run(seed -> new QuorumJudgement(new SimulatedQuorum(seed, 3, MILD, true)).judgeUpgrade());
     }
 
     private static void run(LongConsumer life) {
@@ -69,9 +64,9 @@ class QuorumSimulationTest {
         }
     }
 
-    private static void live(long seed, int nodes, Faults faults, boolean hasRegister) {
-        SimulatedQuorum cluster = new SimulatedQuorum(seed, nodes, faults, hasRegister);
-        new QuorumFaults(cluster).storm(hasRegister ? 50_000 : 25_000);
+    private static void live(long seed, int nodes, Faults faults, boolean predatesElections) {
+        SimulatedQuorum cluster = new SimulatedQuorum(seed, nodes, faults, predatesElections);
+        new QuorumFaults(cluster).storm(25_000);
         new QuorumJudgement(cluster).judge();
     }
 }

@@ -19,13 +19,16 @@ final class SimulatedJournal implements MetadataLog {
         this.onEntry = onEntry;
     }
 
+    /** Adds an entry and a vote that an earlier version wrote. */
+    void preload(Entry entry, long term) {
+        onEntry.accept(entry);
+        tail = tail.with(entry);
+        votedTerm = term;
+    }
+
     /** From now on every write works. */
     void repair() {
         breakOff = 0;
-    }
-
-    boolean isOfElections() {
-        return tail.state().quorumElections();
     }
 
     @Override

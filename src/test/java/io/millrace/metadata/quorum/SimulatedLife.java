@@ -1,8 +1,5 @@
 package io.millrace.metadata.quorum;
 
-import io.millrace.cluster.register.HeadPort;
-import io.millrace.cluster.register.HeadRegisterResult;
-import io.millrace.cluster.register.RegisterOrdering;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
@@ -11,28 +8,22 @@ import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
 import io.millrace.metadata.MetadataChange.BrokerUnregistered;
-import io.millrace.metadata.MetadataChange.QuorumElectionsEnabled;
 import io.millrace.metadata.quorum.Message.AppendRequest;
 import io.millrace.metadata.quorum.Message.Propose;
-import io.millrace.metadata.quorum.Message.Snapshot;
 import io.millrace.metadata.quorum.Proposal.Decided;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** One process of a simulated node, from its start to its crash, with a clock of its own speed. Confined to one test. */
-final class SimulatedLife implements QuorumNode.Environment, HeadPort {
+final class SimulatedLife implements QuorumNode.Environment {
     private static final int PATIENCE_MS = 4_000;
     private static final int GRACE_MS = 300;
-    private static final long SETTLED_MS = 3_000;
 
     final int id;
-    /** Whether it knows that journals elect. */
-    final boolean isModern;
 
     final QuorumNode node;
     /** Members as it sees them, the oldest one first. */
@@ -41,8 +32,7 @@ final class SimulatedLife implements QuorumNode.Environment, HeadPort {
     private final SimulatedQuorum world;
     private final double speed;
     private final long offsetMs;
-    private final Set<Integer> older = new HashSet<>();
-    private Optional<RegisterOrdering> register = Optional.empty();
+
     private Optional<ClusterState> latest = Optional.empty();
 
     /** The token of the proposal whose answer is waited for; empty where none is. */
@@ -54,33 +44,17 @@ final class SimulatedLife implements QuorumNode.Environment, HeadPort {
         void run() throws IOException;
     }
 
-    SimulatedLife(SimulatedQuorum world, int id, boolean isModern) {
+    SimulatedLife(SimulatedQuorum world, int id) {
         this.world = world;
         this.id = id;
-        this.isModern = isModern;
+
         this.members = List.of(id);
         this.speed = 0.7 + 0.7 * world.time.random.nextDouble();
         this.offsetMs = world.time.random.nextInt(1_000_000);
         SimulatedJournal journal = world.journal(id);
-        Optional<LegacyCpOrdering.Factory> earlier =
-                world.hasRegister && !journal.isOfElections() ? Optional.of(this::registerWay) : Optional.empty();
-        this.node = new QuorumNode(id, world::missingFounders, journal, this, world.time.random, earlier);
-        world.time.after(world.time.random.nextInt(100), this::tick);
-    }
 
-    private RegisterOrdering registerWay(QuorumLog keeper, Peers peers) {
-        RegisterOrdering way = new RegisterOrdering(
-                id,
-                world::missingFounders,
-                keeper,
-                peers,
-                this,
-                world.time.random,
-                () -> isModern && older.isEmpty(),
-                SETTLED_MS,
-                () -> "");
-        register = Optional.of(way);
-        return way;
+        this.node = new QuorumNode(id, world::missingFounders, journal, this, world.time.random);
+        world.time.after(world.time.random.nextInt(100), this::tick);
     }
 
     private long nowMs() {
@@ -126,11 +100,10 @@ final class SimulatedLife implements QuorumNode.Environment, HeadPort {
         }
     }
 
-    void see(List<Integer> inOrder, Set<Integer> thoseOfOlderVersions) {
+    void see(List<Integer> inOrder) {
         act(() -> {
             members = inOrder;
-            older.clear();
-            older.addAll(thoseOfOlderVersions);
+
             node.onMembers(inOrder);
         });
     }
@@ -165,36 +138,8 @@ final class SimulatedLife implements QuorumNode.Environment, HeadPort {
         world.send(this, to, message);
     }
 
-    /** A version without elections cannot read what is of them. */
-    boolean understands(Message message) {
-        boolean unreadable = message.requiresElections()
-                || (message instanceof Snapshot history
-                        && history.logState().state().quorumElections())
-                || (message instanceof AppendRequest append
-                        && append.entry().changes().contains(new QuorumElectionsEnabled()));
-        return isModern || !unreadable;
-    }
-
     void receive(int from, Message message) {
         act(() -> node.onMessage(from, message));
-    }
-
-    @Override
-    public void read() {
-        world.register.read(this::onHead);
-    }
-
-    @Override
-    public void swap(Optional<EntryId> expected, Entry update) {
-        world.history.propose(update);
-        world.register.swap(expected, update, this::onHead);
-    }
-
-    private void onHead(HeadRegisterResult answer) {
-        act(() -> {
-            register.orElseThrow().onHead(answer);
-            node.proceed();
-        });
     }
 
     @Override

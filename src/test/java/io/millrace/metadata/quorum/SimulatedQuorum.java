@@ -1,6 +1,10 @@
 package io.millrace.metadata.quorum;
 
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -13,16 +17,15 @@ import java.util.TreeSet;
 
 /**
  * A cluster's metadata in one thread and from one seed: real {@link QuorumNode}s over a network that loses, delays and doubles messages,
- * over journals that are cut off in the middle of a write, with clocks of different speed, wrong lists of members, and perhaps older
- * versions among them. Confined to one test; {@link QuorumFaults} does harm to it.
+ * over journals that are cut off in the middle of a write, with clocks of different speed and wrong lists of members. Confined to one test; {@link QuorumFaults} does harm to it.
  */
 final class SimulatedQuorum {
+    private static final int OLD_ENTRIES = 5;
+
     final SimulatedTime time;
     final SimulatedHistory history = new SimulatedHistory();
-    final SimulatedRegister register;
+
     final Faults faults;
-    /** Whether this cluster began with a register. */
-    final boolean hasRegister;
 
     /** Nodes that the list of addresses names. */
     final Set<Integer> named = new TreeSet<>();
@@ -35,7 +38,7 @@ final class SimulatedQuorum {
     final Set<Integer> gone = new TreeSet<>();
 
     private final TreeMap<Integer, SimulatedJournal> journals = new TreeMap<>();
-    private final Map<Integer, Boolean> modern = new HashMap<>();
+
     private final Map<Integer, Long> thaws = new HashMap<>();
     private final Map<Integer, Long> joined = new HashMap<>();
     private Optional<Integer> onlyProposer = Optional.empty();
@@ -48,20 +51,50 @@ final class SimulatedQuorum {
     /** How much goes wrong. Immutable. */
     record Faults(double lost, double late, double breakOff, boolean wipes, boolean grows) {}
 
-    SimulatedQuorum(long seed, int nodes, Faults faults, boolean hasRegister) {
+    SimulatedQuorum(long seed, int nodes, Faults faults, boolean predatesElections) {
         this.time = new SimulatedTime(seed);
         this.faults = faults;
-        this.hasRegister = hasRegister;
-        this.register = new SimulatedRegister(time, faults.lost());
+
         for (int node = 1; node <= nodes; node++) {
             named.add(node);
-            add(node, !hasRegister);
+            replaceDisk(node);
+        }
+        if (predatesElections) {
+            writeLogsWithoutElections();
+        }
+        named.forEach(this::start);
+    }
+
+    /**
+     * Fills the logs as a version without elections left them. Each entry but the last is on a majority, and therefore
+     * committed. The last one is on any number of nodes, and some nodes have voted in a term that never started.
+     */
+    private void writeLogsWithoutElections() {
+        List<Integer> behindLast = new ArrayList<>(named);
+        Collections.shuffle(behindLast, time.random);
+        int majority = Majority.needed(named);
+        int holders = named.size();
+        EntryId base = EntryId.NONE;
+        for (int version = 1; version <= OLD_ENTRIES; version++) {
+            String token = nextToken();
+            List<MetadataChange> changes = version == 1
+                    ? List.of()
+                    : List.of(new BrokerConfigChanged(
+                            ClusterImage.CLUSTER_DEFAULT, Map.of(SimulatedHistory.TOKEN, token)));
+            Entry entry = new Entry(new EntryId(1, version, 1, version), base, named, changes);
+            if (version > 2) {
+                holders = time.random.nextInt(version == OLD_ENTRIES ? 1 : majority, holders + 1);
+            }
+            behindLast.subList(0, holders).forEach(node -> journal(node).preload(entry, time.random.nextInt(1, 3)));
+            if (version > 1 && holders >= majority) {
+                history.answer(token, true);
+            }
+            base = entry.id();
         }
     }
 
     /** A node with a blank journal comes. */
-    void add(int node, boolean isModern) {
-        modern.put(node, isModern);
+    void add(int node) {
         replaceDisk(node);
         start(node);
     }
@@ -78,23 +111,15 @@ final class SimulatedQuorum {
         return Objects.requireNonNull(journals.get(node));
     }
 
-    /** Starts a node that does not run; an older version cannot read a journal of elections. */
+    /** Starts a node that does not run. */
     void start(int node) {
-        boolean canRead = isModern(node) || !journal(node).isOfElections();
-        if (!lives.containsKey(node) && canRead) {
+
+        if (!lives.containsKey(node)) {
             joined.put(node, joins++);
             thaws.remove(node);
-            lives.put(node, new SimulatedLife(this, node, isModern(node)));
+            lives.put(node, new SimulatedLife(this, node));
             look();
         }
-    }
-
-    boolean isModern(int node) {
-        return Boolean.TRUE.equals(modern.get(node));
-    }
-
-    void install(int node, boolean isModern) {
-        modern.put(node, isModern);
     }
 
     boolean isAlive(SimulatedLife life) {
@@ -130,15 +155,14 @@ final class SimulatedQuorum {
         return thaws.getOrDefault(node, 0L);
     }
 
-    /** Ends every fault of the network, the disks and the register. */
+    /** Ends every fault of the network and the disks. */
     void repair() {
         time.calm = true;
         cut.clear();
         thaws.clear();
         gone.clear();
-        register.reachable = true;
+
         journals.values().forEach(SimulatedJournal::repair);
-        nodes().forEach(node -> install(node, true));
     }
 
     /** Lists of members move late, and now and then wrongly. */
@@ -162,9 +186,7 @@ final class SimulatedQuorum {
         }
         int first = time.happens(0.15) ? life.id : 0; // takes itself for the oldest
         there.sort(Comparator.comparing((Integer other) -> other != first).thenComparing(joined::get));
-        Set<Integer> older = new TreeSet<>(there);
-        lives.values().stream().filter(other -> other.isModern).forEach(other -> older.remove(other.id));
-        life.see(there, older);
+        life.see(there);
     }
 
     private boolean isLinked(int from, int to) {
@@ -173,10 +195,8 @@ final class SimulatedQuorum {
 
     void send(SimulatedLife from, int to, Message message) {
         SimulatedLife receiver = lives.get(to);
-        if (receiver == null
-                || !receiver.understands(message)
-                || !isLinked(from.id, to)
-                || time.happens(faults.lost())) {
+        if (receiver == null || !isLinked(from.id, to) || time.happens(faults.lost())) {
+
             return;
         }
         int copies = time.happens(faults.lost()) ? 2 : 1;

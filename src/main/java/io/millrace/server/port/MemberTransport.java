@@ -1,5 +1,6 @@
-package io.millrace.cluster.tls;
+package io.millrace.server.port;
 
+import io.millrace.cluster.tls.MemberSockets;
 import io.millrace.kafka.net.GuardedTransport;
 import io.millrace.kafka.net.HttpsAcceptor;
 import io.millrace.kafka.net.memory.ConnectionCapacity;
