@@ -7,7 +7,7 @@ import java.util.Optional;
  * The kinds of {@link MetadataChange}, ordered by feature level. Levels only grow, and a version that supports one
  * level supports all lower ones. A cluster accepts a change only once all brokers support its kind; see {@link
  * ClusterState#featureLevel}. To add a kind, add a constant here, return it from the change's {@link MetadataChange#kind}, and
- * extend the metadata log codec.
+ * extend the metadata log codec, {@code ClusterStateBuilder.apply} and {@link ClusterState#toChanges}. {@code MetadataChangeCoverageTest} fails if one of them is forgotten.
  */
 public enum ChangeKind {
     /** The baseline: the highest level supported by every version for which upgrades are guaranteed. */

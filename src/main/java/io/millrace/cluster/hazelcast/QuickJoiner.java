@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
  * loses its first request because no connection is open yet, and repeatedly treats ten seconds of silence from a
  * starting or frozen member as a rejection.
  *
- * <p>Used by one Hazelcast thread at a time. Any thread may read whether it claims mastership.
+ * <p>Depends on Hazelcast's internal API, which changes between minor releases. Used by one Hazelcast thread at a time. Any thread may read whether it claims mastership.
  */
 class QuickJoiner extends TcpIpJoiner {
     /** The duration of one round of sending requests and waiting for responses. */

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  * last step releases is then held forever, and every later attempt is rejected as concurrent. Only restarting the
  * member helps.
  *
- * <p>Confined to one Vert.x context.
+ * <p>Depends on Hazelcast's internal API. Confined to one Vert.x context.
  */
 final class StuckPromotionDetector {
     private static final long CHECK_INTERVAL_MS = 2_000;

@@ -6,7 +6,7 @@ import java.util.concurrent.CountDownLatch;
 
 /**
  * A migration of a member that never ends, as it was seen at a node that had been starved. Such a member cannot merge with others.
- * In this package because Hazelcast's queue of migrations is.
+ * It is in this package because Hazelcast's migration queue is not public.
  */
 public final class StuckMigration implements MigrationRunnable {
     private StuckMigration() {}
