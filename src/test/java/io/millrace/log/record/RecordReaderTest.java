@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.testkit.Seeds;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
@@ -66,7 +67,8 @@ class RecordReaderTest {
         byte[] block = {(byte) 0xff, (byte) 0xff, (byte) 0xff, 0x7f};
 
         assertThatThrownBy(() -> Compression.SNAPPY.decompress(ByteBuffer.wrap(block)))
-                .hasMessageContaining("invalid uncompressed size");
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("invalid uncompressed length");
     }
 
     @Test

@@ -63,8 +63,7 @@ class MetadataChangeCoverageTest {
             new MetadataChange.SharedSecretSet(Secret.of("secret")),
             new MetadataChange.UserChanged(
                     "ann",
-                    List.of(ScramCredential.of(
-                            ScramMechanism.SHA_256, Secret.of("password"), new byte[16], 4_096))),
+                    List.of(ScramCredential.of(ScramMechanism.SHA_256, Secret.of("password"), new byte[16], 4_096))),
             new MetadataChange.SessionsRevoked(new RevokedSessions(Map.of("owner", 1L))),
             new MetadataChange.AclsChanged(
                     PATTERN, List.of(new AclEntry(PATTERN, "User:ann", "*", Operation.READ, true))),
