@@ -1,17 +1,17 @@
 // Human-readable descriptions of audit log events, which use the OCSF schema.
 
-/** Action descriptions, matched against the Kafka API name or the HTTP method and route. */
+/** Action descriptions, matched against the Kafka API name or the HTTP method and route. An optional preposition precedes the resource. */
 const DEEDS = [
   [/configs$|AlterConfigs$/i, 'changed the configuration of'],
   [/quotas$/i, 'changed the quota of'],
   [/empty$|DeleteRecords/, 'deleted records from'],
-  [/reassignments$/i, 'reassigned partitions'],
-  [/elections$|ElectLeaders/, 'elected leaders'],
+  [/reassignments$/i, 'reassigned partitions', 'of'],
+  [/elections$|ElectLeaders/, 'elected leaders', 'for'],
   [/reset$|OffsetCommit|AlterGroupOffsets/, 'set the committed offsets of'],
   [/partitions$/i, 'added partitions to'],
-  [/drain$/, 'changed the drain state of'],
+  [/drain$/, 'started or canceled draining'],
   [/mutes$/, 'muted or unmuted an alert'],
-  [/redrive$/, 'redrove DLQ records from'],
+  [/redrive$/, 'started a redrive from'],
   [/discard$/, 'discarded DLQ records in'],
   [/abort$/, 'aborted a transaction of'],
   [/send$/, 'forwarded records from'],
@@ -63,7 +63,7 @@ export function eventOf(raw) {
   const changes = /configs$|quotas$/i.test(api) ? [...valuesOf(unmapped.detail)].map(([name, after]) => ({ name, before: before.get(name), after })) : [];
   return {
     ...event,
-    did: known?.[1] ?? (ACTIVITIES[activity] ?? activity.toLowerCase()),
+    did: known ? known.slice(1, event.on ? 3 : 2).join(' ') : ACTIVITIES[activity] ?? activity.toLowerCase(),
     ...(event.type === 'quota' && { on: quotaOwner(event.on) }),
     // If the event has no resource and no known action, show the API name or route.
     detail: changes.length ? '' : unmapped.detail ?? (event.on || known ? '' : api.replace(WAYS, '')),

@@ -21,7 +21,7 @@ const COLUMNS = [
   { key: 'attempts', title: 'Deliveries', spare: true, width: '170px', about: 'Records × delivery count', cell: ({ attempts: of }) => attempts(of) || html`<span class="quiet">–</span>` },
   { key: 'lock', title: 'Oldest lock', spare: true, number: true, width: '120px', about: 'Time until the oldest acquisition lock expires and its record is redelivered', cell: ({ oldest_lock_left_ms: left }) => (left === null || left === undefined ? '–' : `${duration(Math.max(0, left))} left`) },
   { key: 'consumers', title: 'Acquired by', spare: true, cell: ({ consumers = [] }) => (consumers.length
-    ? html`<span title=${consumers.map(({ member }) => member).join(', ')}>${consumers.map(({ client, records }) => `${client || 'no client ID'} ${count(records)}`).join(', ')}</span>` : html`<span class="quiet">none</span>`) },
+    ? html`<span title=${consumers.map(({ member }) => member).join(', ')}>${consumers.map(({ client, records }) => `${client || 'no client ID'} (${plural(records, 'record')})`).join(', ')}</span>` : html`<span class="quiet">none</span>`) },
 ];
 
 /** The records of a share group by state: unprocessed, in flight, released, or awaiting the DLQ. */

@@ -26,7 +26,7 @@ const withTroubles = (topic) => ({ ...topic, troubles: topic.partitions.map(({ t
 function Loss({ link }) {
   if (link.following === 0) return 'No topics are being mirrored. All topics from this source have been promoted.';
   if (link.paused) return 'The link is paused. A failover now would lose the records produced to the source since it was paused.';
-  if (!link.lag_known || link.unanswered.length) return 'It is unknown how many records a failover would lose now.';
+  if (!link.lag_known || link.unanswered.length) return 'The lag is unknown, so a failover now could lose records.';
   if (link.ms_behind < 1_000) {
     if (link.records_behind > 0) return `A failover now would lose at least ${plural(link.records_behind, 'record')}.`;
     return link.troubles.length || link.stalled_partitions ? 'A failover now would lose the data that is not mirrored because of the errors below.' : 'A failover now would lose no records, as of the last fetch from the source.';
