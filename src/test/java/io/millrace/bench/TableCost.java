@@ -9,6 +9,7 @@ import io.millrace.testkit.ResidentMemory;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -76,7 +77,8 @@ public final class TableCost {
     }
 
     public static void main(String[] args) throws Exception {
-        try (FatJarNode node = new FatJarNode(Path.of(args[0]).toAbsolutePath(), Map.of())) {
+        try (FatJarNode node =
+                new FatJarNode(Files.createDirectories(Path.of(args[0]).toAbsolutePath()), Map.of())) {
             node.start();
             TableCost cost = new TableCost(node, Integer.parseInt(args[1]), Integer.parseInt(args[2]));
             cost.run("plain", false);
