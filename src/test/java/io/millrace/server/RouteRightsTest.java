@@ -42,7 +42,13 @@ class RouteRightsTest {
                 .sorted()
                 .toList();
 
-        assertThat(lines).containsExactlyElementsOf(KnownRoutes.lines());
+        List<String> known = KnownRoutes.lines();
+        assertThat(lines.stream().filter(line -> !known.contains(line)))
+                .as("routes that no rights.txt lists")
+                .isEmpty();
+        assertThat(known.stream().filter(line -> !lines.contains(line)))
+                .as("listed routes that do not exist")
+                .isEmpty();
     }
 
     @Test
