@@ -1,4 +1,7 @@
-/** The command-line interface and command dispatch. Each top-level command has its own package. */
+/**
+ * The command line: finds the named command and runs it. Each core command has its own subpackage, and features add
+ * theirs to the {@link io.millrace.cli.CommandTable}.
+ */
 @NullMarked
 package io.millrace.cli;
 

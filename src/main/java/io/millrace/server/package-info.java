@@ -1,6 +1,6 @@
 /**
- * The composition root of a broker: startup order and dependency wiring. It is the only package that depends on all
- * others, and only the entry point depends on it.
+ * The composition root of a broker: startup order, and the list of features. Each class named {@code XxxWiring} builds
+ * and connects one part of the broker. Only the entry point uses this package.
  */
 @NullMarked
 package io.millrace.server;

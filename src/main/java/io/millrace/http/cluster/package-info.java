@@ -1,5 +1,5 @@
 /**
- * Routes HTTP requests over {@code peer} to the partitions and groups of other brokers, so that a client can send any
+ * Routes HTTP requests over {@code cluster.rpc} to the partitions and groups of other brokers, so that a client can send any
  * request to any broker.
  */
 @NullMarked

@@ -1,6 +1,6 @@
 /**
- * Use cases without wire types, called by the Kafka API and by HTTP. Every method may be called on any event loop; its
- * future completes on the caller's context.
+ * Lists and changes ACLs on behalf of a caller, for the Kafka API and for HTTP. Every method may be called on any
+ * event loop; its future completes on the caller's context.
  */
 @NullMarked
 package io.millrace.metadata.access;

@@ -1,4 +1,4 @@
-/** Broker-local administration: log directories and log levels. */
+/** Describes the log directories of this broker, and moves replicas between them. */
 @NullMarked
 package io.millrace.partition.logdir;
 
