@@ -11,6 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,6 +71,7 @@ class EventFileTest {
     }
 
     @Test
+    @Tag("linux")
     void saysWhyNothingCanBeWritten() {
         EventFile full = new EventFile(Path.of("/dev/full"), 1_000, 1);
         EventFile nowhere = new EventFile(directory.resolve("no/such/events.json"), 1_000, 1);

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,6 +77,7 @@ class LocalDataFilesTest {
     }
 
     @Test
+    @Tag("linux")
     void aFullDiskIsNamedAndNotFilledFurther() throws IOException {
         write(OLD);
         files++;
