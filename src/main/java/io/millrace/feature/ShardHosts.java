@@ -6,8 +6,9 @@ import io.millrace.coordinator.runtime.LeadershipCheck;
 import io.millrace.partition.HostedPartitions;
 
 /** The shared runtime for the shards of all coordinator types. Immutable. */
-public record ShardHosts(BrokerContext node, HostedPartitions partitions, LeadershipCheck leadershipCheck) {
+public record ShardHosts(BrokerContext broker, HostedPartitions partitions, LeadershipCheck leadershipCheck) {
     public <E> CoordinatorHosting<E> of(CoordinatorKind<E> kind) {
-        return new CoordinatorHosting<>(node.vertx(), node.clock(), node.nodeId(), partitions, leadershipCheck, kind);
+        return new CoordinatorHosting<>(
+                broker.vertx(), broker.clock(), broker.nodeId(), partitions, leadershipCheck, kind);
     }
 }

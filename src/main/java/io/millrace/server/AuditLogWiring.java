@@ -25,11 +25,11 @@ final class AuditLogWiring {
     private static final AuditedApi START = brokerEvent(Activity.NODE_STARTED, "start");
     private static final AuditedApi STOP = brokerEvent(Activity.NODE_STOPPED, "stop");
 
-    private final BrokerContext node;
+    private final BrokerContext broker;
     private final AuditLog auditLog;
 
-    AuditLogWiring(BrokerContext node, AuditLog auditLog) {
-        this.node = node;
+    AuditLogWiring(BrokerContext broker, AuditLog auditLog) {
+        this.broker = broker;
         this.auditLog = auditLog;
     }
 
@@ -43,25 +43,25 @@ final class AuditLogWiring {
         if (!auditLog.isEnabled()) {
             return;
         }
-        AuditConfig config = node.config().audit();
+        AuditConfig config = broker.config().audit();
         Optional<TopicDelivery> toTopic = auditLog.topicQueue()
                 .map(events -> new TopicDelivery(
                         events,
                         topics,
-                        node.config().groups().offsetsTopic(),
+                        broker.config().groups().offsetsTopic(),
                         appends::append,
-                        node.nodeId(),
-                        node.clock()));
+                        broker.nodeId(),
+                        broker.clock()));
         Optional<FileDelivery> toFile = auditLog.fileQueue()
                 .map(events -> new FileDelivery(
                         events,
                         new EventFile(config.file().orElseThrow(), config.maxFileBytes(), config.maxFiles()),
-                        node.clock()));
-        AuditDelivery delivery = new AuditDelivery(node.vertx(), auditLog, toTopic, toFile);
-        delivery.start();
-        node.steps().done("the audit log", () -> {
-            recordEvent(auditLog, STOP, node.nodeId());
-            delivery.stop().await();
+                        broker.clock()));
+        AuditDelivery notifier = new AuditDelivery(broker.vertx(), auditLog, toTopic, toFile);
+        notifier.start();
+        broker.steps().done("the audit log", () -> {
+            recordEvent(auditLog, STOP, broker.nodeId());
+            notifier.stop().await();
         });
     }
 
@@ -70,7 +70,7 @@ final class AuditLogWiring {
     }
 
     private static void recordEvent(AuditLog auditLog, AuditedApi what, int nodeId) {
-        AuditedCaller node = new AuditedCaller(new Caller("Node:" + nodeId, "127.0.0.1"), "", false, "");
-        auditLog.record(node, new AuditAction(what, Integer.toString(nodeId), AuditOutcome.SUCCESS), "");
+        AuditedCaller broker = new AuditedCaller(new Caller("Node:" + nodeId, "127.0.0.1"), "", false, "");
+        auditLog.record(broker, new AuditAction(what, Integer.toString(nodeId), AuditOutcome.SUCCESS), "");
     }
 }

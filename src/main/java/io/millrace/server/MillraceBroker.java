@@ -33,6 +33,11 @@ import io.millrace.partition.retention.PartitionHold;
 import io.millrace.security.audit.AuditLog;
 import io.millrace.server.address.ClusterAddress;
 import io.millrace.server.address.ClusterAddressSelector;
+import io.millrace.server.bootstrap.ClusterBootstrap;
+import io.millrace.server.bootstrap.ClusterLink;
+import io.millrace.server.bootstrap.EventLoops;
+import io.millrace.server.bootstrap.HazelcastLink;
+import io.millrace.server.bootstrap.StandaloneBootstrap;
 import io.millrace.server.memory.HeapMonitor;
 import io.millrace.server.port.PortSecurity;
 import io.millrace.server.port.UnauthenticatedPorts;
@@ -72,7 +77,7 @@ public final class MillraceBroker implements RunningNode {
     private final ConnectionCapacity connections;
     private final AuditLog auditLog;
     private final PortSecurity security;
-    private final HttpApi http;
+    private final HttpServerWiring http;
 
     private MillraceBroker(BrokerConfig config, Clock clock, Consumer<String> exit) throws IOException {
         this.config = config;
@@ -82,7 +87,7 @@ public final class MillraceBroker implements RunningNode {
         this.heapMonitor = new HeapMonitor(heap, config.logDirs().get(0), clock, exit);
         this.auditLog = new AuditLog(config.audit(), config.nodeId(), BuildVersion.text(), clock);
         this.security = new PortSecurity(config, clock);
-        this.http = new HttpApi(config, security, heap, heapMonitor.report(), clock);
+        this.http = new HttpServerWiring(config, security, heap, heapMonitor.report(), clock);
     }
 
     /** Starts an embedded broker, which shares its process with other code and therefore never exits it. */
@@ -117,14 +122,14 @@ public final class MillraceBroker implements RunningNode {
     }
 
     private static MillraceBroker start(
-            BrokerConfig config, Clock clock, Consumer<String> exit, Bootstrapper groundwork) throws IOException {
+            BrokerConfig config, Clock clock, Consumer<String> exit, Bootstrapper bootstrapper) throws IOException {
         while (true) {
             MillraceBroker broker = new MillraceBroker(config, clock, exit);
             broker.heapMonitor.start();
             broker.steps.done("the heap monitor", broker.heapMonitor::close);
             broker.steps.done("the metrics registry", broker.telemetry::close);
             try {
-                broker.start(groundwork.bootstrap(broker));
+                broker.start(bootstrapper.bootstrap(broker));
                 return broker;
             } catch (OutOfMemoryError failed) {
                 broker.heapMonitor.exitIfOutOfHeap(failed);
@@ -193,63 +198,65 @@ public final class MillraceBroker implements RunningNode {
      * undoes the registered steps in reverse. Coordinators, replication and reads register their steps after the
      * metadata, so that they stop before it.
      */
-    private void start(BrokerResources base) throws IOException {
-        BrokerContext node = new BrokerContext(config, clock, random, steps, base, heap);
-        NodeMetadata metadata = new NodeMetadata(node);
-        OpenPartitions open = OpenPartitions.none(base.vertx());
-        Optional<ClusterMember> member = base.cluster().map(part -> new ClusterMember(node, metadata, open, part));
-        NodePartitions partitions =
-                member.map(ClusterMember::partitions).orElseGet(() -> NodePartitions.standalone(node, metadata, open));
-        BrokerMetrics figures = new BrokerMetrics(node, metadata, partitions);
-        member.map(ClusterMember::replicationMetrics).ifPresent(figures::add);
-        PeerCalls peers = Peers.of(base, node.nodeId());
+    private void start(BrokerResources resources) throws IOException {
+        BrokerContext broker = new BrokerContext(config, clock, random, steps, resources, heap);
+        MetadataWiring metadata = new MetadataWiring(broker);
+        OpenPartitions open = OpenPartitions.none(resources.vertx());
+        Optional<ClusterWiring> member =
+                resources.cluster().map(part -> new ClusterWiring(broker, metadata, open, part));
+        PartitionWiring partitions = member.map(ClusterWiring::partitions)
+                .orElseGet(() -> PartitionWiring.standalone(broker, metadata, open));
+        MetricsWiring metrics = new MetricsWiring(broker, metadata, partitions);
+        member.map(ClusterWiring::replicationMetrics).ifPresent(metrics::add);
+        PeerCalls peers = Peers.of(resources, broker.nodeId());
         ControllerVerticle controller = metadata.controller();
         LeaderEpochConfirmation epochs =
                 new LeaderEpochConfirmation(clock, controller, controller, open.directory(), peers);
         FeatureContext context = new FeatureContext(
-                node,
+                broker,
                 controller,
                 metadata::config,
                 open.directory(),
                 open.coldReads(),
-                new ShardHosts(node, open.directory(), epochs),
+                new ShardHosts(broker, open.directory(), epochs),
                 Features.extensions());
         List<BrokerFeature> features =
                 Features.all().stream().map(feature -> feature.create(context)).toList();
-        Coordinators coordinators = new Coordinators(context, metadata, peers, features);
+        CoordinatorWiring coordinators = new CoordinatorWiring(context, metadata, peers, features);
 
         partitions.start();
-        member.ifPresent(ClusterMember::startReplication);
+        member.ifPresent(ClusterWiring::startReplication);
         epochs.serve().await();
         coordinators.start();
 
         metadata.subscribe(security::onImage);
-        figures.subscribe();
+        metrics.subscribe();
         features.forEach(feature -> feature.listenersBeforePartitions().forEach(metadata::subscribe));
         partitions.subscribe(context.extensions().all(PartitionHold.Factory.class));
         coordinators.subscribe();
         features.forEach(feature -> feature.listeners().forEach(metadata::subscribe));
-        member.ifPresent(ClusterMember::subscribe);
+        member.ifPresent(ClusterWiring::subscribe);
         metadata.start();
 
         coordinators.stopFirst();
-        member.ifPresent(ClusterMember::stopReplicationFirst);
+        member.ifPresent(ClusterWiring::stopReplicationFirst);
         partitions.stopReadsFirst();
 
         BrokerServices services =
-                new ServiceStartup(context, metadata, partitions, coordinators, auditLog).start(features);
+                new ServiceWiring(context, metadata, partitions, coordinators, auditLog).start(features);
         auditLog.setAuthorizer(services.access());
         Housekeeping housekeeping = partitions.housekeeping();
         initialCredentials = InitialUser.create(config, services);
-        ApiTable apis = new KafkaApiWiring(services).build(node, features);
-        KafkaListeners kafka = new KafkaListeners(node, metadata, security, apis, services.quotas(), connections);
+        ApiTable apis = new KafkaApiWiring(services).build(broker, features);
+        KafkaListenerWiring kafka =
+                new KafkaListenerWiring(broker, metadata, security, apis, services.quotas(), connections);
         addresses.addAll(kafka.start());
         housekeeping.start();
-        member.ifPresent(ClusterMember::awaitActive);
-        BrokerDiagnostics diagnostics = figures.startDiagnostics(kafka.endpoint());
-        List<MetricsSource> sources = figures.sources(kafka.endpoint(), services, diagnostics, features);
-        HttpRoutes routes = new HttpRoutes(context, http.memory(), services, diagnostics, features);
-        addresses.addAll(http.open(base, services, routes, telemetry, sources));
+        member.ifPresent(ClusterWiring::awaitActive);
+        BrokerDiagnostics diagnostics = metrics.startDiagnostics(kafka.endpoint());
+        List<MetricsSource> sources = metrics.sources(kafka.endpoint(), services, diagnostics, features);
+        RouteWiring routes = new RouteWiring(context, http.memory(), services, diagnostics, features);
+        addresses.addAll(http.open(resources, services, routes, telemetry, sources));
         steps.done("HTTP request handling", http::close);
         InitialUser.finish(config);
         AuditLogWiring.recordStart(auditLog, config.nodeId());

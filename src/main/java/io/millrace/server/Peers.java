@@ -11,9 +11,9 @@ import io.millrace.server.member.LostMembers;
 final class Peers {
     private Peers() {}
 
-    static EventBusPeerCalls of(BrokerResources base, int nodeId) {
-        EventBusPeerCalls peers = new EventBusPeerCalls(base.vertx(), nodeId);
-        base.cluster().ifPresent(part -> new LostMembers(part.membership()).onLost(peers::memberLost));
+    static EventBusPeerCalls of(BrokerResources resources, int nodeId) {
+        EventBusPeerCalls peers = new EventBusPeerCalls(resources.vertx(), nodeId);
+        resources.cluster().ifPresent(part -> new LostMembers(part.membership()).onLost(peers::memberLost));
         return peers;
     }
 }

@@ -56,7 +56,7 @@ final class CodingRules {
             "security.login.OidcSessions",
             "security.login.SessionTokens",
             "security.tls.KeyReloader",
-            "server.AdminRoutes",
+            "server.AdminRouteWiring",
             "server.port.InterBrokerTls",
             "server.port.SecureListenerSetup"));
 

@@ -91,7 +91,7 @@ class StartRefusalIT {
     @Test
     void endsWhereAPartOfTheProgramIsDamaged() throws Exception {
         Path damaged = Files.createDirectories(home.resolve("damaged/io/millrace/server"));
-        Files.write(damaged.resolve("HttpApi.class"), new byte[0]);
+        Files.write(damaged.resolve("HttpServerWiring.class"), new byte[0]);
         String classes = home.resolve("damaged") + File.pathSeparator + System.getProperty("java.class.path");
         List<String> command = new ArrayList<>(List.of(ChildProcess.java(), "-cp", classes, "io.millrace.Main"));
         command.addAll(List.of(new FatJarNode(home, Map.of()).startArguments()));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.SystemClock;
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.server.bootstrap.ClusterLink;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.CommittedReader;
 import io.millrace.testkit.FakeCluster;

@@ -4,6 +4,7 @@ import io.millrace.common.SystemClock;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.HttpConfig;
 import io.millrace.http.RouteTable;
+import io.millrace.server.bootstrap.ClusterLink;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.FakeCluster;
 import io.millrace.testkit.FreePorts;

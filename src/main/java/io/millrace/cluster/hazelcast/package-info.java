@@ -1,7 +1,6 @@
 /**
- * Runs the cluster on Hazelcast: discovery, membership,
- * and the store that drives {@link io.millrace.metadata.quorum.QuorumNode} with them. The only package that uses Hazelcast. May depend on cluster, cluster.quorum, cluster.journal and
- * common.
+ * Runs the cluster on Hazelcast: discovery, membership, and the store that drives {@link
+ * io.millrace.metadata.quorum.QuorumNode} with them. The only package that uses Hazelcast.
  */
 @NullMarked
 package io.millrace.cluster.hazelcast;

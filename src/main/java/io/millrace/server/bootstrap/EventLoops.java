@@ -1,11 +1,11 @@
-package io.millrace.server;
+package io.millrace.server.bootstrap;
 
 import io.millrace.common.config.BrokerConfig;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
 
 /** Configures the Vert.x threads of a broker. Stateless. */
-final class EventLoops {
+public final class EventLoops {
     private static final int BLOCKING_THREADS = 4;
 
     /**
@@ -17,7 +17,7 @@ final class EventLoops {
 
     private EventLoops() {}
 
-    static VertxOptions options(BrokerConfig config) {
+    public static VertxOptions options(BrokerConfig config) {
         return new VertxOptions()
                 .setEventLoopPoolSize(config.networkInstances())
                 .setWorkerPoolSize(BLOCKING_THREADS)

@@ -1,4 +1,4 @@
-package io.millrace.server;
+package io.millrace.server.bootstrap;
 
 import io.millrace.common.Clock;
 import io.millrace.common.config.BrokerConfig;
@@ -19,10 +19,10 @@ import java.util.random.RandomGenerator;
  * Bootstraps a standalone broker, whose metadata comes only from its local metadata log. Confined to the startup
  * thread.
  */
-final class StandaloneBootstrap {
+public final class StandaloneBootstrap {
     private StandaloneBootstrap() {}
 
-    static BrokerResources bootstrap(
+    public static BrokerResources bootstrap(
             Vertx vertx, BrokerConfig config, Clock clock, RandomGenerator random, HeapBudget heap, StartupSteps steps)
             throws IOException {
         RestoreDirectories.requireFinished(config.logDirs());

@@ -60,7 +60,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Registers the HTTP admin routes used by operators and the console. Used only during broker startup. */
-final class AdminRoutes {
+final class AdminRouteWiring {
 
     private final BrokerConfig config;
     private final Clock clock;
@@ -74,7 +74,7 @@ final class AdminRoutes {
     private final List<BrokerFeature> features;
     private final Optional<ReadSource> readSource;
 
-    AdminRoutes(HttpContext http, Clock clock, List<BrokerFeature> features, Optional<ReadSource> readSource) {
+    AdminRouteWiring(HttpContext http, Clock clock, List<BrokerFeature> features, Optional<ReadSource> readSource) {
         this.config = http.services().config();
         this.clock = clock;
         this.services = http.services();
@@ -92,7 +92,7 @@ final class AdminRoutes {
             ForwardedRequests forwarded,
             ScatterGather allBrokers,
             Supplier<List<HealthCheck>> health,
-            BooleanSupplier serves) {
+            BooleanSupplier isServing) {
         TopicStats topicStats = new TopicStats(services.cluster(), diagnostics, allBrokers);
         TopicUsage use = new TopicUsage(
                 services.cluster(),
@@ -114,7 +114,7 @@ final class AdminRoutes {
                         config.nodeId())
                 .addTo(routes);
         new ConsoleAddresses(config.http(), allBrokers, config.nodeId()).addTo(routes);
-        addAlertRoutes(vertx, routes, allBrokers, health, serves);
+        addAlertRoutes(vertx, routes, allBrokers, health, isServing);
         new QuotaResource(
                         services.quotas(),
                         new QuotaService(mutatingServices.metadata(), services.cluster()),
@@ -131,22 +131,22 @@ final class AdminRoutes {
             RoutedOffsets offsets,
             ForwardedRequests forwarded,
             ScatterGather allBrokers,
-            TopicStats figures,
+            TopicStats metrics,
             TopicUsage use) {
-        BrokerServices tentative = services.dryRun();
+        BrokerServices dryRun = services.dryRun();
         RetentionEffects effects = new RetentionEffects(
                 services.cluster(), services.configs(), diagnostics.replicas(), readSource, allBrokers);
         new AdminTopicResource(
                         services.cluster(),
                         diagnostics.quorum(),
                         mutatingServices.topics(),
-                        tentative.topics(),
+                        dryRun.topics(),
                         mutatingServices.configs(),
-                        figures,
+                        metrics,
                         use,
                         effects)
                 .addTo(routes);
-        new AdminReassignmentResource(services.cluster(), mutatingServices.partitions(), tentative.partitions())
+        new AdminReassignmentResource(services.cluster(), mutatingServices.partitions(), dryRun.partitions())
                 .addTo(routes);
         new RebalanceResource(services.cluster(), diagnostics.replicas(), allBrokers).addTo(routes);
         GroupDescriptions descriptions = new GroupDescriptions(services.groups(), services.cluster());
@@ -211,10 +211,10 @@ final class AdminRoutes {
             RouteTable.Builder routes,
             ScatterGather allBrokers,
             Supplier<List<HealthCheck>> health,
-            BooleanSupplier serves) {
+            BooleanSupplier isServing) {
         List<AlertSource> sources = new ArrayList<>();
         features.forEach(feature -> sources.addAll(feature.alerts()));
-        LocalAlertDetector here = new LocalAlertDetector(
+        LocalAlertDetector detector = new LocalAlertDetector(
                 services.groupDiagnostics(),
                 sources,
                 services.logDirs(),
@@ -224,16 +224,22 @@ final class AdminRoutes {
                 clock,
                 clock::nowMs,
                 config.nodeId());
-        AlertAggregator board = new AlertAggregator(
-                services.cluster(), diagnostics.quorum(), here, services.configs(), allBrokers, clock, clock::nowMs);
+        AlertAggregator aggregator = new AlertAggregator(
+                services.cluster(),
+                diagnostics.quorum(),
+                detector,
+                services.configs(),
+                allBrokers,
+                clock,
+                clock::nowMs);
         long intervalMs = config.groups().alerts().checkIntervalMs();
-        board.start(vertx, intervalMs);
-        BooleanSupplier isOurs = () -> serves.getAsBoolean()
+        aggregator.start(vertx, intervalMs);
+        BooleanSupplier isReporter = () -> isServing.getAsBoolean()
                 && diagnostics.quorum().get().isReporter(services.cluster().image(), config.nodeId());
-        AlertNotifier delivery = new AlertNotifier(
-                vertx, board, services.configs(), services.cluster(), clock, clock::nowMs, isOurs, intervalMs);
-        delivery.start();
-        new AlertResource(board, delivery, mutatingServices.configs(), clock::nowMs).addTo(routes);
+        AlertNotifier notifier = new AlertNotifier(
+                vertx, aggregator, services.configs(), services.cluster(), clock, clock::nowMs, isReporter, intervalMs);
+        notifier.start();
+        new AlertResource(aggregator, notifier, mutatingServices.configs(), clock::nowMs).addTo(routes);
     }
 
     /** Routes for users and permissions. */

@@ -43,8 +43,8 @@ import org.slf4j.LoggerFactory;
  * Wires the HTTP server of a broker. It listens from early in startup and reports what the broker is waiting for. The
  * routes are enabled when the broker is ready. Confined to the threads that start and stop the broker.
  */
-final class HttpApi {
-    private static final Logger log = LoggerFactory.getLogger(HttpApi.class);
+final class HttpServerWiring {
+    private static final Logger log = LoggerFactory.getLogger(HttpServerWiring.class);
 
     private final BrokerConfig config;
     private final Clock clock;
@@ -59,7 +59,7 @@ final class HttpApi {
     private final Optional<HttpVerticle> registry;
     private List<Future<String>> listening = List.of();
 
-    HttpApi(BrokerConfig config, PortSecurity security, HeapBudget heap, HeapReport heapReport, Clock clock)
+    HttpServerWiring(BrokerConfig config, PortSecurity security, HeapBudget heap, HeapReport heapReport, Clock clock)
             throws IOException {
 
         this.config = config;
@@ -127,21 +127,21 @@ final class HttpApi {
      * @throws io.millrace.common.ListenException with a user-facing message
      */
     List<String> open(
-            BrokerResources base,
+            BrokerResources resources,
             BrokerServices services,
-            HttpRoutes httpRoutes,
+            RouteWiring httpRoutes,
             Telemetry telemetry,
-            List<MetricsSource> figures) {
+            List<MetricsSource> metrics) {
         Future.all(listening).await();
-        List<MetricsSource> sources = new ArrayList<>(figures);
+        List<MetricsSource> sources = new ArrayList<>(metrics);
         sources.add(heapReport);
         List<HealthCheck> openPorts =
                 UnauthenticatedPorts.healthChecks(config); // Computed once, because it may need DNS lookups.
-        Supplier<List<HealthCheck>> health = () -> health(base, services, openPorts);
+        Supplier<List<HealthCheck>> health = () -> health(resources, services, openPorts);
         RouteTable routes = httpRoutes.table(
-                base.vertx(),
-                Peers.of(base, config.nodeId()),
-                metrics(base.vertx(), telemetry, sources, health),
+                resources.vertx(),
+                Peers.of(resources, config.nodeId()),
+                metrics(resources.vertx(), telemetry, sources, health),
                 health,
                 serverState::isOpen);
         UserService accounts = new UserService(services.metadata(), services.cluster());
@@ -177,8 +177,8 @@ final class HttpApi {
 
     /** JVM metrics are bound in the background, so only a very early scrape has to wait for them. */
     private static MetricsResource metrics(
-            Vertx vertx, Telemetry telemetry, List<MetricsSource> figures, Supplier<List<HealthCheck>> health) {
-        List<MetricsSource> all = new ArrayList<>(figures);
+            Vertx vertx, Telemetry telemetry, List<MetricsSource> metrics, Supplier<List<HealthCheck>> health) {
+        List<MetricsSource> all = new ArrayList<>(metrics);
         all.add(new HealthMetrics(health));
         Future<Void> bound = vertx.executeBlocking(
                 () -> {
@@ -189,9 +189,9 @@ final class HttpApi {
         return new MetricsResource(vertx, bound, telemetry::scrape);
     }
 
-    private List<HealthCheck> health(BrokerResources base, BrokerServices services, List<HealthCheck> openPorts) {
+    private List<HealthCheck> health(BrokerResources resources, BrokerServices services, List<HealthCheck> openPorts) {
         List<HealthCheck> checks = new ArrayList<>();
-        for (LogDirState directory : base.logs().directories()) {
+        for (LogDirState directory : resources.logs().directories()) {
             checks.add(directory
                     .offlineReason()
                     .map(reason -> new HealthCheck(
@@ -204,7 +204,7 @@ final class HttpApi {
                         return new HealthCheck("log dir", true, directory.path() + state, "a log directory" + state);
                     }));
         }
-        if (base.store() instanceof HazelcastClusterStore store) {
+        if (resources.store() instanceof HazelcastClusterStore store) {
             String obstacle = store.waitingFor();
             checks.add(new HealthCheck(
                     "metadata",

@@ -55,35 +55,35 @@ import java.util.List;
  * Creates the services of a broker from its components, and starts the background work that only they need. Used only
  * during broker startup.
  */
-final class ServiceStartup {
+final class ServiceWiring {
     /** A client may use this much unused quota in a burst. It matches the ten seconds over which Kafka averages. */
     private static final long QUOTA_WINDOW_MS = 10_000;
 
-    private final BrokerContext node;
+    private final BrokerContext broker;
     private final Extensions extensions;
     private final BrokerConfig config;
-    private final NodeMetadata metadata;
+    private final MetadataWiring metadata;
     private final ControllerVerticle cluster;
-    private final NodePartitions partitions;
-    private final HostedPartitions directory;
+    private final PartitionWiring partitions;
+    private final HostedPartitions hosted;
     private final BlockingPool coldReads;
-    private final Coordinators coordinators;
+    private final CoordinatorWiring coordinators;
     private final AuditLog auditLog;
 
-    ServiceStartup(
+    ServiceWiring(
             FeatureContext context,
-            NodeMetadata metadata,
-            NodePartitions partitions,
-            Coordinators coordinators,
+            MetadataWiring metadata,
+            PartitionWiring partitions,
+            CoordinatorWiring coordinators,
             AuditLog auditLog) {
         this.auditLog = auditLog;
-        this.node = context.broker();
+        this.broker = context.broker();
         this.extensions = context.extensions();
-        this.config = node.config();
+        this.config = broker.config();
         this.metadata = metadata;
         this.cluster = metadata.controller();
         this.partitions = partitions;
-        this.directory = partitions.openPartitions().directory();
+        this.hosted = partitions.openPartitions().directory();
         this.coldReads = partitions.openPartitions().coldReads();
         this.coordinators = coordinators;
     }
@@ -93,8 +93,8 @@ final class ServiceStartup {
             feature.prepareReads();
         }
         Controller decisions = metadata.decisions();
-        EventBusPeerCalls peers = Peers.of(node.resources(), node.nodeId());
-        MetadataCommands commands = new ClusterWideMetadata(node.nodeId(), cluster, cluster, peers);
+        EventBusPeerCalls peers = Peers.of(broker.resources(), broker.nodeId());
+        MetadataCommands commands = new ClusterWideMetadata(broker.nodeId(), cluster, cluster, peers);
         ClusterWideMetadata.serve(peers, cluster).await();
         TopicService topics = new TopicService(commands, decisions);
         InternalTopicService internalTopics =
@@ -107,14 +107,14 @@ final class ServiceStartup {
         DataApis.Services data = data(fetches, validator, disks.lowSpaceState());
         ReplicaMoves moves = partitions.moves();
         ConfigService configs = new ConfigService(commands, decisions, cluster, config);
-        new AuditLogWiring(node, auditLog).start(auditAppends(peers), internalTopics);
+        new AuditLogWiring(broker, auditLog).start(auditAppends(peers), internalTopics);
         GroupService groups = coordinators.groups().service(cluster);
-        LogViews logViews = new LogViews(node.nodeId(), directory, cluster, coldReads, peers);
-        RaisedAlerts groupAlerts = new RaisedAlerts(node.vertx(), node.clock());
+        LogViews logViews = new LogViews(broker.nodeId(), hosted, cluster, coldReads, peers);
+        RaisedAlerts groupAlerts = new RaisedAlerts(broker.vertx(), broker.clock());
         GroupMonitor groupMonitor = groupMonitor(groups, logViews, groupAlerts);
-        Runnable endUpkeep = new ExpiredTokenCleaner(commands, cluster, node.nodeId(), node.clock())
-                .start(node.vertx(), config.delegationTokens().expiryCheckIntervalMs());
-        node.steps().done("delegation token expiration", endUpkeep::run);
+        Runnable stopTokenCleaner = new ExpiredTokenCleaner(commands, cluster, broker.nodeId(), broker.clock())
+                .start(broker.vertx(), config.delegationTokens().expiryCheckIntervalMs());
+        broker.steps().done("delegation token expiration", stopTokenCleaner::run);
         BrokerServices services = new BrokerServices(
                 config,
                 cluster,
@@ -127,7 +127,7 @@ final class ServiceStartup {
                 new PartitionAdminService(commands, decisions),
                 data,
                 logViews,
-                new HostedLogDirService(node.resources().logs(), directory, cluster, moves, coldReads),
+                new HostedLogDirService(broker.resources().logs(), hosted, cluster, moves, coldReads),
                 new CoordinatorLookup(
                         cluster,
                         internalTopics,
@@ -139,9 +139,9 @@ final class ServiceStartup {
                 groupAlerts,
                 coordinators.transactions().service(),
                 coordinators.producerIds(),
-                new TransactionOwners(node.vertx(), cluster, node.nodeId()),
+                new TransactionOwners(broker.vertx(), cluster, broker.nodeId()),
                 quotas(peers),
-                new ClientMetricsStore(node.clock()),
+                new ClientMetricsStore(broker.clock()),
                 disks,
                 auditLog,
                 partitions.staleAclError());
@@ -151,34 +151,35 @@ final class ServiceStartup {
     }
 
     private QuotaMeters quotas(EventBusPeerCalls peers) {
-        QuotaMeters meters = new QuotaMeters(() -> cluster.image().security().quotas(), QUOTA_WINDOW_MS, node.clock());
+        QuotaMeters meters =
+                new QuotaMeters(() -> cluster.image().security().quotas(), QUOTA_WINDOW_MS, broker.clock());
         QuotaExchange exchange = new QuotaExchange(
-                node.nodeId(), () -> metadata.config().clusterWideQuotas(), cluster, peers, meters, node.clock());
-        Runnable end = exchange.start(node.vertx());
-        node.steps().done("cluster-wide quota sharing", end::run);
+                broker.nodeId(), () -> metadata.config().clusterWideQuotas(), cluster, peers, meters, broker.clock());
+        Runnable end = exchange.start(broker.vertx());
+        broker.steps().done("cluster-wide quota sharing", end::run);
         return meters;
     }
 
     private DiskSpaceMonitor diskSpaceMonitor(EventBusPeerCalls peers) {
         DiskSpaceMonitor disks = new DiskSpaceMonitor(
-                node.nodeId(),
+                broker.nodeId(),
                 () -> metadata.config().diskMinFreeBytes(),
-                node.resources().logs(),
-                directory,
+                broker.resources().logs(),
+                hosted,
                 cluster,
                 coldReads,
                 peers,
-                node.clock());
-        Runnable end = disks.start(node.vertx());
-        node.steps().done("the disk monitor", end::run);
+                broker.clock());
+        Runnable end = disks.start(broker.vertx());
+        broker.steps().done("the disk monitor", end::run);
         return disks;
     }
 
     private FetchService fetches() {
         return new HostedFetchService(
-                node.vertx(),
-                node.clock(),
-                directory,
+                broker.vertx(),
+                broker.clock(),
+                hosted,
                 cluster,
                 new ReplicaSelector(cluster, config.fetchFromFollower()),
                 coldReads,
@@ -186,12 +187,12 @@ final class ServiceStartup {
     }
 
     private DataApis.Services data(FetchService fetches, ProduceValidator validator, LowDiskSpaceState reserve) {
-        Vertx vertx = node.vertx();
+        Vertx vertx = broker.vertx();
         return new DataApis.Services(
                 new HostedProduceService(
                         vertx,
-                        node.clock(),
-                        directory,
+                        broker.clock(),
+                        hosted,
                         partitions.owners(),
                         cluster,
                         coordinators.transactions().verification(),
@@ -201,25 +202,25 @@ final class ServiceStartup {
                 new StaleAclFetchGuard(fetches, partitions.staleAclError(), vertx),
                 new HostedOffsetService(
                         vertx,
-                        directory,
+                        hosted,
                         cluster,
                         coldReads,
                         extensions.find(ReadSource.class),
-                        new RemoteRangeDeletions(cluster, node.nodeId())),
-                new HostedProducerStateService(vertx, directory, cluster),
+                        new RemoteRangeDeletions(cluster, broker.nodeId())),
+                new HostedProducerStateService(vertx, hosted, cluster),
                 coordinators.markers());
     }
 
     private RoutedAppends auditAppends(EventBusPeerCalls peers) {
         InternalAppends own = new InternalAppends(
-                node.vertx(), node.clock(), directory, partitions.owners(), cluster, InternalTopics.AUDIT);
-        return RoutedAppends.forAuditLog(own, cluster, peers, node.nodeId());
+                broker.vertx(), broker.clock(), hosted, partitions.owners(), cluster, InternalTopics.AUDIT);
+        return RoutedAppends.forAuditLog(own, cluster, peers, broker.nodeId());
     }
 
     private GroupMonitor groupMonitor(GroupService groups, LogViews logViews, RaisedAlerts raised) {
-        GroupMonitor watch = coordinators.groups().createMonitor(groups, logViews, raised);
-        node.steps().done("the group monitor", watch::stop);
-        watch.start(config.groups().alerts().checkIntervalMs());
-        return watch;
+        GroupMonitor monitor = coordinators.groups().createMonitor(groups, logViews, raised);
+        broker.steps().done("the group monitor", monitor::stop);
+        monitor.start(config.groups().alerts().checkIntervalMs());
+        return monitor;
     }
 }

@@ -1,4 +1,4 @@
-package io.millrace.server;
+package io.millrace.server.bootstrap;
 
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.common.Clock;
@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * Bootstraps a clustered broker: registers it with the state of its disks, opens its logs, and removes the logs that
  * were reassigned or deleted while it was down. Confined to the startup thread.
  */
-final class ClusterBootstrap {
+public final class ClusterBootstrap {
     private static final Logger log = LoggerFactory.getLogger(ClusterBootstrap.class);
 
     private final BrokerConfig config;
@@ -47,7 +47,8 @@ final class ClusterBootstrap {
     private final ClusterStore store;
     private final StartupCommits commits;
 
-    ClusterBootstrap(BrokerConfig config, Clock clock, RandomGenerator random, HeapBudget heap, ClusterLink link) {
+    public ClusterBootstrap(
+            BrokerConfig config, Clock clock, RandomGenerator random, HeapBudget heap, ClusterLink link) {
         this.heap = heap;
         this.config = config;
         this.clock = clock;
@@ -64,7 +65,7 @@ final class ClusterBootstrap {
      * @throws IOException with a user-facing message, if the directories belong to another cluster or broker, or there
      *     is no majority
      */
-    BrokerResources bootstrap(ClusterAddress own, StartupSteps steps) throws IOException {
+    public BrokerResources bootstrap(ClusterAddress own, StartupSteps steps) throws IOException {
         BrokerRegistration registration = register(own.name());
         LogManager logs = LogManager.open(
                 config,

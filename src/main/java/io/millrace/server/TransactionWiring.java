@@ -29,7 +29,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 
 /** Wires the transaction coordinator of a broker and its access to partitions. Used only during broker startup. */
-final class TransactionCoordination {
+final class TransactionWiring {
     /** How long an append to the internal topic, or a marker, may wait for the ISR. */
     private static final int COMMIT_TIMEOUT_MS = 5_000;
 
@@ -43,11 +43,15 @@ final class TransactionCoordination {
     private final CoordinatorHosting<TransactionEvent> hosting;
     private final TransactionService service;
 
-    TransactionCoordination(
-            BrokerContext node, ShardHosts hosts, ClusterView cluster, PeerCalls peers, ProducerIdService producerIds) {
-        Vertx vertx = node.vertx();
-        Clock clock = node.clock();
-        this.config = node.config().transactions();
+    TransactionWiring(
+            BrokerContext broker,
+            ShardHosts hosts,
+            ClusterView cluster,
+            PeerCalls peers,
+            ProducerIdService producerIds) {
+        Vertx vertx = broker.vertx();
+        Clock clock = broker.clock();
+        this.config = broker.config().transactions();
         this.peers = peers;
         this.logMarkers = new HostedTransactionMarkers(vertx, clock, hosts.partitions(), cluster, COMMIT_TIMEOUT_MS);
         this.verification = new RoutedTransactionVerification(cluster, peers);
@@ -57,7 +61,7 @@ final class TransactionCoordination {
                 this.config.expiryCheckIntervalMs(),
                 PREVIOUS_TXN_TIMEOUT_MS);
         CoordinatorHeap heap = new CoordinatorHeap(
-                node.heap().account(HeapUse.TRANSACTIONS), TransactionCoordinator.RESERVED_PERCENT, node.clock());
+                broker.heap().account(HeapUse.TRANSACTIONS), TransactionCoordinator.RESERVED_PERCENT, broker.clock());
         CoordinatorKind<TransactionEvent> kind = new CoordinatorKind<>(
                 InternalTopics.TRANSACTION_STATE,
                 () -> new TransactionCoordinator(settings, heap),

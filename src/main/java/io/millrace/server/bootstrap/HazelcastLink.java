@@ -1,4 +1,4 @@
-package io.millrace.server;
+package io.millrace.server.bootstrap;
 
 import io.millrace.cluster.hazelcast.ClusterSettings;
 import io.millrace.cluster.hazelcast.HazelcastClusterStore;
@@ -32,7 +32,7 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /** Connects a broker to its cluster through Hazelcast. Confined to the startup thread. */
-final class HazelcastLink {
+public final class HazelcastLink {
     /**
      * The timeout for an event bus connection that does not open or carries no traffic. The OS retries with exponential
      * backoff, so without it brokers would stay silent after a network partition for as long again as it lasted.
@@ -53,7 +53,7 @@ final class HazelcastLink {
      * @param onLost called with the reason when only a restart can reconnect this broker, possibly during this call
      * @throws IOException with a user-facing message
      */
-    static ClusterLink open(
+    public static ClusterLink open(
             BrokerConfig config,
             ClusterAddress own,
             Clock clock,

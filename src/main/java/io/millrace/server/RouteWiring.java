@@ -47,7 +47,7 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /** Builds the HTTP route table of a broker. Used only during broker startup. */
-final class HttpRoutes {
+final class RouteWiring {
     private static final long NODE_TIMEOUT_MS = 5_000;
 
     /** Searches use at most one CPU, leaving the others to produce and fetch traffic. */
@@ -67,7 +67,7 @@ final class HttpRoutes {
     private final Extensions extensions;
     private final List<BrokerFeature> features;
 
-    HttpRoutes(
+    RouteWiring(
             FeatureContext context,
             HttpMemory memory,
             BrokerServices services,
@@ -89,7 +89,7 @@ final class HttpRoutes {
             PeerCalls peers,
             MetricsResource metrics,
             Supplier<List<HealthCheck>> health,
-            BooleanSupplier serves) {
+            BooleanSupplier isServing) {
         int nodeId = config.nodeId();
         RoutedAppends appends = new RoutedAppends(
                 new ThrottledProduceService(mutatingServices.data().produce(), vertx),
@@ -101,32 +101,32 @@ final class HttpRoutes {
         ForwardedRequests forwarded = new ForwardedRequests(peers, nodeId, services.access());
         RouteTable.Builder routes = RouteTable.builder();
         RecordProducer producer = new RecordProducer(appends, services.configs(), clock);
-        WorkerExecutor searchers = vertx.createSharedWorkerExecutor("millrace-search", SEARCH_THREADS);
-        ScatterGather nodes = new ScatterGather(forwarded, services.cluster(), NODE_TIMEOUT_MS);
+        WorkerExecutor scanWorkers = vertx.createSharedWorkerExecutor("millrace-search", SEARCH_THREADS);
+        ScatterGather allBrokers = new ScatterGather(forwarded, services.cluster(), NODE_TIMEOUT_MS);
         HttpContext http = new HttpContext(
                 services,
                 mutatingServices,
                 diagnostics,
                 peers,
                 forwarded,
-                nodes,
+                allBrokers,
                 reads,
                 offsets,
                 producer,
                 memory,
-                searchers);
+                scanWorkers);
         features.forEach(feature -> feature.addRoutes(routes, http));
 
         PayloadCodec codec = extensions.find(PayloadCodec.class).orElse(PayloadCodec.plain());
         addClientRoutes(routes, producer, reads, offsets, codec);
 
-        InternalConsumerClient calls = consumers(vertx, routes, reads, offsets, forwarded, nodes, codec);
+        InternalConsumerClient calls = consumers(vertx, routes, reads, offsets, forwarded, allBrokers, codec);
 
         new TopicStreamResource(vertx, services.cluster(), reads, offsets, calls, codec, memory).addTo(routes);
-        Supplier<JsonObject> state = new AdminRoutes(http, clock, features, extensions.find(ReadSource.class))
-                .addTo(vertx, routes, offsets, forwarded, nodes, health, serves);
+        Supplier<JsonObject> state = new AdminRouteWiring(http, clock, features, extensions.find(ReadSource.class))
+                .addTo(vertx, routes, offsets, forwarded, allBrokers, health, isServing);
         metrics.addTo(routes);
-        new ClusterStream(vertx, state, serves).addTo(routes);
+        new ClusterStream(vertx, state, isServing).addTo(routes);
         new ConsoleRoutes(vertx).addTo(routes);
         Future.all(appends.serve(), reads.serve(), offsets.serve(), forwarded.serve())
                 .await();
@@ -139,13 +139,13 @@ final class HttpRoutes {
             RoutedReads reads,
             RoutedOffsets offsets,
             PayloadCodec codec) {
-        TopicAutoCreation named =
+        TopicAutoCreation autoCreation =
                 new TopicAutoCreation(services.cluster(), mutatingServices.topics(), services.configs());
-        new BulkResource(named, producer, memory, config.http().maxBodyBytes()).addTo(routes);
+        new BulkResource(autoCreation, producer, memory, config.http().maxBodyBytes()).addTo(routes);
         new TopicResource(
                         services.cluster(), mutatingServices.topics(), services.configs(), offsets, BuildVersion.text())
                 .addTo(routes);
-        new ProduceResource(named, producer, codec).addTo(routes);
+        new ProduceResource(autoCreation, producer, codec).addTo(routes);
         new RecordResource(new TopicViews(services.cluster()), reads, offsets, codec, memory).addTo(routes);
     }
 
@@ -155,7 +155,7 @@ final class HttpRoutes {
             RoutedReads reads,
             RoutedOffsets offsets,
             ForwardedRequests forwarded,
-            ScatterGather nodes,
+            ScatterGather allBrokers,
             PayloadCodec codec) {
         ConsumerHub hub = new ConsumerHub(
                 new ConsumerHub.Dependencies(
@@ -166,7 +166,7 @@ final class HttpRoutes {
                         services.cluster(),
                         reads,
                         offsets,
-                        nodes,
+                        allBrokers,
                         codec,
                         memory),
                 extensions.all(ConsumerType.Factory.class),

@@ -23,24 +23,24 @@ import java.util.List;
  * verifies a transaction before it writes an offset in it, and the transaction coordinator completes those offset
  * commits through the group coordinator. Confined to the startup thread.
  */
-final class Coordinators {
-    private final BrokerContext node;
-    private final NodeMetadata metadata;
+final class CoordinatorWiring {
+    private final BrokerContext broker;
+    private final MetadataWiring metadata;
     private final BlockProducerIds producerIds;
     private final List<CoordinatorLifecycle> inOrder = new ArrayList<>();
-    private final TransactionCoordination transactions;
-    private final GroupCoordination groups;
+    private final TransactionWiring transactions;
+    private final GroupWiring groups;
     private final TransactionMarkers markers;
 
-    Coordinators(FeatureContext context, NodeMetadata metadata, PeerCalls peers, List<BrokerFeature> features) {
-        this.node = context.broker();
+    CoordinatorWiring(FeatureContext context, MetadataWiring metadata, PeerCalls peers, List<BrokerFeature> features) {
+        this.broker = context.broker();
         this.metadata = metadata;
         ControllerVerticle cluster = metadata.controller();
         ShardHosts hosts = context.shardHosts();
         this.producerIds = new BlockProducerIds(
                 cluster, metadata.decisions(), () -> cluster.image().mirrors().firstProducerId());
-        this.transactions = new TransactionCoordination(node, hosts, cluster, peers, producerIds);
-        this.groups = new GroupCoordination(node, hosts, transactions.verification(), context.extensions());
+        this.transactions = new TransactionWiring(broker, hosts, cluster, peers, producerIds);
+        this.groups = new GroupWiring(broker, hosts, transactions.verification(), context.extensions());
         this.markers = groups.markers(transactions.logMarkers());
 
         Extensions extensions = context.extensions();
@@ -81,7 +81,8 @@ final class Coordinators {
     /** Makes the coordinators stop before everything started so far. */
     void stopFirst() {
         for (CoordinatorLifecycle coordinator : inOrder) {
-            node.steps().done(coordinator.name(), () -> coordinator.stop().get().await());
+            broker.steps()
+                    .done(coordinator.name(), () -> coordinator.stop().get().await());
         }
     }
 
@@ -89,11 +90,11 @@ final class Coordinators {
         return producerIds;
     }
 
-    TransactionCoordination transactions() {
+    TransactionWiring transactions() {
         return transactions;
     }
 
-    GroupCoordination groups() {
+    GroupWiring groups() {
         return groups;
     }
 

@@ -18,20 +18,20 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Wires the partitions of a broker: their owners, hosting and housekeeping. Confined to the startup thread. */
-final class NodePartitions {
-    private final BrokerContext node;
-    private final NodeMetadata metadata;
+final class PartitionWiring {
+    private final BrokerContext broker;
+    private final MetadataWiring metadata;
     private final OpenPartitions openPartitions;
     private final PartitionVerticles owners;
     private final Supplier<Optional<OperationError>> staleAclError;
 
-    NodePartitions(
-            BrokerContext node,
-            NodeMetadata metadata,
+    PartitionWiring(
+            BrokerContext broker,
+            MetadataWiring metadata,
             OpenPartitions openPartitions,
             PartitionVerticles owners,
             Supplier<Optional<OperationError>> staleAclError) {
-        this.node = node;
+        this.broker = broker;
         this.metadata = metadata;
         this.openPartitions = openPartitions;
         this.owners = owners;
@@ -39,53 +39,54 @@ final class NodePartitions {
     }
 
     /** Creates the partitions of a standalone broker, without replication. */
-    static NodePartitions standalone(BrokerContext node, NodeMetadata metadata, OpenPartitions openPartitions) {
+    static PartitionWiring standalone(BrokerContext broker, MetadataWiring metadata, OpenPartitions openPartitions) {
         PartitionVerticles owners = new PartitionVerticles(
-                node.vertx(),
-                node.config(),
-                node.clock(),
+                broker.vertx(),
+                broker.config(),
+                broker.clock(),
                 openPartitions.directory(),
-                new SocketWorkers(node.vertx())::contextOn);
-        return new NodePartitions(node, metadata, openPartitions, owners, Optional::empty);
+                new SocketWorkers(broker.vertx())::contextOn);
+        return new PartitionWiring(broker, metadata, openPartitions, owners, Optional::empty);
     }
 
     /** Starts the partition owners, initially without partitions. */
     void start() {
-        node.steps().done("the partition owners", () -> owners.stop().await());
+        broker.steps().done("the partition owners", () -> owners.stop().await());
         owners.start().await();
     }
 
     /** Subscribes to metadata images and opens the partitions that they assign to this broker. */
     void subscribe(List<PartitionHold.Factory> holds) {
-        BrokerConfig config = node.config();
+        BrokerConfig config = broker.config();
         PartitionReconciler hosting = new PartitionReconciler(
-                node.vertx(),
-                node.nodeId(),
-                node.resources().logs(),
+                broker.vertx(),
+                broker.nodeId(),
+                broker.resources().logs(),
                 openPartitions.directory(),
                 owners,
                 (image, topic) -> EffectiveConfigs.ofTopic(EffectiveConfigs.ofBroker(config, image), topic),
                 holds);
-        metadata.subscribe(new PartitionAccounting(node.heap().account(HeapUse.PARTITIONS), node.nodeId()));
+        metadata.subscribe(new PartitionAccounting(broker.heap().account(HeapUse.PARTITIONS), broker.nodeId()));
         metadata.subscribe(hosting);
         metadata.subscribe(new PartitionOwnerScaler(
                 owners, image -> EffectiveConfigs.ofBroker(config, image).partitionInstances()));
         // Stopped after the controller, because any new image may require opening files.
-        node.steps().done("partition hosting", () -> hosting.stop().await());
+        broker.steps().done("partition hosting", () -> hosting.stop().await());
     }
 
     /** Makes disk reads stop before everything started so far. */
     void stopReadsFirst() {
-        node.steps().done("disk reads", () -> openPartitions.coldReads().drain().await());
+        broker.steps()
+                .done("disk reads", () -> openPartitions.coldReads().drain().await());
     }
 
     /** Sets up replica moves between log directories, and resumes those interrupted by a shutdown. */
     ReplicaMoves moves() {
         ReplicaMoves moves = new ReplicaMoves(
-                node.vertx(),
-                node.resources().logs().moves(),
+                broker.vertx(),
+                broker.resources().logs().moves(),
                 () -> metadata.config().replicaAlterLogDirsIoMaxBytesPerSecond());
-        node.steps()
+        broker.steps()
                 .done(
                         "replica moves between log directories",
                         () -> moves.stop().await());
@@ -96,13 +97,13 @@ final class NodePartitions {
     /** Creates the housekeeping task without starting it. */
     Housekeeping housekeeping() {
         Housekeeping housekeeping = new Housekeeping(
-                node.vertx(),
-                node.config(),
+                broker.vertx(),
+                broker.config(),
                 () -> metadata.config().housekeeping().cleanerBackoffMs(),
-                node.clock(),
-                node.resources().logs(),
+                broker.clock(),
+                broker.resources().logs(),
                 openPartitions.directory());
-        node.steps().done("housekeeping", () -> housekeeping.stop().await());
+        broker.steps().done("housekeeping", () -> housekeeping.stop().await());
         return housekeeping;
     }
 

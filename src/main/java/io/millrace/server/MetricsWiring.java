@@ -35,9 +35,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Wires the metrics of a broker. Used only during broker startup. */
-final class BrokerMetrics {
-    private final BrokerContext node;
-    private final NodeMetadata metadata;
+final class MetricsWiring {
+    private final BrokerContext broker;
+    private final MetadataWiring metadata;
     private final ClusterView cluster;
     private final HostedPartitions directory;
     private final BlockingPool coldReads;
@@ -46,23 +46,23 @@ final class BrokerMetrics {
     private final ReplicaMetrics replicas;
     private final List<MetricsSource> optionalSources = new ArrayList<>();
 
-    BrokerMetrics(BrokerContext node, NodeMetadata metadata, NodePartitions partitions) {
-        this.node = node;
+    MetricsWiring(BrokerContext broker, MetadataWiring metadata, PartitionWiring partitions) {
+        this.broker = broker;
         this.metadata = metadata;
         this.cluster = metadata.controller();
         this.directory = partitions.openPartitions().directory();
         this.coldReads = partitions.openPartitions().coldReads();
         this.partitions = partitions.owners();
-        this.minInsyncReplicas = new MinInsyncReplicas(node.config(), cluster);
+        this.minInsyncReplicas = new MinInsyncReplicas(broker.config(), cluster);
         this.replicas =
-                new ReplicaMetrics(cluster, this::quorum, directory, minInsyncReplicas::applyAsInt, node.nodeId());
+                new ReplicaMetrics(cluster, this::quorum, directory, minInsyncReplicas::applyAsInt, broker.nodeId());
     }
 
     private QuorumStatus quorum() {
         ClusterImage image = cluster.image();
         return QuorumStatus.of(
                 image,
-                node.resources()
+                broker.resources()
                         .cluster()
                         .map(part -> part.membership().members().keySet())
                         .orElse(image.brokers().keySet()));
@@ -83,10 +83,10 @@ final class BrokerMetrics {
             BrokerServices services,
             BrokerDiagnostics diagnostics,
             List<BrokerFeature> features) {
-        LogManager logs = node.resources().logs();
-        EventLoopLag lag = new EventLoopLag(node.clock());
-        lag.startProbes(node.vertx(), node.config().networkInstances());
-        int series = node.config().http().metricsPartitions();
+        LogManager logs = broker.resources().logs();
+        EventLoopLag lag = new EventLoopLag(broker.clock());
+        lag.startProbes(broker.vertx(), broker.config().networkInstances());
+        int series = broker.config().http().metricsPartitions();
         List<MetricsSource> sources = new ArrayList<>(List.of(
                 new GroupMetrics(
                         services.groupDiagnostics(),
@@ -97,10 +97,10 @@ final class BrokerMetrics {
                 new TrafficMetrics(directory, series),
                 replicas,
                 new PartitionMetrics(
-                        cluster, this::quorum, directory, minInsyncReplicas::applyAsInt, node.nodeId(), series * 20),
+                        cluster, this::quorum, directory, minInsyncReplicas::applyAsInt, broker.nodeId(), series * 20),
                 new FlushMetrics(partitions.flushes()),
                 new RequestMetrics(endpoint.requests(), endpoint::connectionCount, endpoint::requestBytes),
-                KafkaListeners.memoryMetrics(endpoint),
+                KafkaListenerWiring.memoryMetrics(endpoint),
                 out -> offlineDirectories(out, logs),
                 services.clients(),
                 services.disks(),
@@ -122,9 +122,14 @@ final class BrokerMetrics {
     /** Creates the monitoring view of this broker and starts recording its history. */
     BrokerDiagnostics startDiagnostics(KafkaEndpoint endpoint) {
         NodeHistory history = new NodeHistory(
-                node.clock(), directory, node.resources().logs(), coldReads, endpoint.requests(), partitions.flushes());
-        Runnable end = history.start(node.vertx());
-        node.steps().done("the metrics history", end::run);
+                broker.clock(),
+                directory,
+                broker.resources().logs(),
+                coldReads,
+                endpoint.requests(),
+                partitions.flushes());
+        Runnable end = history.start(broker.vertx());
+        broker.steps().done("the metrics history", end::run);
         return new BrokerDiagnostics(
                 new NodeTotals(directory, endpoint.requests(), partitions.flushes()),
                 history,

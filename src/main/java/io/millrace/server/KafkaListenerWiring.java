@@ -24,50 +24,50 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Starts the Kafka protocol listeners and the monitoring of their certificates. Confined to the startup thread. */
-final class KafkaListeners {
-    private static final Logger log = LoggerFactory.getLogger(KafkaListeners.class);
+final class KafkaListenerWiring {
+    private static final Logger log = LoggerFactory.getLogger(KafkaListenerWiring.class);
 
-    private final BrokerContext node;
-    private final NodeMetadata metadata;
+    private final BrokerContext broker;
+    private final MetadataWiring metadata;
     private final PortSecurity security;
     private final KafkaEndpoint endpoint;
 
-    KafkaListeners(
-            BrokerContext node,
-            NodeMetadata metadata,
+    KafkaListenerWiring(
+            BrokerContext broker,
+            MetadataWiring metadata,
             PortSecurity security,
             ApiTable apis,
             QuotaMeters quotas,
             ConnectionCapacity connections)
             throws IOException {
-        this.node = node;
+        this.broker = broker;
         this.metadata = metadata;
         this.security = security;
         this.endpoint = KafkaEndpoint.of(
-                node.config(),
-                security.listenerSecurity(node.config()),
+                broker.config(),
+                security.listenerSecurity(broker.config()),
                 metadata::config,
                 apis,
                 quotas,
-                memory(node),
+                memory(broker),
                 connections,
-                node.clock());
+                broker.clock());
     }
 
-    private static NetworkMemory memory(BrokerContext node) {
-        ConnectionConfig config = node.config().connections();
-        FrameSpool spool = new FrameSpool(node.config().logDirs(), config.maxSpoolBytes());
+    private static NetworkMemory memory(BrokerContext broker) {
+        ConnectionConfig config = broker.config().connections();
+        FrameSpool spool = new FrameSpool(broker.config().logDirs(), config.maxSpoolBytes());
         // Not a Vert.x worker, whose interrupt would close the file. Each connection has at most one operation queued.
         ExecutorService thread = Executors.newSingleThreadExecutor(task -> {
             Thread made = new Thread(task, "millrace-spool");
             made.setDaemon(true);
             return made;
         });
-        node.steps().done("the request spool", () -> {
+        broker.steps().done("the request spool", () -> {
             thread.shutdown();
             spool.close();
         });
-        return NetworkMemory.of(config, node.heap().maxHeapBytes(), spool, task -> {
+        return NetworkMemory.of(config, broker.heap().maxHeapBytes(), spool, task -> {
             if (!thread.isShutdown()) { // The spool is closed, and with it all its entries.
                 thread.execute(task);
             }
@@ -81,13 +81,13 @@ final class KafkaListeners {
      * @throws io.millrace.common.ListenException with a user-facing message, for example if a port is in use
      */
     List<String> start() {
-        Vertx vertx = node.vertx();
+        Vertx vertx = broker.vertx();
         List<KafkaServerVerticle> servers = Stream.generate(() -> new KafkaServerVerticle(endpoint))
-                .limit(node.config().networkInstances())
+                .limit(broker.config().networkInstances())
                 .toList();
         for (KafkaServerVerticle server : servers) {
             String id = vertx.deployVerticle(server).await();
-            node.steps().done("a Kafka listener", () -> vertx.undeploy(id).await());
+            broker.steps().done("a Kafka listener", () -> vertx.undeploy(id).await());
         }
         security.startReloading(vertx, metadata::config);
         security.warning().ifPresent(warning -> log.warn("This broker is {}", warning));
@@ -117,9 +117,9 @@ final class KafkaListeners {
     private List<String> addresses(List<Integer> ports) {
         List<String> addresses = new ArrayList<>();
         for (int i = 0; i < ports.size(); i++) {
-            Listener listener = node.config().listeners().get(i);
+            Listener listener = broker.config().listeners().get(i);
             addresses.add("kafka " + listener.host() + ":" + ports.get(i)
-                    + UnauthenticatedPorts.securityLabel(node.config(), listener));
+                    + UnauthenticatedPorts.securityLabel(broker.config(), listener));
         }
         return addresses;
     }

@@ -20,27 +20,28 @@ import java.util.List;
  * This broker's access to the cluster metadata, for reading and updating. Its controller starts after all other image
  * listeners. Confined to the startup thread, except for {@link #config}.
  */
-final class NodeMetadata {
-    private final BrokerContext node;
+final class MetadataWiring {
+    private final BrokerContext broker;
     private final ControllerVerticle controller;
     private final Controller decisions;
 
-    NodeMetadata(BrokerContext node) {
-        this.node = node;
-        this.controller = controller(node);
-        controller.enforce(new MetadataLimits(node.heap().account(HeapUse.METADATA)));
-        this.decisions = new Controller(node.config(), node.random(), node.heap());
+    MetadataWiring(BrokerContext broker) {
+        this.broker = broker;
+        this.controller = controller(broker);
+        controller.enforce(new MetadataLimits(broker.heap().account(HeapUse.METADATA)));
+        this.decisions = new Controller(broker.config(), broker.random(), broker.heap());
     }
 
-    private static ControllerVerticle controller(BrokerContext node) {
-        BrokerResources base = node.resources();
-        return base.cluster()
+    private static ControllerVerticle controller(BrokerContext broker) {
+        BrokerResources resources = broker.resources();
+        return resources
+                .cluster()
                 .map(part -> new ControllerVerticle(
-                        node.nodeId(),
-                        base.store(),
+                        broker.nodeId(),
+                        resources.store(),
                         new ControllerBackgroundTasks(
-                                node.config(), part.membership(), new ControllerTasks(), node.clock())))
-                .orElseGet(() -> new ControllerVerticle(base.store(), List.of()));
+                                broker.config(), part.membership(), new ControllerTasks(), broker.clock())))
+                .orElseGet(() -> new ControllerVerticle(resources.store(), List.of()));
     }
 
     /** Adds an image listener, which is notified after those added earlier. Must be called before {@link #start}. */
@@ -50,13 +51,13 @@ final class NodeMetadata {
 
     /** Deploys the controller once all image listeners are registered. Partitions are open when this returns. */
     void start() {
-        Vertx vertx = node.vertx();
+        Vertx vertx = broker.vertx();
         DeploymentOptions worker = new DeploymentOptions()
                 .setThreadingModel(ThreadingModel.WORKER)
                 .setWorkerPoolName("millrace-controller")
                 .setWorkerPoolSize(1);
         String id = vertx.deployVerticle(controller, worker).await();
-        node.steps().done("the controller", () -> {
+        broker.steps().done("the controller", () -> {
             controller.rejectCommands();
             vertx.undeploy(id).await();
         });
@@ -73,6 +74,6 @@ final class NodeMetadata {
 
     /** Returns the current effective broker config. May be called from any thread. */
     BrokerConfig config() {
-        return EffectiveConfigs.ofBroker(node.config(), controller.image());
+        return EffectiveConfigs.ofBroker(broker.config(), controller.image());
     }
 }

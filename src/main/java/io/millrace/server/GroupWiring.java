@@ -44,7 +44,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Wires the group coordinator of a broker. Used only during broker startup. */
-final class GroupCoordination {
+final class GroupWiring {
     private final Vertx vertx;
     private final Clock clock;
     private final GroupConfig config;
@@ -54,12 +54,11 @@ final class GroupCoordination {
     private final ImageStreamsSettings streams;
     private final CoordinatorHosting<GroupEvent> hosting;
 
-    GroupCoordination(
-            BrokerContext node, ShardHosts hosts, TransactionVerification transactions, Extensions extensions) {
-        BrokerConfig config = node.config();
-        this.vertx = node.vertx();
-        this.clock = node.clock();
-        this.heap = node.heap();
+    GroupWiring(BrokerContext broker, ShardHosts hosts, TransactionVerification transactions, Extensions extensions) {
+        BrokerConfig config = broker.config();
+        this.vertx = broker.vertx();
+        this.clock = broker.clock();
+        this.heap = broker.heap();
         this.config = config.groups();
         this.timings = new ImageGroupTimings(config);
         this.streams = new ImageStreamsSettings(config);
@@ -68,10 +67,10 @@ final class GroupCoordination {
         ShareStateLifecycle shareStates =
                 extensions.find(ShareStateLifecycle.class).orElse(ShareStateLifecycle.UNSUPPORTED);
         CoordinatorHeap ofShards =
-                new CoordinatorHeap(heap.account(HeapUse.GROUPS), GroupCoordinator.RESERVED_PERCENT, node.clock());
+                new CoordinatorHeap(heap.account(HeapUse.GROUPS), GroupCoordinator.RESERVED_PERCENT, broker.clock());
         CoordinatorKind<GroupEvent> kind = new CoordinatorKind<>(
                 InternalTopics.CONSUMER_OFFSETS,
-                () -> new GroupCoordinator(settings, timings, shareTimings, streams, topics, node.random(), ofShards),
+                () -> new GroupCoordinator(settings, timings, shareTimings, streams, topics, broker.random(), ofShards),
                 new GroupEventCodec(),
                 new ShareStateEffects(shareStates, new OffsetTransactionEffects(transactions)),
                 this.config.commitTimeoutMs(),

@@ -1,4 +1,4 @@
-package io.millrace.server;
+package io.millrace.server.bootstrap;
 
 import io.millrace.cluster.tls.MemberSockets;
 import io.millrace.metadata.ClusterStore;
@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * @param sockets TLS for inter-broker sockets; empty if they use plaintext
  * @param leave leaves the cluster immediately and restarts the broker; takes the reason as a sentence fragment
  */
-record ClusterLink(
+public record ClusterLink(
         Vertx vertx,
         ClusterStore store,
         Membership membership,

@@ -33,21 +33,21 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /** Wires partition replication between this broker and the others. Started and stopped by the broker. */
-final class Replication {
+final class ReplicationWiring {
     private final PartitionVerticles partitions;
     private final RoutingReplicaTransport transport;
     private final ReplicaFetchers fetchers;
     private final ReplicaFetchServer server;
 
-    Replication(
-            BrokerContext node,
+    ReplicationWiring(
+            BrokerContext broker,
             ControllerVerticle cluster,
             OpenPartitions open,
             ClusterResources part,
             Supplier<Optional<OperationError>> majority) {
-        Vertx vertx = node.vertx();
-        BrokerConfig config = node.config();
-        Clock clock = node.clock();
+        Vertx vertx = broker.vertx();
+        BrokerConfig config = broker.config();
+        Clock clock = broker.clock();
         BrokerRegistration self = part.registration();
         SocketWorkers workers = new SocketWorkers(vertx);
         Context context = replicationContext(workers, config.partitionInstances());
@@ -123,9 +123,9 @@ final class Replication {
     /** Starts serving followers and subscribes to the loss of brokers. */
     void start(Membership membership) {
         server.start().await();
-        new LostMembers(membership).onLost(node -> {
-            fetchers.onBrokerLost(node);
-            server.onBrokerLost(node);
+        new LostMembers(membership).onLost(broker -> {
+            fetchers.onBrokerLost(broker);
+            server.onBrokerLost(broker);
         });
     }
 

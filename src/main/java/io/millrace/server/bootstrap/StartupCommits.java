@@ -1,4 +1,4 @@
-package io.millrace.server;
+package io.millrace.server.bootstrap;
 
 import io.millrace.log.directory.StorageException;
 import io.millrace.metadata.ClusterImage;

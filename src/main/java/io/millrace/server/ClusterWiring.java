@@ -13,42 +13,43 @@ import io.millrace.server.member.StaleAclGuard;
  * The components that only a clustered broker has: replication, rejection of commits while partitioned from the
  * majority, and activation and controlled shutdown. Confined to the threads that start and stop the broker.
  */
-final class ClusterMember {
-    private final BrokerContext node;
-    private final NodeMetadata metadata;
+final class ClusterWiring {
+    private final BrokerContext broker;
+    private final MetadataWiring metadata;
     private final ClusterResources clusterResources;
     private final MajorityMonitor majority;
-    private final Replication replication;
-    private final NodePartitions partitions;
+    private final ReplicationWiring replication;
+    private final PartitionWiring partitions;
     private final BrokerLifecycle lifecycle;
 
-    ClusterMember(BrokerContext node, NodeMetadata metadata, OpenPartitions open, ClusterResources clusterResources) {
-        this.node = node;
+    ClusterWiring(
+            BrokerContext broker, MetadataWiring metadata, OpenPartitions open, ClusterResources clusterResources) {
+        this.broker = broker;
         this.metadata = metadata;
         this.clusterResources = clusterResources;
-        ProcessPauseDetector processPauseDetector = new ProcessPauseDetector(node.clock());
-        processPauseDetector.start(node.vertx());
+        ProcessPauseDetector processPauseDetector = new ProcessPauseDetector(broker.clock());
+        processPauseDetector.start(broker.vertx());
         this.majority = new MajorityMonitor(clusterResources.membership(), metadata.controller(), processPauseDetector);
         metadata.subscribe(majority);
-        this.replication = new Replication(node, metadata.controller(), open, clusterResources, majority);
+        this.replication = new ReplicationWiring(broker, metadata.controller(), open, clusterResources, majority);
         StaleAclGuard rights = new StaleAclGuard(
-                node.vertx(),
-                node.clock(),
+                broker.vertx(),
+                broker.clock(),
                 clusterResources.membership(),
                 metadata.controller(),
                 majority,
                 metadata.controller(),
-                node.config().aclsEnabled());
+                broker.config().aclsEnabled());
         rights.start();
-        this.partitions = new NodePartitions(node, metadata, open, replication.partitions(), rights);
+        this.partitions = new PartitionWiring(broker, metadata, open, replication.partitions(), rights);
         MetadataStallWatchdog heldUp = new MetadataStallWatchdog(
-                clusterResources.membership(), metadata.controller(), node.clock(), clusterResources.leave());
+                clusterResources.membership(), metadata.controller(), broker.clock(), clusterResources.leave());
         replication.partitions().onDiskStall(heldUp::onDiskStall);
         this.lifecycle = new BrokerLifecycle(clusterResources.registration());
     }
 
     /** Creates the broker's partitions with replication. */
-    NodePartitions partitions() {
+    PartitionWiring partitions() {
         return partitions;
     }
 
@@ -68,12 +69,13 @@ final class ClusterMember {
 
     /** Makes replication stop before everything started so far. */
     void stopReplicationFirst() {
-        node.steps().done("replication", replication::stop);
+        broker.steps().done("replication", replication::stop);
     }
 
     /** Blocks until this broker may lead partitions. */
     void awaitActive() {
-        lifecycle.awaitActive(node.vertx(), metadata.controller());
-        node.steps().done("partition leadership", () -> lifecycle.controlledShutdown(metadata.controller(), majority));
+        lifecycle.awaitActive(broker.vertx(), metadata.controller());
+        broker.steps()
+                .done("partition leadership", () -> lifecycle.controlledShutdown(metadata.controller(), majority));
     }
 }

@@ -1,4 +1,4 @@
-package io.millrace.server;
+package io.millrace.server.bootstrap;
 
 import io.millrace.common.Outcome;
 import io.millrace.common.config.BrokerConfig;
