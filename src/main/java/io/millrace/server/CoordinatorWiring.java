@@ -11,7 +11,6 @@ import io.millrace.feature.BrokerFeature;
 import io.millrace.feature.CoordinatorLifecycle;
 import io.millrace.feature.FeatureContext;
 import io.millrace.feature.ShardHosts;
-import io.millrace.feature.queues.coordinator.ShareEventCodec;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.runtime.ControllerVerticle;
 import io.millrace.partition.transaction.TransactionMarkers;
@@ -50,9 +49,6 @@ final class CoordinatorWiring {
         extensions.provide(
                 InternalTopicCodec.class,
                 new InternalTopicCodec(InternalTopics.TRANSACTION_STATE, new TransactionEventCodec()));
-        extensions.provide(
-                InternalTopicCodec.class,
-                new InternalTopicCodec(InternalTopics.SHARE_GROUP_STATE, new ShareEventCodec()));
 
         List<CoordinatorLifecycle> ofFeatures = features.stream()
                 .flatMap(feature -> feature.coordinators().stream())

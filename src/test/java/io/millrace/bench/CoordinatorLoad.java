@@ -143,7 +143,7 @@ public final class CoordinatorLoad {
         }
     }
 
-    static void print(String what, double[] millis, int warmUp) {
+    public static void print(String what, double[] millis, int warmUp) {
         double[] sorted = Arrays.stream(millis).skip(warmUp).sorted().toArray();
         System.out.printf(
                 "%s: p50 %.2f, p99 %.2f, mean %.2f%n",

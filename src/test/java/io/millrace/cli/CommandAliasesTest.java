@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.cli.terminal.CapturedConsole;
 import io.millrace.common.SystemClock;
 import io.millrace.server.CommandWiring;
+import io.millrace.testkit.RequiresFeature;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,17 +29,25 @@ class CommandAliasesTest {
     @CsvSource({
         "dev-cluster, --brokers, 3",
         "dev-cluster --brokers 5, --brokers, 5",
-        "dev-cluster --nodes 5, --brokers, 5",
+        "dev-cluster --nodes 5, --brokers, 5"
+    })
+    void setsTheSameOptionUnderBothNames(String line, String option, String expected) {
+        Object value = parse(line).findOption(option).getValue();
+
+        assertThat(value).hasToString(expected);
+    }
+
+    @ParameterizedTest
+    @RequiresFeature("queues")
+    @CsvSource({
         "group dead-letter g t:0 1, --no-advance, false",
         "group dead-letter g t:0 1 --no-advance, --no-advance, true",
         "group dead-letter g t:0 1 --stay, --no-advance, true",
         "dead-letter redrive dlq.g --all --force, --force, true",
         "dead-letter redrive dlq.g --all --again, --force, true"
     })
-    void setsTheSameOptionUnderBothNames(String line, String option, String expected) {
-        Object value = parse(line).findOption(option).getValue();
-
-        assertThat(value).hasToString(expected);
+    void setsTheSameDlqOptionUnderBothNames(String line, String option, String expected) {
+        setsTheSameOptionUnderBothNames(line, option, expected);
     }
 
     private static CommandSpec parse(String line) {

@@ -10,6 +10,7 @@ import io.millrace.security.access.RoleMember;
 import io.millrace.server.CommandWiring;
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.RequiresFeature;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,7 +110,6 @@ class MistakesOnTheCommandLineTest {
             acl grant ann topic read Orders   | example: ann read topic orders
             acl grant ann write group billing | write does not apply to a group. Valid operations: read,
             acl nonsense                      | Available commands: grant
-            dead-letter list                  | HTTP port. Use --http host:port.
             """)
     void saysWhatIsWrongAndWhatToDo(String words, String sentence) {
         int exitCode = run(words.split(" "));
@@ -119,9 +119,17 @@ class MistakesOnTheCommandLineTest {
     }
 
     @ParameterizedTest
+    @RequiresFeature("queues")
+    @CsvSource(delimiter = '|', textBlock = """
+            dead-letter list                  | HTTP port. Use --http host:port.
+            """)
+    void explainsMistakesInDlqCommands(String words, String sentence) {
+        saysWhatIsWrongAndWhatToDo(words, sentence);
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             group history nope          | Group nope does not exist. Run 'millrace group list'
-            dead-letter show orders     | Topic 'orders' does not exist.
             topic list                  | Kafka port. Use --bootstrap-server host:port.
             """)
     void saysTheSameOverHttp(String words, String sentence) {
@@ -129,6 +137,15 @@ class MistakesOnTheCommandLineTest {
 
         assertThat(exitCode).isNotEqualTo(ExitCode.OK);
         assertThat(console.err()).contains(sentence);
+    }
+
+    @ParameterizedTest
+    @RequiresFeature("queues")
+    @CsvSource(delimiter = '|', textBlock = """
+            dead-letter show orders     | Topic 'orders' does not exist.
+            """)
+    void explainsMistakesInDlqCommandsOverHttp(String words, String sentence) {
+        saysTheSameOverHttp(words, sentence);
     }
 
     @Test

@@ -42,7 +42,6 @@ class MistakesIT {
             topics/Mistaken-Orders        | Topic “Mistaken-Orders” not found         | topics/mistaken-orders
             topics/mistaken-ordres        | Topic “mistaken-ordres” not found         | topics/mistaken-orders
             messages/mistaken-order       | Topic “mistaken-order” not found          | messages/mistaken-orders
-            dead-letters/mistakenletters  | Topic “mistakenletters” not found         | dead-letters/mistaken-letters
             partitions/MISTAKEN-orders/1  | Topic “MISTAKEN-orders” not found         | partitions/mistaken-orders/1
             groups/mistaken-biling        | Group “mistaken-biling” not found         | groups/mistaken-billing
             """)
@@ -57,6 +56,15 @@ class MistakesIT {
 
         browser.awaitNo(".state.wrong");
         assertThat(browser.address()).isEqualTo("/console/" + meant);
+    }
+
+    @ParameterizedTest
+    @RequiresFeature("queues")
+    @CsvSource(delimiter = '|', textBlock = """
+            dead-letters/mistakenletters  | Topic “mistakenletters” not found         | dead-letters/mistaken-letters
+            """)
+    void suggestsTheDlqTopic(String address, String sentence, String meant) {
+        offersWhatWasMeant(address, sentence, meant);
     }
 
     @Test
@@ -86,8 +94,6 @@ class MistakesIT {
             messages/mistaken-orders?at=0:999          | 999
             messages/mistaken-orders?at=nowhere        | 10 matches
             messages/mistaken-orders?filter=value+%3E  | filter
-            dead-letters/mistaken-letters?filter=%28%28 | filter
-            dead-letters/mistaken-orders               | is not a DLQ topic
             partitions?state=nonsense                  | mistaken-orders
             subjects/mistaken-value?version=99         | version
             """)
@@ -98,6 +104,16 @@ class MistakesIT {
         browser.await("main", words);
         browser.awaitNo("main .spin");
         browser.screenshot("mistake-" + address.replaceAll("\\W+", "-"));
+    }
+
+    @ParameterizedTest
+    @RequiresFeature("queues")
+    @CsvSource(delimiter = '|', textBlock = """
+            dead-letters/mistaken-letters?filter=%28%28 | filter
+            dead-letters/mistaken-orders               | is not a DLQ topic
+            """)
+    void explainsInvalidDlqAddresses(String address, String words) {
+        saysWhatIsThere(address, words);
     }
 
     @Test

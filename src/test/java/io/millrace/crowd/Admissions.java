@@ -14,7 +14,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** Which members of a crowd the brokers accepted, and how they rejected the others. Thread-safe. */
-final class Admissions {
+public final class Admissions {
     /** A crowd stops after this many rejections: the bound is reached. */
     private static final int ENOUGH_REJECTIONS = 200;
 
@@ -24,12 +24,12 @@ final class Admissions {
     private final AtomicInteger rejections = new AtomicInteger();
 
     /** Every rejection must name the limit of this use. */
-    Admissions(HeapUse use) {
+    public Admissions(HeapUse use) {
         this.setting = use.configKey();
     }
 
     /** Records a Kafka response; {@code message} is null where the response has no such field. */
-    void record(int index, int errorCode, @Nullable String message) {
+    public void record(int index, int errorCode, @Nullable String message) {
         if (errorCode == 0) {
             accept(index);
         } else {
@@ -37,11 +37,11 @@ final class Admissions {
         }
     }
 
-    void accept(int index) {
+    public void accept(int index) {
         accepted.add(index);
     }
 
-    void reject(String error, @Nullable String message) {
+    public void reject(String error, @Nullable String message) {
         if (message != null) {
             assertThat(message).as(error).contains(setting);
         }
@@ -49,16 +49,16 @@ final class Admissions {
         rejections.incrementAndGet();
     }
 
-    boolean isAtBound() {
+    public boolean isAtBound() {
         return rejections.get() >= ENOUGH_REJECTIONS;
     }
 
-    boolean isAccepted(int index) {
+    public boolean isAccepted(int index) {
         return accepted.contains(index);
     }
 
     /** Checks that the names found are exactly those of the accepted members. */
-    void assertAccepted(Stream<String> found, IntFunction<String> name) {
+    public void assertAccepted(Stream<String> found, IntFunction<String> name) {
         Set<String> names = found.collect(Collectors.toSet());
         assertThat(accepted.stream()
                         .map(name::apply)
@@ -70,7 +70,7 @@ final class Admissions {
     }
 
     /** Checks that at least {@code floor} were accepted, and describes the outcome. */
-    String summary(int floor, String what) {
+    public String summary(int floor, String what) {
         assertThat(accepted.size()).as("%s accepted; errors: %s", what, errors).isGreaterThanOrEqualTo(floor);
         String summary = "%,d %s accepted".formatted(accepted.size(), what);
         return errors.isEmpty() ? summary : summary + ", then " + String.join(", ", errors) + " at " + setting;

@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.Clients;
+import io.millrace.testkit.InstalledFeatures;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,11 +48,15 @@ class CoordinatorLimitsIT {
             cluster.start();
             cluster.createTopic(TOPIC, 50, Map.of());
 
-            shareConsumerFails(cluster);
+            List<String> reached = new ArrayList<>(List.of("heap.groups.max.bytes", "heap.transactions.max.bytes"));
+            if (InstalledFeatures.contains("queues")) {
+                shareConsumerFails(cluster);
+                reached.add("heap.shares.max.bytes");
+            }
             transactionsAtTheLimit(cluster);
             groupsAtTheLimit(cluster);
 
-            for (String setting : settings.keySet()) {
+            for (String setting : reached) {
                 Await.until(
                         "the log names " + setting,
                         () -> cluster.node(1).process().stderr().contains(setting + " is"));

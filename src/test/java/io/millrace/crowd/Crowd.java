@@ -3,7 +3,7 @@ package io.millrace.crowd;
 import java.util.Map;
 
 /** One kind of load. An instance runs once and remembers what the brokers acknowledged. */
-interface Crowd {
+public interface Crowd {
     /** Broker configs that this load needs. It must not raise a limit on memory. */
     default Map<String, String> settings() {
         return Map.of();

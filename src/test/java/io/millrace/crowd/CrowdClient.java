@@ -26,7 +26,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 
 /** A client with one raw connection to each broker, so that one process can stand for many thousands. Owned by one thread. */
-final class CrowdClient implements AutoCloseable {
+public final class CrowdClient implements AutoCloseable {
     private static final int THREADS = 16;
     private static final Duration RETRY_LIMIT = Duration.ofMinutes(3);
     private static final Duration RETRY_BACKOFF = Duration.ofMillis(50);
@@ -34,18 +34,18 @@ final class CrowdClient implements AutoCloseable {
     private final CrowdCluster cluster;
     private final Map<Integer, WireClient> connections = new HashMap<>();
 
-    CrowdClient(CrowdCluster cluster) {
+    public CrowdClient(CrowdCluster cluster) {
         this.cluster = cluster;
     }
 
     /** What one member of a crowd does. */
     @FunctionalInterface
-    interface Step {
+    public interface Step {
         void run(CrowdClient client, int index) throws Exception;
     }
 
     /** Runs a step for each index below {@code count} on several threads, until {@code done} is true. */
-    static void forEach(CrowdCluster cluster, int count, BooleanSupplier done, Step step) throws Exception {
+    public static void forEach(CrowdCluster cluster, int count, BooleanSupplier done, Step step) throws Exception {
         AtomicInteger next = new AtomicInteger();
         Callable<Boolean> worker = () -> {
             try (CrowdClient client = new CrowdClient(cluster)) {
@@ -70,11 +70,11 @@ final class CrowdClient implements AutoCloseable {
         }
     }
 
-    static void forEach(CrowdCluster cluster, int count, Step step) throws Exception {
+    public static void forEach(CrowdCluster cluster, int count, Step step) throws Exception {
         forEach(cluster, count, () -> false, step);
     }
 
-    <T extends ApiMessage> T call(int nodeId, int version, ApiMessage request, Class<T> responseType) {
+    public <T extends ApiMessage> T call(int nodeId, int version, ApiMessage request, Class<T> responseType) {
         return responseType.cast(wire(nodeId).ask(ApiKeys.forId(request.apiKey()), version, request));
     }
 
@@ -83,7 +83,7 @@ final class CrowdClient implements AutoCloseable {
     }
 
     /** Sends a request to the coordinator of a key, and retries retriable errors as a real client does. */
-    <T extends ApiMessage> T callCoordinator(
+    public <T extends ApiMessage> T callCoordinator(
             CoordinatorType type,
             String key,
             int version,
@@ -104,7 +104,7 @@ final class CrowdClient implements AutoCloseable {
                 errorCode);
     }
 
-    static <T> T retrying(Supplier<T> attempt, ToIntFunction<T> errorCode) {
+    public static <T> T retrying(Supplier<T> attempt, ToIntFunction<T> errorCode) {
         long deadlineNanos = System.nanoTime() + RETRY_LIMIT.toNanos();
         while (true) {
             T response = attempt.get();

@@ -28,7 +28,7 @@ import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePart
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 
 /** The brokers under test: one or several processes of the fat jar, each with a plaintext and a TLS listener. */
-final class CrowdCluster implements AutoCloseable {
+public final class CrowdCluster implements AutoCloseable {
     private static final Duration CERTIFICATE_LIFETIME = Duration.ofDays(30);
 
     private final FatJarCluster cluster;
@@ -36,7 +36,7 @@ final class CrowdCluster implements AutoCloseable {
     private final Path truststore;
     private final CertificateAuthority authority;
 
-    CrowdCluster(Path home, int size, Map<String, String> settings) throws Exception {
+    public CrowdCluster(Path home, int size, Map<String, String> settings) throws Exception {
         Instant now = Instant.now();
         authority = CertificateAuthority.create("crowd", now, CERTIFICATE_LIFETIME);
         Files.createDirectories(home);
@@ -52,7 +52,7 @@ final class CrowdCluster implements AutoCloseable {
         }
     }
 
-    void start() throws Exception {
+    public void start() throws Exception {
         cluster.start(IntStream.rangeClosed(1, size()).toArray());
     }
 
@@ -61,7 +61,7 @@ final class CrowdCluster implements AutoCloseable {
     }
 
     /** Node IDs start at 1. */
-    FatJarNode node(int nodeId) {
+    public FatJarNode node(int nodeId) {
         return cluster.node(nodeId);
     }
 
@@ -69,7 +69,7 @@ final class CrowdCluster implements AutoCloseable {
         return IntStream.rangeClosed(1, size()).mapToObj(this::node).toList();
     }
 
-    String bootstrap() {
+    public String bootstrap() {
         return cluster.bootstrap();
     }
 
@@ -103,7 +103,7 @@ final class CrowdCluster implements AutoCloseable {
     }
 
     /** Creates a topic with a replica on every broker, and waits until all its partitions have leaders. */
-    void createTopic(String topic, int partitions, Map<String, String> configs) throws Exception {
+    public void createTopic(String topic, int partitions, Map<String, String> configs) throws Exception {
         cluster.createTopics(new NewTopic(topic, partitions, (short) size()).configs(configs));
     }
 
@@ -114,12 +114,12 @@ final class CrowdCluster implements AutoCloseable {
                 .toArray(NewTopic[]::new));
     }
 
-    MetadataResponseTopic describe(String topic) {
+    public MetadataResponseTopic describe(String topic) {
         return FatJarCluster.toldBy(node(1), List.of(topic)).topics().find(topic);
     }
 
     /** The partitions of a topic by the node ID of their leader. */
-    Map<Integer, List<Integer>> partitionsByLeader(String topic) {
+    public Map<Integer, List<Integer>> partitionsByLeader(String topic) {
         MetadataResponseTopic described = Await.until(
                 "all partitions of " + topic + " have a leader",
                 Await.PATIENCE,

@@ -1,5 +1,6 @@
 package io.millrace.crowd;
 
+import io.millrace.testkit.FeatureScenarios;
 import io.millrace.testkit.InstalledFeatures;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -26,7 +27,7 @@ final class Crowds {
         crowds.put(
                 "transactional-ids",
                 longForm ? new TransactionalIds(1_000_000, 30_000) : new TransactionalIds(2_000, 2_000));
-        crowds.put("share-groups", longForm ? new ShareGroups(20_000, 200) : new ShareGroups(40, 40));
+        FeatureScenarios.of(CrowdLoads.class).forEach(feature -> crowds.putAll(feature.crowds(longForm)));
         crowds.put("aborted-transactions", new AbortedTransactions(longForm ? 5_000 : 100));
         crowds.put("producers", new ShortLivedProducers(longForm ? 25_000 : 1_500));
         crowds.put("busy-partitions", longForm ? new BusyPartitions(5_000, 20) : new BusyPartitions(500, 5));

@@ -19,7 +19,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
 /** Writes one batch to every partition of a topic, with one produce request for each leader. Thread-safe. */
-final class RecordWriter {
+public final class RecordWriter {
     private static final int PARTITIONS_PER_REQUEST = 200;
 
     private final CrowdCluster cluster;
@@ -33,7 +33,7 @@ final class RecordWriter {
     }
 
     /** Appends this many batches to every partition. Each batch has its own sequence numbers, so that a retry is safe. */
-    static void fill(CrowdCluster cluster, String topic, int batches, int recordsPerBatch, int recordBytes) {
+    public static void fill(CrowdCluster cluster, String topic, int batches, int recordsPerBatch, int recordBytes) {
         RecordWriter writer = new RecordWriter(cluster, topic);
         SimpleRecord[] records = new SimpleRecord[recordsPerBatch];
         try (CrowdClient client = new CrowdClient(cluster)) {

@@ -11,7 +11,6 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListConfigResourcesOptions;
-import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -49,7 +48,6 @@ final class AdminRegisters {
         registers.put("quotas", new Quotas(admin));
         registers.put("rules", new Rules(admin));
         registers.put("positions", new Positions(admin));
-        registers.put("places in queues", new QueuePlaces(admin));
         return registers;
     }
 
@@ -192,36 +190,6 @@ final class AdminRegisters {
                     .values()
                     .get()
                     .forEach(rule -> found.put(rule.entry().principal().substring(USER.length()), THERE));
-            return found;
-        }
-    }
-
-    /** Where share groups go on, set without members. */
-    private record QueuePlaces(Admin admin) implements Register {
-        private static final TopicPartition PARTITION = new TopicPartition(FaultCluster.TOPIC, 0);
-        private static final String GROUP = "queue-" + PREFIX;
-
-        @Override
-        public void put(String key, String value) throws Exception {
-            admin.alterShareGroupOffsets(GROUP + key, Map.of(PARTITION, Long.parseLong(value)))
-                    .all()
-                    .get();
-        }
-
-        @Override
-        public Map<String, String> read() throws Exception {
-            Map<String, String> found = new HashMap<>();
-            for (var group : admin.listGroups().all().get()) {
-                if (group.groupId().startsWith(GROUP)) {
-                    var place = admin.listShareGroupOffsets(Map.of(group.groupId(), new ListShareGroupOffsetsSpec()))
-                            .partitionsToOffsetInfo(group.groupId())
-                            .get()
-                            .get(PARTITION);
-                    if (place != null) {
-                        found.put(group.groupId().substring(GROUP.length()), Long.toString(place.startOffset()));
-                    }
-                }
-            }
             return found;
         }
     }

@@ -33,9 +33,9 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartitionInfo;
 
 /** Nodes in networks of their own, with one topic on all of them that everybody watches. Owned by the thread that runs the faults. */
-final class FaultCluster implements AutoCloseable {
+public final class FaultCluster implements AutoCloseable {
     private static final int THREE = 3;
-    static final String TOPIC = "watched";
+    public static final String TOPIC = "watched";
 
     /** The {@code replication.transport} of all brokers. */
     static final String TRANSPORT = System.getProperty("millrace.fault.transport", "auto");
@@ -158,12 +158,12 @@ final class FaultCluster implements AutoCloseable {
     }
 
     /** The replication factor of a topic that is on all nodes. */
-    short replicas() {
+    public short replicas() {
         return (short) size;
     }
 
     /** How many replicas of such a topic have to be in sync for acks=all. */
-    String majority() {
+    public String majority() {
         return Integer.toString(size / 2 + 1);
     }
 
@@ -183,7 +183,7 @@ final class FaultCluster implements AutoCloseable {
         return nodes.node(nodeId);
     }
 
-    String bootstrap() {
+    public String bootstrap() {
         return nodes.bootstrap();
     }
 
@@ -197,12 +197,12 @@ final class FaultCluster implements AutoCloseable {
         return new ClusterEntrance(nodes);
     }
 
-    Admin admin() {
+    public Admin admin() {
         return Clients.admin(bootstrap());
     }
 
     /** Creates topics and returns when every node that runs knows them. */
-    void createTopics(NewTopic... topics) throws Exception {
+    public void createTopics(NewTopic... topics) throws Exception {
         nodes.createTopics(topics);
     }
 

@@ -3,6 +3,7 @@ package io.millrace.fault;
 import io.millrace.fault.history.JepsenHistory;
 import io.millrace.fault.history.Verdict;
 import io.millrace.fault.history.Violation;
+import io.millrace.testkit.FeatureScenarios;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ final class MixedLoad implements AutoCloseable {
     private final WatchedLoad records;
     private final WatchedTransactions transactions;
     private final WatchedRegisters registers;
-    private final WatchedShares shares;
+    private final List<FaultLoads.Load> featureLoads = new ArrayList<>();
     private final Bystanders bystanders;
     private final @Nullable WatchedStreams streams;
 
@@ -33,7 +34,9 @@ final class MixedLoad implements AutoCloseable {
         this.transactions = new WatchedTransactions(cluster, new Random(random.nextLong()));
         this.registers =
                 new WatchedRegisters(cluster.bootstrap(), cluster.https(), WatchedLoad::nowMs, Pace.of(REGISTER_PAUSE));
-        this.shares = new WatchedShares(cluster);
+        for (FaultLoads feature : FeatureScenarios.of(FaultLoads.class)) {
+            featureLoads.add(feature.start(cluster));
+        }
         this.bystanders = new Bystanders(cluster);
         this.streams = streams == null ? null : new WatchedStreams(cluster, streams);
     }
@@ -57,16 +60,17 @@ final class MixedLoad implements AutoCloseable {
     /** Stops and judges all but the plain records. */
     Verdict stopAndJudge() throws Exception {
         bystanders.expectService();
-        Verdict verdict = transactions
-                .stopAndJudge()
-                .and(registers.stopAndJudge(cluster.bootstrap(), cluster.https()))
-                .and(shares.stopAndJudge());
+        Verdict verdict = transactions.stopAndJudge().and(registers.stopAndJudge(cluster.bootstrap(), cluster.https()));
+        for (FaultLoads.Load load : featureLoads) {
+            verdict = verdict.and(load.stopAndJudge());
+        }
         return streams == null ? verdict : verdict.and(streams.stopAndJudge());
     }
 
     @Override
     public void close() {
-        List<AutoCloseable> loads = new ArrayList<>(List.of(bystanders, shares, registers, transactions, records));
+        List<AutoCloseable> loads = new ArrayList<>(List.of(bystanders, registers, transactions, records));
+        loads.addAll(1, featureLoads);
         if (streams != null) {
             loads.add(0, streams);
         }

@@ -6,17 +6,17 @@ import java.time.Duration;
  * How much slower than usual the clients of the fault suite work, so that more nodes, or several suites, fit on one machine:
  * {@code bin/fault-test --slower}. The faults are the same.
  */
-final class Pace {
+public final class Pace {
     private static final int SLOWER = Integer.getInteger("millrace.fault.slower", 1);
 
     /** For how long clients try: nodes that share their machine may take minutes to start. */
-    static final int CLIENT_PATIENCE_MS =
+    public static final int CLIENT_PATIENCE_MS =
             (int) Duration.ofMinutes(4).plus(added(Duration.ofSeconds(20))).toMillis();
 
     private Pace() {}
 
     /** What a usual pause comes to. */
-    static Duration of(Duration pause) {
+    public static Duration of(Duration pause) {
         return pause.multipliedBy(SLOWER);
     }
 

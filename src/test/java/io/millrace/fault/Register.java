@@ -5,7 +5,7 @@ import static io.millrace.fault.history.RegisterHistory.NOTHING;
 import java.util.Map;
 
 /** Something in a cluster that keeps one value for each key, as clients use it. Each is used by one thread at a time. */
-interface Register extends AutoCloseable {
+public interface Register extends AutoCloseable {
     /** Puts a value, or takes the key away with {@code NOTHING}; when it returns, this is to last. */
     void put(String key, String value) throws Exception;
 

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * that they see. A partition that does not answer does not keep the others from being written. Owned by one thread; sends
  * and reads on two of its own.
  */
-final class WatchedLoad implements AutoCloseable {
+public final class WatchedLoad implements AutoCloseable {
     private static final int OUTSTANDING_MAX = 200;
     private static final long ROUND_NANOS = Pace.of(Duration.ofMillis(5)).toNanos();
     private static final int END_INTERVAL_MS = 250;
@@ -57,12 +57,12 @@ final class WatchedLoad implements AutoCloseable {
     private volatile boolean stopping;
     private volatile long roundNanos = ROUND_NANOS;
 
-    WatchedLoad(String bootstrap, String topic, int partitionCount) {
+    public WatchedLoad(String bootstrap, String topic, int partitionCount) {
         this(bootstrap, topic, partitionCount, null);
     }
 
     /** One that also writes down what happens for other judges. */
-    WatchedLoad(String bootstrap, String topic, int partitionCount, @Nullable JepsenHistory forOthers) {
+    public WatchedLoad(String bootstrap, String topic, int partitionCount, @Nullable JepsenHistory forOthers) {
         this(
                 bootstrap,
                 topic,
@@ -73,7 +73,7 @@ final class WatchedLoad implements AutoCloseable {
     }
 
     /** Goes on with what others have begun, who have ended; a history for each partition. */
-    WatchedLoad(String bootstrap, String topic, List<PartitionHistory> histories) {
+    public WatchedLoad(String bootstrap, String topic, List<PartitionHistory> histories) {
         this(bootstrap, topic, histories, null);
     }
 
@@ -215,7 +215,7 @@ final class WatchedLoad implements AutoCloseable {
     }
 
     /** Waits until every partition has acknowledged some more records. */
-    void awaitFlow(int records) {
+    public void awaitFlow(int records) {
         for (int i = 0; i < partitions.size(); i++) {
             int partition = i;
             long enough = acknowledged.get(partition) + records;
@@ -243,7 +243,7 @@ final class WatchedLoad implements AutoCloseable {
     }
 
     /** Stops when all that was sent is acknowledged. */
-    void stop() throws InterruptedException {
+    public void stop() throws InterruptedException {
         stopping = true;
         sending.join(STOP_PATIENCE.toMillis());
         producer.close(STOP_PATIENCE);
@@ -252,7 +252,7 @@ final class WatchedLoad implements AutoCloseable {
     }
 
     /** Compares what was seen with the logs as they are at a cluster. */
-    static Verdict judge(String bootstrap, List<TopicPartition> partitions, List<PartitionHistory> histories) {
+    public static Verdict judge(String bootstrap, List<TopicPartition> partitions, List<PartitionHistory> histories) {
         Verdict verdict = Verdict.BLANK;
         for (int partition = 0; partition < partitions.size(); partition++) {
             readLog(
@@ -298,7 +298,7 @@ final class WatchedLoad implements AutoCloseable {
     }
 
     /** Monotonic time, the one that acknowledgements are noted with. */
-    static long nowMs() {
+    public static long nowMs() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 

@@ -6,6 +6,7 @@ import io.millrace.fault.history.Verdict;
 import io.millrace.fault.history.Violation;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
+import io.millrace.testkit.FeatureScenarios;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +58,7 @@ final class WatchedRegisters implements AutoCloseable {
         static Opened of(String bootstrap, List<String> https) {
             Admin admin = Clients.admin(bootstrap);
             Map<String, Register> all = new TreeMap<>(AdminRegisters.of(admin));
+            FeatureScenarios.of(FaultLoads.class).forEach(feature -> all.putAll(feature.registers(admin)));
             all.putAll(RecordRegisters.of(bootstrap, https));
             return new Opened(admin, all);
         }

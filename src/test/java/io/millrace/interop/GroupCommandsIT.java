@@ -9,6 +9,7 @@ import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.PolledGroup;
+import io.millrace.testkit.RequiresFeature;
 import io.millrace.testkit.TestBroker;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -82,6 +83,7 @@ class GroupCommandsIT {
     }
 
     @Test
+    @RequiresFeature("queues")
     void describesMovesAndDeletesShareGroups(ClientSession session) throws Exception {
         String topic = session.topic(1, Map.of());
         TestBroker broker = session.broker();

@@ -6,6 +6,7 @@ import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.RequiresFeature;
 import io.millrace.testkit.WireSocket;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -77,6 +78,7 @@ class HttpLostAnswersTest {
     }
 
     @Test
+    @RequiresFeature("queues")
     void aShareConsumerLeavesItsRecordsToOthers() throws Exception {
         try (Admin admin = Clients.admin(node.bootstrap())) {
             AlterConfigOp earliest =

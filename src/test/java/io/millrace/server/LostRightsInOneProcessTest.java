@@ -7,6 +7,7 @@ import io.millrace.testkit.Clients;
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
+import io.millrace.testkit.RequiresFeature;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -116,6 +117,7 @@ class LostRightsInOneProcessTest {
     }
 
     @Test
+    @RequiresFeature("queues")
     void aShareConsumerUsesUpNoDeliveries() throws Exception {
         create("queue");
         http.produceNumbers("queue", 0, 1);
@@ -146,6 +148,7 @@ class LostRightsInOneProcessTest {
     }
 
     @Test
+    @RequiresFeature("queues")
     void oneThatMayNotEvenSeeTheTopicHearsOfIt() throws Exception {
         create("unseen");
         try (KafkaShareConsumer<String, String> consumer =
@@ -167,6 +170,7 @@ class LostRightsInOneProcessTest {
     }
 
     @Test
+    @RequiresFeature("queues")
     void noneOverHttpEither() throws Exception {
         create("shared");
         String consumer = consumer("shared", "{\"type\":\"share\",\"name\":\"one\",\"format\":\"text\"}");

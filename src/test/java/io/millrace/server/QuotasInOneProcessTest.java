@@ -9,6 +9,7 @@ import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.RequiresFeature;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -173,6 +174,7 @@ class QuotasInOneProcessTest {
     }
 
     @Test
+    @RequiresFeature("queues")
     void recordsOfShareConsumersCount() throws Exception {
         broker.http().createTopic("shared", 1);
         Map<String, String> names = new HashMap<>();

@@ -22,8 +22,8 @@ import java.util.UUID;
 
 /** Three whole nodes in this process, each with an HTTP client. Owned by one test class. */
 public final class ThreeHttpNodes implements AutoCloseable {
-    final List<HttpProbe> http = new ArrayList<>();
-    final List<Integer> kafkaPorts = new ArrayList<>();
+    public final List<HttpProbe> http = new ArrayList<>();
+    public final List<Integer> kafkaPorts = new ArrayList<>();
     private final Vertx vertx = Vertx.vertx();
     private final FakeCluster cluster = new FakeCluster();
     private final List<FakeCluster.Store> stores = new ArrayList<>();

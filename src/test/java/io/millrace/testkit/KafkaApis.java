@@ -141,6 +141,9 @@ public final class KafkaApis {
     public static Map<ApiKeys, Versions> servedByNodes() {
         Map<ApiKeys, Versions> served = servedByKafka();
         served.keySet().removeAll(NOT_SERVED_YET);
+        if (!InstalledFeatures.contains("queues")) {
+            served.keySet().removeIf(key -> key.name().contains("SHARE_"));
+        }
         // A Kafka lists these once it has a plug-in that takes figures of clients.
         served.put(ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS, new Versions(0, 0));
         served.put(ApiKeys.PUSH_TELEMETRY, new Versions(0, 0));

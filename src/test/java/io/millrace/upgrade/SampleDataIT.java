@@ -87,10 +87,12 @@ class SampleDataIT {
                 checkTieredTopic(session, Sample.TIERED_RECORDS - 1);
                 checkBackedUpContent(node, session);
                 assertThat(session.admin().listTopics().names().get()).contains("sales", "clicks", "events", "words");
-                assertThat(new HttpProbe(node.http())
-                                .get("/admin/mirrors/" + Sample.LINK)
-                                .status())
-                        .isEqualTo(200);
+                if (InstalledFeatures.contains("mirror")) {
+                    assertThat(new HttpProbe(node.http())
+                                    .get("/admin/mirrors/" + Sample.LINK)
+                                    .status())
+                            .isEqualTo(200);
+                }
             }
         }
     }
@@ -183,12 +185,18 @@ class SampleDataIT {
                         .containsExactly("first", "last", "new"));
     }
 
+    /** A build without mirroring keeps the mirror topic, read-only, and no longer replicates it. */
     private static void checkMirror(FatJarNode source, ClientSession session) throws Exception {
-        try (ClientSession east = new ClientSession(source)) {
-            east.producer(Map.of()).send(new ProducerRecord<>("events", "e3")).get();
-        }
+        assertThat(values(session, "events", 3)).containsExactly("e0", "e1", "e2");
+        if (InstalledFeatures.contains("mirror")) {
+            try (ClientSession east = new ClientSession(source)) {
+                east.producer(Map.of())
+                        .send(new ProducerRecord<>("events", "e3"))
+                        .get();
+            }
 
-        assertThat(values(session, "events", 4)).containsExactly("e0", "e1", "e2", "e3");
+            assertThat(values(session, "events", 4)).containsExactly("e0", "e1", "e2", "e3");
+        }
         assertThat(committed(session, "auditor", "events").offset()).isEqualTo(2);
         assertThat(ClientSession.refusal(session.producer(Map.of()).send(new ProducerRecord<>("events", "local"))))
                 .isInstanceOf(PolicyViolationException.class);

@@ -1,6 +1,7 @@
 package io.millrace.worlds;
 
 import io.millrace.testkit.Clients;
+import io.millrace.testkit.InstalledFeatures;
 import io.millrace.testkit.WireClient;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -142,7 +143,9 @@ final class Furnishing implements AutoCloseable {
             positions(admin, group, "seen", "secret");
         }
         consumer(world, "secret-group", "secret");
-        shareConsumer(world);
+        if (InstalledFeatures.contains("queues")) {
+            shareConsumer(world);
+        }
     }
 
     /** A transaction that stays open, in which the caller may see some of the topics. */

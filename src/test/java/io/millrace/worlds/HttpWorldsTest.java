@@ -171,7 +171,8 @@ class HttpWorldsTest {
 
     @Test
     void consumersDoNotTellWhatIsHidden() {
-        for (String type : List.of("consumer", "share")) {
+        List<String> types = InstalledFeatures.contains("queues") ? List.of("consumer", "share") : List.of("consumer");
+        for (String type : types) {
             String own = "/consumers/my-" + type + "-own/instances/one";
             String shared = "/consumers/my-" + type + "-shared/instances/one";
             for (World world : List.of(full, bare)) {

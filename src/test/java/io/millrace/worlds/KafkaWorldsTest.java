@@ -115,6 +115,7 @@ class KafkaWorldsTest {
     void answersDoNotTellWhatIsHidden() throws Exception {
         Random random = Seeds.random("KafkaWorldsTest", 0);
         List<ApiKeys> keys = new ArrayList<>(IN_ORDER);
+        keys.retainAll(served.keySet());
         served.keySet().stream().filter(key -> !IN_ORDER.contains(key)).forEach(keys::add);
         int versions =
                 served.values().stream().mapToInt(KafkaApis.Versions::max).max().orElseThrow();

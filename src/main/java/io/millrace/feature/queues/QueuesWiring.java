@@ -1,6 +1,7 @@
 package io.millrace.feature.queues;
 
 import io.millrace.common.metrics.MetricsSource;
+import io.millrace.coordinator.InternalTopicCodec;
 import io.millrace.coordinator.group.common.ShareTimings;
 import io.millrace.coordinator.group.service.ShareStartOffsets;
 import io.millrace.coordinator.group.service.ShareStateLifecycle;
@@ -10,6 +11,7 @@ import io.millrace.feature.BrokerServices;
 import io.millrace.feature.CoordinatorLifecycle;
 import io.millrace.feature.FeatureContext;
 import io.millrace.feature.HttpContext;
+import io.millrace.feature.queues.coordinator.ShareEventCodec;
 import io.millrace.feature.queues.http.dlq.DeadLetterRoutes;
 import io.millrace.feature.queues.http.share.ReadOnlyShareService;
 import io.millrace.feature.queues.http.share.RoutedShares;
@@ -25,6 +27,7 @@ import io.millrace.http.consumers.ConsumerType;
 import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.kafka.api.ApiTable;
 import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +48,10 @@ final class QueuesWiring implements BrokerFeature {
         this.coordination = new ShareCoordination(broker, context.shardHosts(), context.controller());
         context.extensions().provide(ShareTimings.class, coordination.settings());
         context.extensions().provide(ShareStateLifecycle.class, new ShareStateLifecycleHandler(coordination::states));
+        context.extensions()
+                .provide(
+                        InternalTopicCodec.class,
+                        new InternalTopicCodec(InternalTopics.SHARE_GROUP_STATE, new ShareEventCodec()));
     }
 
     @Override

@@ -1,0 +1,84 @@
+package io.millrace.feature.queues;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.testkit.BrowserSession;
+import io.millrace.testkit.ConsoleExtension;
+import io.millrace.testkit.FatJarNode;
+import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.HttpProbe.Answer;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Dead letters in the console: what was given up and why, the way back and the way out. */
+@ExtendWith(ConsoleExtension.class)
+@Tag("browser")
+class QueuePagesIT {
+    private static final String LETTERS = "dlq.clerks";
+
+    private final FatJarNode node;
+    private final HttpProbe http;
+    private final BrowserSession browser;
+
+    QueuePagesIT(FatJarNode node, HttpProbe http, BrowserSession browser) {
+        this.node = node;
+        this.http = http;
+        this.browser = browser;
+    }
+
+    private void giveUpThree() throws Exception {
+        http.createTopic("forms", 1);
+        http.produceNumbers("forms", 0, 5);
+        Answer created = http.post(
+                "/admin/topics",
+                "{\"topic_name\":\"" + LETTERS
+                        + "\",\"partitions_count\":1,\"configs\":{\"errors.deadletterqueue.group.enable\":\"true\"}}");
+        assertThat(created.status()).as(created.body()).isEqualTo(201);
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", node.bootstrap()))) {
+            ConfigEntry place = new ConfigEntry("errors.deadletterqueue.topic.name", LETTERS);
+            admin.incrementalAlterConfigs(Map.of(
+                            new ConfigResource(ConfigResource.Type.GROUP, "clerks"),
+                            List.of(new AlterConfigOp(place, OpType.SET))))
+                    .all()
+                    .get();
+        }
+        Answer given = http.post(
+                "/admin/groups/clerks/dead-letters",
+                "{\"topic\":\"forms\",\"partition\":0,\"offsets\":[1,2,4],\"error\":\"no <i>stamp</i>\"}");
+        assertThat(given.status()).as(given.body()).isEqualTo(200);
+    }
+
+    @Test
+    void lettersStandBesideTheirErrorsAndGoBackOrOut() throws Exception {
+        giveUpThree();
+
+        browser.open("/console/dead-letters");
+        browser.click("td a", LETTERS);
+        browser.await("td", "no <i>stamp</i>");
+        browser.await("td", "forms-0, offset 4");
+        assertThat(browser.obstacles()).isEmpty();
+
+        browser.click("input[aria-label='Select 0:0']");
+        browser.press("Redrive 1 selected");
+        browser.await("dialog .plan", "1 record will be redriven");
+        browser.press("Redrive");
+        browser.await(".toast", "1 record redriven");
+        browser.await(".page-head", "2 unresolved records");
+
+        browser.press("Discard all");
+        browser.await("dialog .plan", "2 records");
+        browser.type("dialog input", LETTERS);
+        browser.press("Discard");
+        browser.await(".toast", "2 records discarded");
+        browser.await(".state", "No unresolved records");
+        browser.screenshot("dead-letters");
+    }
+}

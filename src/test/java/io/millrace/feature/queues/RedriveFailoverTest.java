@@ -1,0 +1,181 @@
+package io.millrace.feature.queues;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.server.ThreeHttpNodes;
+import io.millrace.testkit.Await;
+import io.millrace.testkit.ClientSession;
+import io.millrace.testkit.Clients;
+import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.HttpProbe.Answer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Letters are on their way back when the node dies that takes them. */
+class RedriveFailoverTest {
+    private static final int LETTERS = 60;
+
+    private static Answer post(HttpProbe node, String path, String body) {
+        Answer answer = node.post(path, body);
+        assertThat(answer.status()).as(answer.body()).isBetween(200, 299);
+        return answer;
+    }
+
+    private static void write(ThreeHttpNodes nodes) throws Exception {
+        nodes.createTopic("orders", 1, 3);
+        nodes.createTopic("back", 1, 3);
+        nodes.createTopic("dlq.orders", 1, 3);
+        try (Admin admin = Clients.admin(nodes.bootstrap())) {
+            set(admin, ConfigResource.Type.TOPIC, "dlq.orders", "errors.deadletterqueue.group.enable", "true");
+            set(admin, ConfigResource.Type.GROUP, "billing", "errors.deadletterqueue.topic.name", "dlq.orders");
+        }
+        JsonArray records = new JsonArray();
+        IntStream.range(0, LETTERS).forEach(i -> records.add(new JsonObject().put("value", "v" + i)));
+        nodes.http(0)
+                .postKafka(
+                        "/topics/orders",
+                        "text",
+                        new JsonObject().put("records", records).encode());
+        JsonObject all = new JsonObject()
+                .put("topic", "orders")
+                .put("partition", 0)
+                .put(
+                        "offsets",
+                        new JsonArray(IntStream.range(0, LETTERS).boxed().toList()));
+        Await.until(
+                "every node knows the settings",
+                () -> nodes.http(0)
+                                .post("/admin/groups/billing/dead-letters", all.encode())
+                                .status()
+                        == 200);
+    }
+
+    private static void set(Admin admin, ConfigResource.Type type, String name, String key, String value)
+            throws Exception {
+        admin.incrementalAlterConfigs(Map.of(
+                        new ConfigResource(type, name),
+                        List.of(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET))))
+                .all()
+                .get();
+    }
+
+    @Test
+    void anotherNodeGoesOnWithARedrive(@TempDir Path home) throws Exception {
+        String redrive = "/admin/dead-letters/dlq.orders/redrive";
+        try (ThreeHttpNodes nodes = new ThreeHttpNodes(home, "share.coordinator.state.topic.num.partitions", "3")) {
+            write(nodes);
+            post(nodes.http(0), redrive, "{\"all\":true,\"to\":\"topic\",\"topic\":\"back\",\"rate\":20}");
+            Await.until(
+                    "it is under way", () -> nodes.http(0).get(redrive).json().getLong("redriven") > 0);
+            int coordinator = coordinator(nodes);
+
+            nodes.stop(coordinator);
+
+            HttpProbe other = nodes.http(coordinator); // Counted from 0: the next one.
+            Await.until(
+                    "another node ends it",
+                    ClientSession.PATIENCE,
+                    () -> "done".equals(other.get(redrive).json().getString("state")));
+            Set<String> back = new HashSet<>();
+            String bootstrap = "127.0.0.1:" + nodes.kafkaPorts.get(coordinator % 3);
+            try (KafkaConsumer<String, String> reader = Clients.consumer(bootstrap, Map.of())) {
+                TopicPartition partition = new TopicPartition("back", 0);
+                reader.assign(List.of(partition));
+                reader.seekToBeginning(List.of(partition));
+                ClientSession.poll(reader, LETTERS).forEach(record -> back.add(record.value()));
+            }
+            assertThat(back).hasSize(LETTERS);
+        }
+    }
+
+    /** The old leader has stored that records are given up, and could not write their letters. */
+    @Test
+    void theNextLeaderWritesTheLettersThatWereDue(@TempDir Path home) throws Exception {
+        try (ThreeHttpNodes nodes = new ThreeHttpNodes(home, "share.coordinator.state.topic.num.partitions", "3")) {
+            nodes.createTopic("jobs", 1, 3);
+            String all =
+                    nodes.kafkaPorts.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
+            try (Admin admin = Clients.admin(all)) {
+                set(admin, ConfigResource.Type.GROUP, "workers", "share.auto.offset.reset", "earliest");
+                set(admin, ConfigResource.Type.GROUP, "workers", "errors.deadletterqueue.topic.name", "dlq.jobs");
+            }
+            nodes.http(0).postKafka("/topics/jobs", "text", "{\"records\":[{\"value\":\"a\"},{\"value\":\"b\"}]}");
+            try (KafkaShareConsumer<String, String> worker = Clients.shareConsumer(
+                    all, Map.of("group.id", "workers", "share.acknowledgement.mode", "explicit"))) {
+                worker.subscribe(List.of("jobs"));
+                Set<String> rejected = new HashSet<>();
+                Await.until("both are rejected", ClientSession.PATIENCE, () -> {
+                    worker.poll(Duration.ofMillis(200)).forEach(record -> {
+                        worker.acknowledge(record, AcknowledgeType.REJECT);
+                        rejected.add(record.value());
+                    });
+                    return worker.commitSync().values().stream().allMatch(Optional::isEmpty) && rejected.size() == 2;
+                });
+                int leader = leader(all);
+
+                nodes.stop(leader);
+                nodes.http(leader).createTopic("dlq.jobs", 1, 2);
+                try (Admin admin = Clients.admin(all)) {
+                    set(admin, ConfigResource.Type.TOPIC, "dlq.jobs", "errors.deadletterqueue.group.enable", "true");
+                }
+
+                Await.until("both are letters", ClientSession.PATIENCE, () -> {
+                    assertThat(worker.poll(Duration.ofMillis(200)).isEmpty()).isTrue();
+                    return open(nodes.http(leader)) == 2;
+                });
+            }
+        }
+    }
+
+    private static int leader(String bootstrap) throws Exception {
+        try (Admin admin = Clients.admin(bootstrap)) {
+            return admin.describeTopics(List.of("jobs"))
+                    .allTopicNames()
+                    .get()
+                    .values()
+                    .iterator()
+                    .next()
+                    .partitions()
+                    .get(0)
+                    .leader()
+                    .id();
+        }
+    }
+
+    private static long open(HttpProbe node) {
+        Answer answer = node.get("/admin/dead-letters/dlq.jobs");
+        return answer.status() == 200 ? answer.json().getLong("open", 0L) : 0;
+    }
+
+    private static int coordinator(ThreeHttpNodes nodes) throws Exception {
+        try (Admin admin = Clients.admin(nodes.bootstrap())) {
+            return admin.describeConsumerGroups(List.of("dlq.redrive.tasks"))
+                    .all()
+                    .get()
+                    .values()
+                    .iterator()
+                    .next()
+                    .coordinator()
+                    .id();
+        }
+    }
+}
