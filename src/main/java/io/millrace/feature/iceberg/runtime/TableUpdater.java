@@ -153,7 +153,9 @@ public final class TableUpdater {
                 .sum();
         long enough = TARGET_COMMIT_BYTES / bytesPerRow(table);
         return job.updateLag(lag, enough, clock.nowNanos())
-                ? translateAndCommit(job, table, plan, isSomebodyElseWaiting)
+                ? new LogDivergenceCheck(ports.records())
+                        .verify(job.topic(), table.head().endOffsets(), plan)
+                        .compose(verified -> translateAndCommit(job, table, plan, isSomebodyElseWaiting))
                 : Future.succeededFuture(false);
     }
 
