@@ -25,9 +25,9 @@ import org.apache.kafka.common.TopicPartition;
  * 500 records of 1 KB a second, and how long each takes to be acknowledged and to come to a reader at the end of the log. A process of its
  * own: pauses of whoever else measures would be taken for those of the broker. Owned by one thread.
  */
-final class SteadyProducer implements AutoCloseable {
+public final class SteadyProducer implements AutoCloseable {
     /** In front of a command whose parent runs only while nobody else wants to: it runs as others do. */
-    static final List<String> NOT_IDLE = List.of("chrt", "--other", "0");
+    public static final List<String> NOT_IDLE = List.of("chrt", "--other", "0");
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final long PAUSE_NANOS = 2_000_000;
@@ -42,14 +42,14 @@ final class SteadyProducer implements AutoCloseable {
     private final ChildProcess process;
 
     /** How long records took. Immutable. */
-    record Latency(double p50Ms, double p99Ms, long acknowledged) {
+    public record Latency(double p50Ms, double p99Ms, long acknowledged) {
         @Override
         public String toString() {
             return "p50 %.2f ms, p99 %.2f ms of %d".formatted(p50Ms, p99Ms, acknowledged);
         }
     }
 
-    SteadyProducer(String bootstrap, String topic) throws IOException {
+    public SteadyProducer(String bootstrap, String topic) throws IOException {
         List<String> command = new ArrayList<>(NOT_IDLE);
         command.addAll(List.of(
                 ChildProcess.java(),
@@ -65,12 +65,12 @@ final class SteadyProducer implements AutoCloseable {
     }
 
     /** What it does from now on counts for this; whoever measures in turns learns how others of that machine were, too. */
-    void during(String what) throws IOException {
+    public void during(String what) throws IOException {
         process.say(what);
     }
 
     /** What it was during all times of a name. */
-    Latency latency(String what) throws IOException, InterruptedException {
+    public Latency latency(String what) throws IOException, InterruptedException {
         String answer = what + "=" + System.nanoTime();
         process.say("?" + answer);
         String[] said =
@@ -79,7 +79,7 @@ final class SteadyProducer implements AutoCloseable {
     }
 
     /** The same until the reader had them. */
-    Latency readLatency(String what) throws IOException, InterruptedException {
+    public Latency readLatency(String what) throws IOException, InterruptedException {
         return latency(READ + what);
     }
 

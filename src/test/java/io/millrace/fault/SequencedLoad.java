@@ -20,7 +20,7 @@ import org.apache.kafka.common.TopicPartition;
  * A producer with acks=all that never stops: the value of each record begins with its place in its partition, so that whoever reads
  * the log can tell a lost, doubled or reordered record. Owned by one test thread; sends from a thread of its own.
  */
-final class SequencedLoad implements AutoCloseable {
+public final class SequencedLoad implements AutoCloseable {
     private static final int OUTSTANDING_MAX = 1_000;
     private static final int FAULTS_MAX = 10;
     private static final Duration STOP_PATIENCE = Duration.ofMinutes(3);
@@ -39,19 +39,20 @@ final class SequencedLoad implements AutoCloseable {
     private volatile boolean stopping;
 
     /** What the producer promises when it must send again. */
-    enum Kind {
+    public enum Kind {
         /** Each record once: value and offset must be equal. */
         IDEMPOTENT,
         /** Each record at least once, in order, because only one request is in flight. */
         PLAIN
     }
 
-    SequencedLoad(Kind kind, String bootstrap, String topic, int partitionCount) {
+    public SequencedLoad(Kind kind, String bootstrap, String topic, int partitionCount) {
         this(kind, bootstrap, topic, partitionCount, 0, 0);
     }
 
     /** One whose records are larger, and which pauses after each round over the partitions. */
-    SequencedLoad(Kind kind, String bootstrap, String topic, int partitionCount, int fillerBytes, long pauseNanos) {
+    public SequencedLoad(
+            Kind kind, String bootstrap, String topic, int partitionCount, int fillerBytes, long pauseNanos) {
         this.kind = kind;
         this.bootstrap = bootstrap;
         this.partitions = IntStream.range(0, partitionCount)
@@ -112,12 +113,12 @@ final class SequencedLoad implements AutoCloseable {
     }
 
     /** Answers that came so far. */
-    long acknowledged() {
+    public long acknowledged() {
         return acknowledged.get();
     }
 
     /** Stops sending, waits for every answer, and compares the log with what was acknowledged. */
-    void stopAndCheck() throws InterruptedException {
+    public void stopAndCheck() throws InterruptedException {
         stopSending();
         assertThat(faults).isEmpty();
         for (TopicPartition partition : partitions) {

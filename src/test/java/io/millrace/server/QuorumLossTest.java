@@ -7,6 +7,7 @@ import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.SystemClock;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.RequiresFeature;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
@@ -109,6 +110,7 @@ class QuorumLossTest {
     }
 
     @Test
+    @RequiresFeature("iceberg")
     void listsOfTablesAndTheLagOfATableAreUnknownWhileTheirNodesAreDown(@TempDir Path dir) throws Exception {
         try (ThreeHttpNodes nodes = new ThreeHttpNodes(dir)) {
             HttpProbe http = nodes.http(0);

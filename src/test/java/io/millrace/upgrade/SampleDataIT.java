@@ -9,6 +9,7 @@ import io.millrace.testkit.CommittedReader;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.InstalledFeatures;
+import io.millrace.testkit.RequiresFeature;
 import io.millrace.testkit.StoreServer;
 import io.millrace.testkit.TableReader;
 import io.millrace.testkit.WireClient;
@@ -67,6 +68,7 @@ class SampleDataIT {
     }
 
     @Test
+    @RequiresFeature({"tiering", "queues"})
     void restoresFromTheBucket(@TempDir Path home) throws Exception {
         Sample sample = SampleArchive.unpack(COMMIT, home);
         try (StoreServer store = sample.store();

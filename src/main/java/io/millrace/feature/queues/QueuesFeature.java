@@ -10,7 +10,7 @@ import io.millrace.feature.Feature;
 import io.millrace.feature.FeatureContext;
 import io.millrace.feature.queues.cli.DeadLetterCommand;
 import io.millrace.feature.queues.cli.GroupDeadLetterCommand;
-import io.millrace.feature.queues.coordinator.ShareStateCorrection;
+import io.millrace.feature.queues.restore.ShareStateCorrection;
 import io.millrace.metadata.InternalTopics;
 
 /** Share consumers and dead-letter queues. Stateless. */

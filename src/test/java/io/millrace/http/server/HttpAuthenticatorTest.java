@@ -17,6 +17,7 @@ import io.millrace.security.login.Users;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
 import io.millrace.testkit.ManualClock;
+import io.millrace.testkit.RequiresFeature;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -116,6 +117,7 @@ class HttpAuthenticatorTest {
     }
 
     @Test
+    @RequiresFeature("iceberg")
     void readersOfTablesAreToldInTheirOwnForm() {
         JsonObject error = http.get("/iceberg/v1/config").json().getJsonObject("error");
 

@@ -3,6 +3,7 @@ package io.millrace.feature.tiering.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.Secret;
+import io.millrace.feature.tiering.MemoryStore;
 import io.millrace.feature.tiering.format.ObjectNames;
 import io.millrace.feature.tiering.s3.Checksums;
 import io.millrace.feature.tiering.s3.Credentials;
@@ -11,7 +12,6 @@ import io.millrace.feature.tiering.s3.StoreAddress;
 import io.millrace.feature.tiering.s3.StoreSettings;
 import io.millrace.feature.tiering.s3.TransferThrottle;
 import io.millrace.testkit.ManualClock;
-import io.millrace.testkit.MemoryStore;
 import io.millrace.testkit.StoreServer;
 import io.vertx.core.Vertx;
 import java.net.URI;

@@ -2,6 +2,7 @@ package io.millrace.feature.tiering.runtime;
 
 import io.millrace.common.SystemClock;
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.feature.tiering.MemoryStore;
 import io.millrace.log.file.FileOpener;
 import io.millrace.log.file.OpenFiles;
 import io.millrace.log.remote.ChunkFiles;
@@ -9,7 +10,6 @@ import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.runtime.MetadataCommands;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.testkit.Await;
-import io.millrace.testkit.MemoryStore;
 import io.millrace.testkit.StoreServer;
 import io.vertx.core.Vertx;
 import java.io.IOException;

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.common.Secret;
 import io.millrace.common.SystemClock;
+import io.millrace.feature.tiering.FaultyStore;
+import io.millrace.feature.tiering.StoreFault;
 import io.millrace.feature.tiering.s3.ObjectBody.Part;
 import io.millrace.feature.tiering.s3.ObjectStore.ListedObject;
-import io.millrace.testkit.FaultyStore;
 import io.millrace.testkit.ManualClock;
-import io.millrace.testkit.StoreFault;
 import io.millrace.testkit.StoreServer;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
