@@ -38,7 +38,7 @@ public final class PeerClasspath {
         return paths + File.pathSeparator + testClasses;
     }
 
-    URL[] urls() {
+    public URL[] urls() {
         return Stream.of(paths.split(Pattern.quote(File.pathSeparator)))
                 .map(PeerClasspath::url)
                 .toArray(URL[]::new);

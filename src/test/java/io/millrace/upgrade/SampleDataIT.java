@@ -56,13 +56,17 @@ class SampleDataIT {
             node.start();
 
             try (ClientSession session = new ClientSession(node)) {
-                checkTieredTopic(session, Sample.TIERED_RECORDS);
+                if (InstalledFeatures.contains("tiering")) {
+                    checkTieredTopic(session, Sample.TIERED_RECORDS);
+                }
                 checkBackedUpContent(node, session);
                 assertThat(committed(session, "counter", "words").offset()).isEqualTo(3);
                 checkIdempotentProducer(node, session);
                 checkTransactionalProducer(session);
                 checkMirror(source, session);
-                checkTables(node, session);
+                if (InstalledFeatures.contains("iceberg")) {
+                    checkTables(node, session);
+                }
             }
         }
     }

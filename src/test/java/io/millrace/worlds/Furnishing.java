@@ -35,7 +35,7 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** Puts things into worlds: what the caller has a right to into both, what is hidden into one. Stays while its clients are needed. */
-final class Furnishing implements AutoCloseable {
+public final class Furnishing implements AutoCloseable {
     /** Topics that the caller may see, by name. */
     static final List<String> OWN = List.of("mine", "orders", "seen");
 
@@ -170,12 +170,12 @@ final class Furnishing implements AutoCloseable {
         }
     }
 
-    static UserScramCredentialUpsertion user(String name) {
+    public static UserScramCredentialUpsertion user(String name) {
         return new UserScramCredentialUpsertion(
                 name, new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4_096), World.PASSWORD);
     }
 
-    static AclBinding rule(
+    public static AclBinding rule(
             ResourceType type, String name, PatternType pattern, AclOperation operation, AclPermissionType permission) {
         return new AclBinding(
                 new ResourcePattern(type, name, pattern),

@@ -18,10 +18,10 @@ import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** One node with what is in it, and the connection of a caller who may not see everything. Owned by one test class. */
-final class World implements AutoCloseable {
-    static final String CALLER = "eve";
-    static final String OPERATOR = "root";
-    static final String PASSWORD = "sees little";
+public final class World implements AutoCloseable {
+    public static final String CALLER = "eve";
+    public static final String OPERATOR = "root";
+    public static final String PASSWORD = "sees little";
 
     private final int callerPort = FreePorts.next();
     private final int operatorPort = FreePorts.next();
@@ -35,7 +35,7 @@ final class World implements AutoCloseable {
 
     private WireClient caller;
 
-    World(Path home) throws IOException {
+    public World(Path home) throws IOException {
         this.home = home;
         node = HttpNode.start(
                 home,
@@ -74,11 +74,11 @@ final class World implements AutoCloseable {
     }
 
     /** What there is, for those who may see all of it. */
-    Admin operator() {
+    public Admin operator() {
         return operator;
     }
 
-    String operatorBootstrap() {
+    public String operatorBootstrap() {
         return node.bootstrap();
     }
 
@@ -90,7 +90,7 @@ final class World implements AutoCloseable {
         return home;
     }
 
-    HttpNode node() {
+    public HttpNode node() {
         return node;
     }
 

@@ -2,12 +2,12 @@ package io.millrace.feature.iceberg;
 
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.feature.BrokerContext;
+import io.millrace.feature.iceberg.files.DataFileReplicator;
+import io.millrace.feature.iceberg.files.DataFiles;
+import io.millrace.feature.iceberg.files.FileReads;
+import io.millrace.feature.iceberg.files.LocalDataFiles;
 import io.millrace.feature.iceberg.runtime.DataFileReconciler;
-import io.millrace.feature.iceberg.runtime.DataFileReplicator;
-import io.millrace.feature.iceberg.runtime.DataFiles;
-import io.millrace.feature.iceberg.runtime.FileReads;
 import io.millrace.feature.iceberg.runtime.FileReplicaPlacement;
-import io.millrace.feature.iceberg.runtime.LocalDataFiles;
 import io.millrace.feature.iceberg.runtime.RegistrySchemas;
 import io.millrace.feature.iceberg.runtime.TableAlert;
 import io.millrace.feature.iceberg.runtime.TableLag;

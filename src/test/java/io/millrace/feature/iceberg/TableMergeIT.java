@@ -22,6 +22,7 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.apache.avro.LogicalTypes;
@@ -42,6 +43,7 @@ class TableMergeIT {
     private static final String VALUES = "* EXCLUDE (kafka_offset, kafka_timestamp)";
 
     @TempDir
+    @SuppressWarnings("NullAway.Init") // Injected by JUnit.
     Path directory;
 
     private int files;
@@ -128,11 +130,8 @@ class TableMergeIT {
             Path path = Path.of(translated.files().get(0).name());
             byte[] bytes = Files.readAllBytes(path);
             bytes[
-                    (int) translated
-                            .files()
-                            .get(0)
-                            .metrics()
-                            .get(TableColumns.PARTITION_ID)
+                    (int) Objects.requireNonNull(
+                                    translated.files().get(0).metrics().get(TableColumns.PARTITION_ID))
                             .sizeBytes()] ^= 1;
             Files.write(path, bytes);
 

@@ -38,6 +38,7 @@ class TableRowsIT {
             "the timestamp is more than 292,000 years from 1970, which is out of range for a 64-bit microsecond column.";
 
     @TempDir
+    @SuppressWarnings("NullAway.Init") // Injected by JUnit.
     Path directory;
 
     @RepeatedTest(20)

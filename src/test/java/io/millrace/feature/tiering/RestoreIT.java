@@ -23,6 +23,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -315,8 +316,8 @@ class RestoreIT {
             Map<TopicPartition, OffsetAndMetadata> ahead = admin.listConsumerGroupOffsets("ahead")
                     .partitionsToOffsetAndMetadata()
                     .get();
-            assertThat(ahead.get(ORDERS).offset()).isEqualTo(end);
-            assertThat(ahead.get(PASSING).offset()).isZero();
+            assertThat(Objects.requireNonNull(ahead.get(ORDERS)).offset()).isEqualTo(end);
+            assertThat(Objects.requireNonNull(ahead.get(PASSING)).offset()).isZero();
             assertThat(settled(admin)).isEqualTo(Map.of(ORDERS, (long) READ, PASSING, 0L));
         }
         // Who had read what is lost goes on with what came in its place, and begins nothing anew.

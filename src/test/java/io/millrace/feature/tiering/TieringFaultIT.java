@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -186,10 +187,10 @@ class TieringFaultIT {
             return Await.until(
                     "somebody leads",
                     PATIENCE,
-                    () -> admin.describeTopics(List.of(TOPIC))
-                            .allTopicNames()
-                            .get()
-                            .get(TOPIC)
+                    () -> Objects.requireNonNull(admin.describeTopics(List.of(TOPIC))
+                                    .allTopicNames()
+                                    .get()
+                                    .get(TOPIC))
                             .partitions()
                             .get(partition)
                             .leader()

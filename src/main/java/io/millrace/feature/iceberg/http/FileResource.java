@@ -1,7 +1,7 @@
 package io.millrace.feature.iceberg.http;
 
 import io.millrace.common.Outcome;
-import io.millrace.feature.iceberg.runtime.DataFiles;
+import io.millrace.feature.iceberg.files.DataFiles;
 import io.millrace.feature.iceberg.runtime.Tables;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;

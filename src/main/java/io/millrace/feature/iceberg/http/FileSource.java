@@ -1,7 +1,7 @@
 package io.millrace.feature.iceberg.http;
 
 import io.millrace.common.Outcome;
-import io.millrace.feature.iceberg.runtime.FilePart;
+import io.millrace.feature.iceberg.files.FilePart;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 

@@ -2,8 +2,8 @@ package io.millrace.feature.iceberg.http;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.feature.iceberg.runtime.DataFiles;
-import io.millrace.feature.iceberg.runtime.FilePart;
+import io.millrace.feature.iceberg.files.DataFiles;
+import io.millrace.feature.iceberg.files.FilePart;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;

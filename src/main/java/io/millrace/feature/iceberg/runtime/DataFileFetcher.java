@@ -4,6 +4,11 @@ import static io.millrace.feature.iceberg.runtime.TableUpdater.valueOrThrow;
 
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.feature.iceberg.files.BlockingAwait;
+import io.millrace.feature.iceberg.files.DataFiles;
+import io.millrace.feature.iceberg.files.FilePart;
+import io.millrace.feature.iceberg.files.LocalDataFiles;
+import io.millrace.feature.iceberg.files.ReplicateDataFileRequest;
 import io.millrace.feature.iceberg.runtime.ReferencedDataFiles.References;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Future;

@@ -2,6 +2,9 @@ package io.millrace.feature.iceberg.runtime;
 
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.Clock;
+import io.millrace.feature.iceberg.files.DataFiles;
+import io.millrace.feature.iceberg.files.LocalDataFiles;
+import io.millrace.feature.iceberg.files.ReplicateDataFileRequest;
 import io.millrace.metadata.ClusterView;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Future;

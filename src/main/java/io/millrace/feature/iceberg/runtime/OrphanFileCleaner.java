@@ -1,6 +1,7 @@
 package io.millrace.feature.iceberg.runtime;
 
 import io.millrace.common.Clock;
+import io.millrace.feature.iceberg.files.LocalDataFiles;
 import io.millrace.feature.iceberg.runtime.ReferencedDataFiles.References;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Vertx;

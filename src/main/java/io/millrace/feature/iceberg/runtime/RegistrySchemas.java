@@ -2,6 +2,7 @@ package io.millrace.feature.iceberg.runtime;
 
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.feature.iceberg.files.BlockingAwait;
 import io.millrace.feature.iceberg.table.rows.RowSchemas;
 import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.feature.schemas.type.ParsedSchema;

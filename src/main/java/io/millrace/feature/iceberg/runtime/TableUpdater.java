@@ -6,6 +6,8 @@ import io.millrace.common.TopicId;
 import io.millrace.feature.iceberg.coordinator.TableCommand;
 import io.millrace.feature.iceberg.coordinator.TableCommand.Content;
 import io.millrace.feature.iceberg.coordinator.TopicTable;
+import io.millrace.feature.iceberg.files.FileReads;
+import io.millrace.feature.iceberg.files.LocalDataFiles;
 import io.millrace.feature.iceberg.table.DataFile;
 import io.millrace.feature.iceberg.table.DataFileFactory;
 import io.millrace.feature.iceberg.table.FileRangeReader;

@@ -1,4 +1,4 @@
-package io.millrace.feature.iceberg.runtime;
+package io.millrace.feature.iceberg.files;
 
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -7,7 +7,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** Awaits futures on threads that may block. Stateless. */
-final class BlockingAwait {
+public final class BlockingAwait {
     private static final long TIMEOUT_SECONDS = 15;
 
     private BlockingAwait() {}
@@ -17,7 +17,7 @@ final class BlockingAwait {
      *
      * @param who the target of the request, for error messages
      */
-    static <T> T await(Future<T> future, String who) throws IOException {
+    public static <T> T await(Future<T> future, String who) throws IOException {
         CountDownLatch answered = new CountDownLatch(1);
         future.onComplete(result -> answered.countDown());
         try {

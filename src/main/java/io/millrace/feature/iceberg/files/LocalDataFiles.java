@@ -1,4 +1,4 @@
-package io.millrace.feature.iceberg.runtime;
+package io.millrace.feature.iceberg.files;
 
 import io.millrace.common.file.FileReplacement;
 import io.millrace.feature.iceberg.table.DataFileFactory;
@@ -64,7 +64,7 @@ public final class LocalDataFiles {
      *
      * @param copies the other brokers that replicate the files
      */
-    DataFileFactory fileFactory(String table, List<Integer> copies) {
+    public DataFileFactory fileFactory(String table, List<Integer> copies) {
         String holders = Stream.concat(Stream.of(nodeId), copies.stream())
                 .map(String::valueOf)
                 .collect(Collectors.joining("."));
@@ -84,17 +84,17 @@ public final class LocalDataFiles {
         }
     }
 
-    boolean has(String table, String name) throws NoSuchFileException {
+    public boolean has(String table, String name) throws NoSuchFileException {
         return Files.exists(path(table, name));
     }
 
     /** Opens a temporary file for a replica fetched from another broker. {@link #commitReplica} makes it visible. */
-    OutputStream openReplica(String table, String name) throws IOException {
+    public OutputStream openReplica(String table, String name) throws IOException {
         createDirectory(root.resolve(table));
         return new DurableFile(tempPath(table, name));
     }
 
-    void commitReplica(String table, String name) throws IOException {
+    public void commitReplica(String table, String name) throws IOException {
         FileReplacement.move(tempPath(table, name), path(table, name));
     }
 
@@ -187,7 +187,7 @@ public final class LocalDataFiles {
     }
 
     /** Returns the tables that have files on this broker. */
-    List<String> tables() throws IOException {
+    public List<String> tables() throws IOException {
         return names(root);
     }
 
@@ -195,7 +195,7 @@ public final class LocalDataFiles {
      * Deletes a table's unreferenced files that are older than {@code before}. The age limit protects files that are
      * being written.
      */
-    int deleteOrphans(String table, Set<String> named, Instant before) throws IOException {
+    public int deleteOrphans(String table, Set<String> named, Instant before) throws IOException {
         Path folder = root.resolve(table);
         int removed = 0;
         for (String name : names(folder)) {

@@ -1,10 +1,13 @@
-package io.millrace.worlds;
+package io.millrace.feature.iceberg;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.feature.schemas.type.WireFormat;
 import io.millrace.testkit.HttpProbe.Answer;
+import io.millrace.testkit.RequiresFeature;
+import io.millrace.worlds.Furnishing;
+import io.millrace.worlds.World;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.ByteBuffer;
@@ -223,6 +226,7 @@ class DerivedDataWorldsTest {
     }
 
     @Test
+    @RequiresFeature("search")
     void masksHideWholeWhatCannotBeDecoded() {
         for (int offset = 0; offset < MASKED_RECORDS; offset++) {
             String record = "/topics/cards/partitions/0/records/" + offset;

@@ -1,4 +1,4 @@
-package io.millrace.feature.iceberg.runtime;
+package io.millrace.feature.iceberg.files;
 
 import java.nio.ByteBuffer;
 

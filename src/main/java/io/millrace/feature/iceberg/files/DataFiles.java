@@ -1,4 +1,4 @@
-package io.millrace.feature.iceberg.runtime;
+package io.millrace.feature.iceberg.files;
 
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.OperationError.Reason;

@@ -1,4 +1,4 @@
-package io.millrace.feature.iceberg.runtime;
+package io.millrace.feature.iceberg.files;
 
 import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
@@ -14,8 +14,8 @@ import java.util.Set;
  * The request for the files that a broker's coordinators assign to a given replica. Its payload is that replica's node
  * ID. Stateless.
  */
-final class ListDataFilesRequest {
-    static final PeerRequest<Integer, Response> KIND =
+public final class ListDataFilesRequest {
+    public static final PeerRequest<Integer, Response> KIND =
             new PeerRequest<>("table-names", 1, new RequestCodec(), new ResponseCodec());
 
     private ListDataFilesRequest() {}
@@ -26,7 +26,7 @@ final class ListDataFilesRequest {
      * @param shards the shards that responded
      * @param names the file names by table UUID
      */
-    record Response(Set<Integer> shards, Map<String, Set<String>> names) {}
+    public record Response(Set<Integer> shards, Map<String, Set<String>> names) {}
 
     private static final class RequestCodec implements PeerCodec<Integer> {
         @Override

@@ -1,4 +1,4 @@
-package io.millrace.feature.iceberg.runtime;
+package io.millrace.feature.iceberg.files;
 
 import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
@@ -7,8 +7,8 @@ import java.io.DataOutput;
 import java.io.IOException;
 
 /** Asks a broker to fetch a new data file and to respond once it is on disk. Immutable. */
-record ReplicateDataFileRequest(String table, String name) {
-    static final PeerRequest<ReplicateDataFileRequest, Boolean> KIND =
+public record ReplicateDataFileRequest(String table, String name) {
+    public static final PeerRequest<ReplicateDataFileRequest, Boolean> KIND =
             new PeerRequest<>("table-keep", 1, new RequestCodec(), new ResponseCodec());
 
     private static final class RequestCodec implements PeerCodec<ReplicateDataFileRequest> {

@@ -1,4 +1,4 @@
-package io.millrace.feature.iceberg.runtime;
+package io.millrace.feature.iceberg.files;
 
 import io.millrace.common.Outcome;
 import io.vertx.core.Future;
@@ -19,7 +19,7 @@ public final class FileReads {
     }
 
     /** Reads exactly {@code length} bytes, which must not exceed {@link DataFiles#MAX_PART_BYTES}. */
-    ByteBuffer read(String table, String name, long position, int length) throws IOException {
+    public ByteBuffer read(String table, String name, long position, int length) throws IOException {
         Future<Outcome<FilePart>> asked = files.read(table, name, position, length);
         CountDownLatch answered = new CountDownLatch(1);
         asked.onComplete(result -> answered.countDown());
