@@ -13,7 +13,7 @@ public final class CommandWiring {
 
     /** Creates a runner with all commands. */
     public static CommandRunner runner(Console console, NodeStarter starter, Clock clock) {
-        // A lambda, because a method reference would load the config classes for every command.
+        // A lambda, because a method reference would load the config loader for every command.
         CommandContext context =
                 new CommandContext(console, clock, request -> BrokerConfigLoader.load(request), Features::extensions);
         return new CommandRunner(
