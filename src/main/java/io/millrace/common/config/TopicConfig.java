@@ -1,6 +1,9 @@
 package io.millrace.common.config;
 
 import io.millrace.common.config.key.ConfigTable;
+import io.millrace.common.config.topic.SchemaChecks;
+import io.millrace.common.config.topic.TableSettings;
+import io.millrace.common.config.topic.ThrottledReplicas;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -2,6 +2,9 @@ package io.millrace.common.config;
 
 import io.millrace.common.config.key.ConfigKey;
 import io.millrace.common.config.key.ConfigTable;
+import io.millrace.common.config.topic.SchemaChecks;
+import io.millrace.common.config.topic.TableSettings;
+import io.millrace.common.config.topic.ThrottledReplicas;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

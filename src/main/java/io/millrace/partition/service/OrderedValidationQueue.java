@@ -1,7 +1,7 @@
 package io.millrace.partition.service;
 
 import io.millrace.common.OperationError;
-import io.millrace.common.config.SchemaChecks;
+import io.millrace.common.config.topic.SchemaChecks;
 import io.millrace.partition.HostedPartition;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

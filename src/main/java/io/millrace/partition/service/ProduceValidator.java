@@ -2,7 +2,7 @@ package io.millrace.partition.service;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
-import io.millrace.common.config.SchemaChecks;
+import io.millrace.common.config.topic.SchemaChecks;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.millrace.feature.iceberg.http;
 
-import io.millrace.common.config.TableSettings;
+import io.millrace.common.config.topic.TableSettings;
 import io.millrace.feature.iceberg.coordinator.TopicTable;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;

@@ -1,6 +1,6 @@
 package io.millrace.feature.iceberg.http;
 
-import io.millrace.common.config.TableSettings;
+import io.millrace.common.config.topic.TableSettings;
 import io.millrace.feature.iceberg.coordinator.TopicTable;
 import io.millrace.feature.iceberg.runtime.TableLag;
 import io.millrace.feature.iceberg.runtime.Tables;

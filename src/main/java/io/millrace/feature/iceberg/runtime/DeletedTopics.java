@@ -1,7 +1,7 @@
 package io.millrace.feature.iceberg.runtime;
 
 import io.millrace.common.TopicId;
-import io.millrace.common.config.TableSettings;
+import io.millrace.common.config.topic.TableSettings;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;

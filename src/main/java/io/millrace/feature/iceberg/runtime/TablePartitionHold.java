@@ -1,6 +1,6 @@
 package io.millrace.feature.iceberg.runtime;
 
-import io.millrace.common.config.TableSettings;
+import io.millrace.common.config.topic.TableSettings;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.RetentionHold;
 import io.millrace.log.RetentionHold.OffsetRange;

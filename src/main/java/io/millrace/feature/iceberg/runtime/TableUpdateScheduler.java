@@ -3,7 +3,7 @@ package io.millrace.feature.iceberg.runtime;
 import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
-import io.millrace.common.config.TableSettings;
+import io.millrace.common.config.topic.TableSettings;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.TopicRegistration;

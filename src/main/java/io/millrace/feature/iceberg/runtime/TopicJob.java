@@ -1,6 +1,6 @@
 package io.millrace.feature.iceberg.runtime;
 
-import io.millrace.common.config.TableSettings;
+import io.millrace.common.config.topic.TableSettings;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Promise;
 import java.util.ArrayList;

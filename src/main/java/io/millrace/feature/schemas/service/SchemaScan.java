@@ -3,7 +3,7 @@ package io.millrace.feature.schemas.service;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.OperationError.RecordError;
-import io.millrace.common.config.SchemaChecks;
+import io.millrace.common.config.topic.SchemaChecks;
 import io.millrace.feature.schemas.coordinator.SchemaCatalog;
 import io.millrace.feature.schemas.coordinator.SchemaVersion;
 import io.millrace.feature.schemas.coordinator.SubjectName;

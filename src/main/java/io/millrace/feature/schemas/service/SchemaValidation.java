@@ -2,7 +2,7 @@ package io.millrace.feature.schemas.service;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
-import io.millrace.common.config.SchemaChecks;
+import io.millrace.common.config.topic.SchemaChecks;
 import io.millrace.partition.service.ProduceValidator;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;

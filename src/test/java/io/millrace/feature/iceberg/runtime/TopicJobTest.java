@@ -3,7 +3,7 @@ package io.millrace.feature.iceberg.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.TopicId;
-import io.millrace.common.config.TableSettings;
+import io.millrace.common.config.topic.TableSettings;
 import io.millrace.metadata.TopicRegistration;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.millrace.common.config;
+package io.millrace.common.config.topic;
 
 import java.util.Map;
 

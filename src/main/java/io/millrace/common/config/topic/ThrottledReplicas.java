@@ -1,4 +1,4 @@
-package io.millrace.common.config;
+package io.millrace.common.config.topic;
 
 import java.util.HashSet;
 import java.util.List;
@@ -18,7 +18,7 @@ public record ThrottledReplicas(boolean all, Set<Replica> replicas) {
     public record Replica(int partition, int nodeId) {}
 
     /** Parses entries that have passed {@code ValueRule.replicas}. */
-    static ThrottledReplicas of(List<String> entries) {
+    public static ThrottledReplicas of(List<String> entries) {
         if (entries.isEmpty()) {
             return NONE;
         }
