@@ -55,7 +55,7 @@ public final class HostedNode implements AutoCloseable {
     private static final int NODE_ID = 1;
     private static final long PATIENCE_SECONDS = Await.PATIENCE.toSeconds();
 
-    public final Vertx vertx = Vertx.vertx();
+    public final Vertx vertx;
     public final HostedPartitions directory = new HostedPartitions();
     public final PartitionVerticles verticles;
     public final FakeVerification transactions = new FakeVerification();
@@ -71,6 +71,12 @@ public final class HostedNode implements AutoCloseable {
     private volatile ClusterImage image = image();
 
     public HostedNode(Path dir, int instances, FileOpener opener) throws IOException {
+        this(Vertx.vertx(), dir, instances, opener);
+    }
+
+    /** Starts on the given Vert.x instance, which {@link #close} closes. */
+    public HostedNode(Vertx vertx, Path dir, int instances, FileOpener opener) throws IOException {
+        this.vertx = vertx;
         BrokerConfig config = BrokerConfig.defaults()
                 .with("log.dirs", dir.toString())
                 .with("partition.instances", Integer.toString(instances));

@@ -25,11 +25,14 @@ import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.TopicSelector;
 import io.millrace.metadata.service.TopicService;
 import io.millrace.testkit.Await;
+import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
+import io.vertx.junit5.VertxTestContext;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -41,18 +44,45 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@ExtendWith(VertxExtension.class)
 class ControllerVerticleTest {
-    private final Vertx vertx = Vertx.vertx();
     private final Controller controller = new Controller(BrokerConfig.defaults(), new Random(1));
     private final MemoryStore store = new MemoryStore();
     private final ConcurrentLinkedQueue<ClusterImage> seen = new ConcurrentLinkedQueue<>();
+    private Vertx vertx;
 
-    @AfterEach
-    void close() throws Exception {
-        await(vertx.close());
+    @BeforeEach
+    void use(Vertx provided) {
+        vertx = provided;
+    }
+
+    @Test
+    void commandsRunOnTheWorkerAndCompleteOnTheCallersContext(VertxTestContext test) throws Exception {
+        ControllerVerticle verticle = deploy(this::record);
+        Context caller = vertx.getOrCreateContext();
+
+        caller.runOnContext(ignored -> verticle.submit(state -> new Decision<>(List.of(), Context.isOnWorkerThread()))
+                .onComplete(test.succeeding(onWorker -> test.verify(() -> {
+                    assertThat(onWorker).isEqualTo(Outcome.done(true));
+                    assertThat(Vertx.currentContext()).isSameAs(caller);
+                    test.completeNow();
+                }))));
+    }
+
+    @Test
+    void aListenerThatFailsAtStartPreventsNeitherTheDeploymentNorLaterListeners(VertxTestContext test) {
+        ImageListener failing = (previous, current) -> Future.failedFuture(new IOException("no space"));
+        ControllerVerticle verticle = new ControllerVerticle(store, List.of(failing, this::record));
+
+        vertx.deployVerticle(verticle, new DeploymentOptions().setThreadingModel(ThreadingModel.WORKER))
+                .onComplete(test.succeeding(id -> test.verify(() -> {
+                    assertThat(seen).containsExactly(verticle.image());
+                    test.completeNow();
+                })));
     }
 
     @Test
