@@ -6,11 +6,9 @@ import io.millrace.partition.flush.Flusher;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
- * Provides a {@link PartitionOwner} with its context and timers. Deployed once per owner on a dedicated thread, so that
+ * Provides a {@link PartitionOwner} with its context and timers. Deployed once per owner as a worker verticle with its own thread, so that
  * an owner never waits for another owner's disk I/O.
  */
 final class PartitionVerticle extends VerticleBase {
@@ -24,7 +22,7 @@ final class PartitionVerticle extends VerticleBase {
     private final BrokerConfig config;
     private final ReplicaPorts ports;
     private final Promise<PartitionOwner> owner = Promise.promise();
-    private final List<Long> timerIds = new ArrayList<>();
+    private boolean stopped;
 
     PartitionVerticle(Clock clock, Flusher flusher, BrokerConfig config, ReplicaPorts ports) {
         this.clock = clock;
@@ -50,13 +48,22 @@ final class PartitionVerticle extends VerticleBase {
         return Future.succeededFuture();
     }
 
+    /**
+     * A periodic timer would keep queueing tasks while the worker is blocked. Vert.x cancels the pending timer when it
+     * undeploys this verticle.
+     */
     private void every(long ms, Runnable work) {
-        timerIds.add(vertx.setPeriodic(ms, ignored -> work.run()));
+        vertx.setTimer(ms, ignored -> {
+            if (!stopped) {
+                every(ms, work);
+                work.run();
+            }
+        });
     }
 
     @Override
     public Future<?> stop() {
-        timerIds.forEach(vertx::cancelTimer);
+        stopped = true;
         return owner.future().compose(PartitionOwner::stop);
     }
 }

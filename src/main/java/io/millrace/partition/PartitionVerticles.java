@@ -10,15 +10,18 @@ import io.millrace.common.text.Amounts;
 import io.millrace.partition.flush.Flusher;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Context;
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
+import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
 import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -42,6 +45,13 @@ public final class PartitionVerticles {
     private static final int QUEUED_COMMANDS_MAX = 200_000;
     private static final long QUEUED_BYTES_MAX = 512L << 20;
 
+    /**
+     * Turns off Vert.x's blocked-thread check, which would log a stack trace every second while a disk is stalled.
+     * {@link DiskStallWatchdog} reports a stall once, and acts on it.
+     */
+    private static final long BLOCKED_WARNING_DAYS = 365;
+
+    private final Vertx vertx;
     private final Function<String, Context> threads;
     private final ContextInternal control;
     private final BrokerConfig config;
@@ -54,7 +64,7 @@ public final class PartitionVerticles {
     private final QueueBudget budget = new QueueBudget(QUEUED_COMMANDS_MAX, QUEUED_BYTES_MAX);
     private volatile Owners owners = new Owners(List.of(), 0);
 
-    /** One for each owner. Confined to {@link #control}, once started. */
+    /** One for each owner. Confined to {@link #control}. */
     private final List<Deployment> deployments = new ArrayList<>();
 
     /** Completes with the last change of owners; the next change is chained after it. Confined to {@link #control}. */
@@ -69,8 +79,13 @@ public final class PartitionVerticles {
      */
     private record Owners(List<PartitionOwner> all, int active) {}
 
-    /** A verticle on a specific thread, which Vert.x's own deployment cannot select. */
-    private record Deployment(PartitionVerticle verticle, Context context) {}
+    /**
+     * A deployed verticle.
+     *
+     * @param pool keeps the verticle's thread until Vert.x closes, because background I/O that ends after the
+     *     undeployment still completes on it
+     */
+    private record Deployment(String id, WorkerExecutor pool) {}
 
     /** Creates the owners of a standalone broker. */
     public PartitionVerticles(
@@ -85,7 +100,8 @@ public final class PartitionVerticles {
     /**
      * Creates the owners of a broker that may be part of a cluster.
      *
-     * @param threads returns a context on the named thread, which may block on file I/O
+     * @param threads returns a context with its own event loop on the named thread. The stall watchdog needs one,
+     *     because the timers of a verticle run on an event loop that may block on the stalled disk.
      */
     public PartitionVerticles(
             Vertx vertx,
@@ -94,6 +110,7 @@ public final class PartitionVerticles {
             HostedPartitions hostedPartitions,
             ReplicaPorts ports,
             Function<String, Context> threads) {
+        this.vertx = vertx;
         this.threads = threads;
         this.control = (ContextInternal) vertx.getOrCreateContext();
         this.config = config;
@@ -104,15 +121,11 @@ public final class PartitionVerticles {
         this.stallWatchdog = new DiskStallWatchdog(vertx, this, hostedPartitions, config.replicaLagTimeMaxMs());
     }
 
-    /** Name of the thread of an owner, counted from 0. */
-    public static String ownerThread(int number) {
-        return "millrace-partitions-" + number;
-    }
-
     /** Deploys the configured number of owners. */
     public Future<Void> start() {
         threads.apply("millrace-disk-watch").runOnContext(ignored -> stallWatchdog.start());
-        return deployUpTo(config.partitionInstances()).onSuccess(deployed -> activate(config.partitionInstances()));
+        int count = config.partitionInstances();
+        return onControl(() -> deployUpTo(count).onSuccess(deployed -> activate(count)));
     }
 
     /**
@@ -253,14 +266,19 @@ public final class PartitionVerticles {
         owners = new Owners(owners.all(), count);
     }
 
+    /** Deploys a worker verticle on its own pool of one thread. Brokers that share a Vert.x do not share pools. */
     private Future<Void> deploy() {
         int number = owners.all().size();
-        Deployment deployment = new Deployment(
-                new PartitionVerticle(clock, new Flusher(flushPool, flushes), config, ports),
-                threads.apply(ownerThread(number)));
-        return run(deployment, PartitionVerticle::deploy)
-                .onSuccess(deployed -> deployments.add(deployment))
-                .compose(deployed -> deployment.verticle().owner())
+        String poolName = "millrace-partitions-" + config.nodeId() + "-" + number;
+        WorkerExecutor pool = vertx.createSharedWorkerExecutor(poolName, 1, BLOCKED_WARNING_DAYS, TimeUnit.DAYS);
+        PartitionVerticle verticle = new PartitionVerticle(clock, new Flusher(flushPool, flushes), config, ports);
+        DeploymentOptions options =
+                new DeploymentOptions().setThreadingModel(ThreadingModel.WORKER).setWorkerPoolName(poolName);
+        return vertx.deployVerticle(verticle, options)
+                .compose(id -> {
+                    deployments.add(new Deployment(id, pool));
+                    return verticle.owner();
+                })
                 .map(owner -> {
                     PartitionOwner[] grown = Arrays.copyOf(owners.all().toArray(PartitionOwner[]::new), number + 1);
                     grown[number] = owner;
@@ -270,28 +288,7 @@ public final class PartitionVerticles {
     }
 
     private Future<Void> undeploy(Deployment deployment) {
-        return run(deployment, PartitionVerticle::undeploy);
-    }
-
-    /** Runs a step on the verticle's thread. Completes on {@link #control}. */
-    private Future<Void> run(Deployment deployment, Step step) {
-        Promise<Void> done = control.promise();
-        deployment.context().runOnContext(ignored -> {
-            try {
-                step.apply(deployment.verticle(), deployment.context())
-                        .<Void>mapEmpty()
-                        .onComplete(done);
-            } catch (Exception failure) {
-                done.fail(failure);
-            }
-        });
-        return done.future();
-    }
-
-    /** Deploys or undeploys. */
-    @FunctionalInterface
-    private interface Step {
-        Future<?> apply(PartitionVerticle verticle, Context context) throws Exception;
+        return vertx.undeploy(deployment.id());
     }
 
     /** A partition that is being opened concurrently may go to its previous owner, which can serve it equally well. */

@@ -50,7 +50,7 @@ final class ReplicationWiring {
         Clock clock = broker.clock();
         BrokerRegistration self = part.registration();
         SocketWorkers workers = new SocketWorkers(vertx);
-        Context context = replicationContext(workers, config.partitionInstances());
+        Context context = workers.contextOn("millrace-replication");
         this.transport = new RoutingReplicaTransport(
                 vertx,
                 clock,
@@ -98,14 +98,6 @@ final class ReplicationWiring {
                         state, nodeId, (topic, number) -> partitions.contains(new PartitionId(topic.id(), number))));
             }
         };
-    }
-
-    /**
-     * A single partition owner also runs replication on its thread. With several owners, the others would have to wait
-     * for that one.
-     */
-    private static Context replicationContext(SocketWorkers workers, int owners) {
-        return workers.contextOn(owners == 1 ? PartitionVerticles.ownerThread(0) : "millrace-replication");
     }
 
     private void wakeOwners() {

@@ -79,7 +79,7 @@ public final class ReplicatedNode {
         BrokerConfig config = defaults.with("node.id", Integer.toString(id)).with("log.dirs", dir.toString());
         logs = LogManager.open(config, topic -> TopicConfig.defaults(), SteadyClock.INSTANCE, disk);
         SocketWorkers workers = new SocketWorkers(vertx);
-        Context context = workers.contextOn(PartitionVerticles.ownerThread(0));
+        Context context = workers.contextOn("millrace-replication");
         ReplicaTransport transport = new CuttableTransport(
                 vertx,
                 id,
