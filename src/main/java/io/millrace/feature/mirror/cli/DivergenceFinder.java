@@ -67,7 +67,7 @@ record DivergenceFinder(
             }
             OffsetAndMetadata known = before.get(partition);
             OffsetAndMetadata next = known != null
-                            && ((unclear.contains(partition) && !wasMigratedAgain(known, start, end))
+                            && (unclear.contains(partition)
                                     || FailbackOffsetTranslator.sharedEnd(known.metadata()) == shared)
                     ? known
                     : new OffsetAndMetadata(shared, Long.toString(shared));
@@ -81,17 +81,6 @@ record DivergenceFinder(
             foreign.begin(partition, FailbackProgressGroup.written(next.metadata()), end);
             deleted.put(partition, FailbackProgressGroup.deletedOffsets(next.metadata()));
         }
-    }
-
-    /**
-     * Returns whether progress belongs to an earlier migration, for a log whose leader epochs no longer show the
-     * cut-over offset. That is so if the other cluster has grown beyond the last commit marker of that progress, and
-     * this log starts exactly where the other one ends: the partition was empty at the new cut-over.
-     */
-    private static boolean wasMigratedAgain(OffsetAndMetadata progress, long startHere, long endThere) {
-        long written = FailbackProgressGroup.writtenAtMost(progress.offset(), progress.metadata())
-                .end();
-        return startHere == endThere && endThere > written + 1;
     }
 
     private Map<TopicPartition, ListOffsetsResultInfo> ends(Set<TopicPartition> partitions, IsolationLevel isolation)

@@ -149,63 +149,6 @@ class FailbackReplicatorTest {
         }
     }
 
-    @Test
-    void reportsNoLossAfterASecondMigrationOfATopicThatWasEmptyAtTheCutOver() throws Exception {
-        try (HttpNode old = HttpNode.start(dir.resolve("old"));
-                Admin there = Clients.admin(old.bootstrap())) {
-            try (HttpNode first = HttpNode.start(dir.resolve("first"))) {
-                leadOver(old, first);
-                first.http().produceNumbers("orders", 10, 20);
-                try (FailbackReplicator back = wayBack(old, first)) {
-                    writeAll(back);
-                }
-            }
-            expect(old, 20);
-            old.http().produceNumbers("orders", 20, 30);
-            there.deleteRecords(Map.of(ORDERS, RecordsToDelete.beforeOffset(-1)))
-                    .all()
-                    .get();
-
-            try (HttpNode second = HttpNode.start(dir.resolve("second"))) {
-                copy(old, second);
-                second.http().produceNumbers("orders", 30, 35);
-                for (int run = 0; run < 2; run++) {
-                    try (FailbackReplicator back = wayBack(old, second)) {
-                        writeAll(back);
-                        assertThat(back.deleted()).isZero();
-                        assertThat(back.cutOverOffset(ORDERS)).isEqualTo(31); // After 30 records and a marker.
-                    }
-                }
-            }
-
-            assertThat(CommittedReader.read(old.bootstrap(), "orders", 1))
-                    .containsExactly("30", "31", "32", "33", "34");
-        }
-    }
-
-    @Test
-    void reportsALossThatEndsAtTheLogEndOffsetOfTheSource() throws Exception {
-        try (HttpNode old = HttpNode.start(dir.resolve("old"));
-                HttpNode here = HttpNode.start(dir.resolve("here"));
-                Admin admin = Clients.admin(here.bootstrap())) {
-            leadOver(old, here);
-            here.http().produceNumbers("orders", 10, 20);
-            try (FailbackReplicator back = wayBack(old, here)) {
-                writeAll(back);
-            }
-            expect(old, 20);
-            here.http().produceNumbers("orders", 20, 25);
-            admin.deleteRecords(Map.of(ORDERS, RecordsToDelete.beforeOffset(21)))
-                    .all()
-                    .get();
-
-            try (FailbackReplicator back = wayBack(old, here)) {
-                writeAll(back);
-                assertThat(back.deleted()).isOne();
-            }
-        }
-    }
-
     @ParameterizedTest
     @ValueSource(ints = {13, 18})
     void skipsRecordsThatWereDeletedHereAndRepeatsNoneInALaterRun(int logStart) throws Exception {
