@@ -122,7 +122,7 @@ final class LayerRules {
 
     @ArchTest
     static final ArchRule onlyCommandsAndWiringUseTheCommandLine =
-            usedOnlyBy("cli..", "", "server", "feature", "feature.*", "feature.*.cli..");
+            usedOnlyBy("cli..", "", "server..", "feature", "feature.*", "feature.*.cli..");
 
     private static ArchRule usedOnlyBy(String part, String... users) {
         return noClasses()

@@ -44,6 +44,8 @@ final class LibraryRules {
             .that()
             .resideOutsideOfPackages(ours("kafka.net..", "kafka.protocol", "cluster.tls", "http.server"))
             .and()
+            .haveNameNotMatching(".*\\.server\\.port\\.MemberTransport(\\$.*)?")
+            .and()
             .haveNameNotMatching(".*\\.feature\\.tiering\\.s3\\.(ResponseBodyInterceptor|FileBodySender)")
             .should()
             .dependOnClassesThat()

@@ -84,6 +84,8 @@ class WordingTest {
                         .forEach(files::add);
             }
         }
+        // It lists the names of an earlier version, which cannot change.
+        files.removeIf(file -> file.endsWith("renamed-loggers.properties"));
         return files;
     }
 
