@@ -36,6 +36,7 @@ final class DiskStallWatchdog {
     private final StallCounter unownedIoStall = new StallCounter();
     private volatile Runnable onStall = () -> {};
     private volatile long timerId = -1;
+    private volatile boolean stopped;
 
     /** @param stallTimeoutMs how long an owner may stall */
     DiskStallWatchdog(
@@ -47,11 +48,21 @@ final class DiskStallWatchdog {
         this.stallTimeoutChecks = (int) Math.max(MIN_CHECKS, stallTimeoutMs / CHECK_INTERVAL_MS);
     }
 
+    /**
+     * Schedules each check after the previous one. A periodic timer would run all missed checks at once after a process
+     * pause, before any owner could show progress.
+     */
     void start() {
-        timerId = vertx.setPeriodic(CHECK_INTERVAL_MS, ignored -> check());
+        timerId = vertx.setTimer(CHECK_INTERVAL_MS, ignored -> {
+            if (!stopped) {
+                start();
+                check();
+            }
+        });
     }
 
     void stop() {
+        stopped = true;
         vertx.cancelTimer(timerId);
     }
 
