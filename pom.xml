@@ -550,7 +550,8 @@
           <trimStackTrace>false</trimStackTrace>
           <forkCount>3</forkCount>
           <forkedProcessTimeoutInSeconds>1500</forkedProcessTimeoutInSeconds>
-          <systemPropertyVariables><millrace.test.process>${surefire.forkNumber}</millrace.test.process></systemPropertyVariables>
+          <!-- Without the 0, Maven replaces the placeholder with nothing, and all forks share one port range. -->
+          <systemPropertyVariables><millrace.test.process>0${surefire.forkNumber}</millrace.test.process></systemPropertyVariables>
           <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dio.netty.leakDetection.level=paranoid</argLine>
           <!-- A test that waits for what never comes fails, and prints what each thread does; without this it would hold up the build for ever. -->
           <properties>
@@ -673,7 +674,8 @@
           <runOrder>random</runOrder>
           <trimStackTrace>false</trimStackTrace>
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests> <!-- A named test is in only one execution. -->
-          <systemPropertyVariables><millrace.test.process>${surefire.forkNumber}</millrace.test.process></systemPropertyVariables>
+          <!-- Without the 0, Maven replaces the placeholder with nothing, and all forks share one port range. -->
+          <systemPropertyVariables><millrace.test.process>0${surefire.forkNumber}</millrace.test.process></systemPropertyVariables>
           <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
           <properties>
             <configurationParameters>
