@@ -20,9 +20,11 @@ import org.apache.avro.Schema;
 import org.apache.avro.SchemaBuilder;
 import org.apache.avro.generic.GenericData;
 import org.apache.avro.generic.GenericRecord;
+import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
 
 /** Schemas with everything that Avro has, values for them, and what a query should find. */
+@NullUnmarked
 final class RandomAvro {
     private static final int MAX_DEPTH = 4;
 

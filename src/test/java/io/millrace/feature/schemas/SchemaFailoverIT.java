@@ -19,12 +19,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.admin.Admin;
+import org.jspecify.annotations.NullUnmarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Many clients register the same and different schemas on all nodes while the one that gives the ids is killed. */
 @Tag("fault")
+@NullUnmarked
 class SchemaFailoverIT {
     private static final int CLIENTS = 9;
     private static final int BEFORE = 10;

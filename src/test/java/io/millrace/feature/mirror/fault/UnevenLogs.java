@@ -17,11 +17,13 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.NullUnmarked;
 
 /**
  * Compares what {@link UnevenLoad} wrote on both sides, where each replica deletes and compacts for itself: batches byte for byte from the
  * first one that all have, and of compacted topics the last record of each key with its offset. Immutable.
  */
+@NullUnmarked
 record UnevenLogs(int partitions) {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
