@@ -25,7 +25,7 @@ class ClusterFaultIT {
         long seed = System.nanoTime();
         System.out.println("faults from seed " + seed);
         try (FaultCluster cluster = FaultCluster.start(home, PARTITIONS);
-                WatchedLoad load = new WatchedLoad(cluster.bootstrap(), FaultCluster.TOPIC, PARTITIONS)) {
+                WatchedLoad load = new WatchedLoad(cluster.bootstrap(), FaultCluster.TOPIC, PARTITIONS).inBursts()) {
             FaultRun run = new FaultRun(cluster, load, new Random(seed));
 
             run.strike(NetworkFaults.leaderAlone(LONGER_THAN_DETECTION));

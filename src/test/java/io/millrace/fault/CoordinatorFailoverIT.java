@@ -64,6 +64,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("programs")
 class CoordinatorFailoverIT {
     private static final Path NODES_OUT = Path.of("target/coordinator-failover.out");
+    /** Leaves CPU time for the brokers that restart. The faults choose their step of a transaction, so they do not depend on the rate. */
+    private static final Duration TRANSACTION_PAUSE = Duration.ofMillis(100);
+
     private static FaultCluster cluster;
 
     private final Random random = Seeds.random("CoordinatorFailoverIT", 1);
@@ -81,7 +84,8 @@ class CoordinatorFailoverIT {
     @Test
     void nothingIsLostOrTornWhenCoordinatorsAreKilled() throws Exception {
         GroupFaults.Moment[] moments = GroupFaults.Moment.values();
-        try (WatchedTransactions load = new WatchedTransactions(cluster, new Random(random.nextLong()))) {
+        try (WatchedTransactions load =
+                new WatchedTransactions(cluster, new Random(random.nextLong()), TRANSACTION_PAUSE)) {
             TransactionFaults transactions = new TransactionFaults(load);
             load.awaitCommits(1);
 

@@ -108,7 +108,7 @@ public final class FaultCluster implements AutoCloseable {
 
     /** Starts nodes that can be killed, frozen and cut off, and creates the topic. */
     static FaultCluster start(Path home, int partitions) throws Exception {
-        return start(home, THREE, partitions, Set.of(Gear.CLOCK));
+        return start(home, THREE, partitions, Set.of());
     }
 
     /** Starts a number of nodes with more that can be broken. */

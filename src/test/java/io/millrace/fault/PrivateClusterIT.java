@@ -31,7 +31,7 @@ class PrivateClusterIT {
         try (FatJarCluster nodes = new FatJarCluster(home, NODES, Map.of())) {
             nodes.start(1, 2, 3);
             nodes.createTopics(new NewTopic(TOPIC, NODES, (short) NODES).configs(Map.of("min.insync.replicas", "2")));
-            try (WatchedLoad load = new WatchedLoad(nodes.bootstrap(), TOPIC, NODES)) {
+            try (WatchedLoad load = new WatchedLoad(nodes.bootstrap(), TOPIC, NODES).inBursts()) {
                 restartInTurn(nodes, Map.of("cluster.ca", authority.toString(), "cluster.ca.mode", "optional"));
                 restartInTurn(nodes, Map.of("cluster.ca.mode", "required"));
                 Verdict verdict = load.stopAndJudge();

@@ -39,7 +39,7 @@ class ReplicationFallbackIT {
             brokers.createTopics(
                     new NewTopic(TOPIC, Map.of(0, List.of(1, 2, 3))).configs(Map.of("min.insync.replicas", "2")));
             FatJarNode follower = brokers.node(3);
-            try (WatchedLoad load = new WatchedLoad(brokers.bootstrap(), TOPIC, 1)) {
+            try (WatchedLoad load = new WatchedLoad(brokers.bootstrap(), TOPIC, 1).inBursts()) {
                 load.awaitFlow(RECORDS);
                 awaitTransport(follower, 1, "eventbus");
                 Await.until("the fallback is logged", () -> fallbackWarnings(follower, 1) > 0);

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +23,7 @@ class StaleRightsIT {
 
     @Test
     void aNodeServesRecordsAsTheSurvivorAndNotWhileItIsCutOff(@TempDir Path home) throws Exception {
-        try (FaultCluster cluster = FaultCluster.start(home, 3, 1, Set.of())) {
+        try (FaultCluster cluster = FaultCluster.start(home, 1)) {
             cluster.createTopics(new NewTopic("secret", Map.of(0, List.of(1))));
             HttpProbe first = new HttpProbe(cluster.node(1).http());
             first.produceNumbers("secret", 0, 1);

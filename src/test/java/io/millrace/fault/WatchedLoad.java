@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class WatchedLoad implements AutoCloseable {
     private static final int OUTSTANDING_MAX = 200;
     private static final long ROUND_NANOS = Pace.of(Duration.ofMillis(5)).toNanos();
+    private static final int ROUNDS_PER_BURST = 8;
     private static final int END_INTERVAL_MS = 250;
     private static final Duration FLOW_PATIENCE = Duration.ofMinutes(3).plus(Pace.added(Duration.ofSeconds(5)));
     private static final Duration STOP_PATIENCE = Duration.ofMinutes(2);
@@ -56,6 +57,7 @@ public final class WatchedLoad implements AutoCloseable {
     private final @Nullable JepsenHistory forOthers;
     private volatile boolean stopping;
     private volatile long roundNanos = ROUND_NANOS;
+    private volatile int burst = Pace.burst();
 
     public WatchedLoad(String bootstrap, String topic, int partitionCount) {
         this(bootstrap, topic, partitionCount, null);
@@ -114,9 +116,16 @@ public final class WatchedLoad implements AutoCloseable {
         reading.start();
     }
 
+    /** Sends as many records in fewer requests, which leaves CPU time for a broker that starts. */
+    WatchedLoad inBursts() {
+        burst = Pace.burst() * ROUNDS_PER_BURST;
+        roundNanos = ROUND_NANOS * ROUNDS_PER_BURST;
+        return this;
+    }
+
     /** Writes no more than so many bytes in that time: all records are kept, to be compared at the end. */
     void limitTo(long bytes, Duration time) {
-        long rounds = bytes / FILLER.length() / partitions.size() / Pace.burst();
+        long rounds = bytes / FILLER.length() / partitions.size() / burst;
         roundNanos = Math.max(ROUND_NANOS, time.toNanos() / rounds);
     }
 
@@ -134,7 +143,7 @@ public final class WatchedLoad implements AutoCloseable {
     }
 
     private void sendBurst(int partition) {
-        for (int sent = 0; sent < Pace.burst() && room.get(partition).tryAcquire(); sent++) {
+        for (int sent = 0; sent < burst && room.get(partition).tryAcquire(); sent++) {
             send(partition);
         }
     }

@@ -56,6 +56,7 @@ final class WatchedTransactions implements AutoCloseable {
     private static final int ABORTS_OF_TEN = 2;
     private static final long INPUT_INTERVAL_NANOS =
             Pace.of(Duration.ofMillis(5)).toNanos();
+    private static final int INPUT_LINGER_MS = 200;
     private static final int SAMPLE_INTERVAL_MS = 250;
 
     /** Each transaction is forced several times on every node: without a pause, more nodes than these leave no processor for a start. */
@@ -82,6 +83,7 @@ final class WatchedTransactions implements AutoCloseable {
 
     private final FaultCluster cluster;
     private final Random random;
+    private final Duration minPause;
     private final TransactionHistory history = new TransactionHistory();
     private final AtomicReference<Armed> armed = new AtomicReference<>();
     private final AtomicLong commits = new AtomicLong();
@@ -125,6 +127,12 @@ final class WatchedTransactions implements AutoCloseable {
     }
 
     WatchedTransactions(FaultCluster cluster, Random random) throws Exception {
+        this(cluster, random, Duration.ZERO);
+    }
+
+    /** A load that pauses for at least {@code minPause} between transactions. */
+    WatchedTransactions(FaultCluster cluster, Random random, Duration minPause) throws Exception {
+        this.minPause = minPause;
         this.cluster = cluster;
         this.random = random;
         cluster.createTopics(topic(INPUT), topic(OUTPUT));
@@ -159,7 +167,9 @@ final class WatchedTransactions implements AutoCloseable {
     }
 
     private void fillUntilStopped() {
-        try (KafkaProducer<String, String> producer = Clients.producer(cluster.bootstrap(), CLIENTS)) {
+        Map<String, Object> config = new HashMap<>(CLIENTS);
+        config.put("linger.ms", INPUT_LINGER_MS);
+        try (KafkaProducer<String, String> producer = Clients.producer(cluster.bootstrap(), config)) {
             for (long number = 0; !stopping; number++) {
                 var unused = producer.send(
                         new ProducerRecord<>(INPUT, (int) (number % PARTITIONS), Long.toString(number), ""));
@@ -192,7 +202,8 @@ final class WatchedTransactions implements AutoCloseable {
     private Duration pause() {
         return PAUSE_FOR_A_NODE
                 .multipliedBy(Math.max(0, cluster.size() - NODES_WITHOUT_PAUSE))
-                .plus(Pace.added(PAUSE_FOR_SLOWNESS));
+                .plus(Pace.added(PAUSE_FOR_SLOWNESS))
+                .plus(minPause);
     }
 
     private void nothingOrAnAbort() {

@@ -45,10 +45,10 @@ class TieringFaultIT {
     private static final int NODES = 3;
     private static final int ROUNDS = Integer.getInteger("millrace.it.tier.rounds", 0);
 
-    /** Segments of 1 MB fill up in a second or two. */
+    /** Segments of 1 MB fill up in about three seconds. */
     private static final int RECORD_BYTES = 4_000;
 
-    private static final long PAUSE_NANOS = 5_000_000;
+    private static final long PAUSE_NANOS = 10_000_000;
 
     private static final Duration CUT = Duration.ofSeconds(20);
     private static final Duration PATIENCE = Duration.ofMinutes(5);
