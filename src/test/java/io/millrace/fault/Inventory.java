@@ -29,6 +29,9 @@ final class Inventory {
             ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG,
             ConfigSource.DYNAMIC_GROUP_CONFIG);
 
+    /** Closing a consumer waits for its last fetch, which finds no records. */
+    static final int FETCH_WAIT_MS = 20;
+
     private Inventory() {}
 
     /** Records with their offsets, settings, and positions of groups. */
@@ -100,8 +103,8 @@ final class Inventory {
     /** Everything between the beginning and the end that this isolation level has. */
     static List<String> records(ClientSession session, TopicPartition partition, String isolation) {
         List<String> records = new ArrayList<>();
-        try (KafkaConsumer<String, String> consumer =
-                Clients.consumer(session.bootstrap(), Map.of("isolation.level", isolation))) {
+        try (KafkaConsumer<String, String> consumer = Clients.consumer(
+                session.bootstrap(), Map.of("isolation.level", isolation, "fetch.max.wait.ms", FETCH_WAIT_MS))) {
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));
             long end = consumer.endOffsets(List.of(partition)).get(partition);

@@ -148,7 +148,7 @@ final class KafkaPast {
     /** Reads on as a member until it has everything, which is what this life wrote and nothing else, and commits. */
     private static void consume(ClientSession session, String groupId, Map<String, Object> config) {
         PolledGroup group = new PolledGroup(session, groupId, config);
-        group.join(PLAIN);
+        group.join(PLAIN, Map.of("fetch.max.wait.ms", Inventory.FETCH_WAIT_MS));
         group.pollUntil(groupId + " has read on", () -> group.records().size() >= RECORDS);
         group.commit();
         assertThat(group.records()).as("read by %s", groupId).hasSize(RECORDS);

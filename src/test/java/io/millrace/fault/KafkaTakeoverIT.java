@@ -6,6 +6,7 @@ import io.millrace.log.LogFixture;
 import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.ReferenceKafka;
+import io.millrace.testkit.Rounds;
 import io.millrace.testkit.TestBroker;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("fault")
 class KafkaTakeoverIT {
-    private static final int LIVES = 3;
+    /** Kafka's runs up to the first takeover. */
+    private static final int LIVES = Rounds.of("millrace.it.takeover.lives", 2, 3);
+
     private static final String MADE_HERE = "made-here";
     private static final List<String> GROUPS = List.of(KafkaPast.CLASSIC_GROUP, KafkaPast.CONSUMER_GROUP);
 
