@@ -9,6 +9,7 @@ import io.millrace.testkit.FatJarCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,15 +20,29 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartitionReplica;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The disk of a leader stops to answer, and does not fail either: others take over what lies on it. */
+/**
+ * The disk of a leader hangs without failing, and other brokers take over its partitions. The tests share one cluster, in which broker 1
+ * has a second disk that can hang, and broker 2 has only such a disk.
+ */
 @Tag("fault")
 @Tag("root")
+@TestInstance(Lifecycle.PER_CLASS)
+@TestMethodOrder(OrderAnnotation.class)
 class HangingDiskIT {
-    private static final String TOPIC = "orders";
+    private static final int TWO_DISKS = 1;
+    private static final int ONE_DISK = 2;
+    private static final int HEALTHY = 3;
     private static final int PARTITIONS = 4;
     private static final int DISK_MEGABYTES = 200;
     private static final Duration FOR_EVER = Duration.ofDays(1);
@@ -36,127 +51,146 @@ class HangingDiskIT {
     private static final Map<String, Object> PATIENT =
             Map.of("request.timeout.ms", 5_000, "delivery.timeout.ms", 120_000, "max.block.ms", 120_000);
 
-    @Test
-    void othersLeadWhatIsOnOneDiskOfTwo(@TempDir Path home) throws Exception {
-        Path second = Files.createDirectory(home.resolve("second"));
-        try (VolatileDisk disk = VolatileDisk.mount(second, DISK_MEGABYTES);
-                FatJarCluster cluster = new FatJarCluster(home, 3, SETTINGS)) {
-            cluster.node(1).set("log.dirs", cluster.node(1).logDir() + "," + second.resolve("data"));
+    private final Map<Integer, VolatileDisk> disks = new HashMap<>();
+    private Path home;
+    private FatJarCluster cluster;
 
-            writesOn(cluster, disk, second.resolve("data"));
+    @BeforeAll
+    void start(@TempDir Path home) throws Exception {
+        this.home = home;
+        cluster = new FatJarCluster(home, 3, SETTINGS);
+        for (int nodeId : List.of(TWO_DISKS, ONE_DISK)) {
+            Path mountPoint = Files.createDirectory(hangingDir(nodeId).getParent());
+            disks.put(nodeId, VolatileDisk.mount(mountPoint, DISK_MEGABYTES));
         }
+        cluster.node(TWO_DISKS).set("log.dirs", cluster.node(TWO_DISKS).logDir() + "," + hangingDir(TWO_DISKS));
+        cluster.node(ONE_DISK).set("log.dirs", hangingDir(ONE_DISK).toString());
+        cluster.start(1, 2, 3);
+    }
+
+    @AfterAll
+    void stop() {
+        cluster.close();
+        disks.values().forEach(VolatileDisk::close);
+    }
+
+    /** Runs first: while both disks are empty, some partitions of a new topic go to the second. */
+    @Test
+    @Order(1)
+    void anotherNodeDecidesWhenASecondDiskOfTheControllerHangsUnderANewTopic() throws Exception {
+        String topic = "new";
+        makeController(TWO_DISKS);
+
+        disks.get(TWO_DISKS).freeze();
+        try (Admin admin = Clients.admin(cluster.bootstrap());
+                KafkaProducer<String, String> producer = Clients.producer(cluster.bootstrap(), PATIENT)) {
+            var unused = admin.createTopics(List.of(ledBy(TWO_DISKS, topic)));
+            writeToAll(producer, topic);
+
+            Await.until("others lead", () -> !leaders(topic).contains(TWO_DISKS));
+            assertThat(controller()).isNotEqualTo(TWO_DISKS);
+            assertThat(cluster.node(TWO_DISKS).story()).contains("prevents it from applying metadata");
+        } finally {
+            disks.get(TWO_DISKS).thaw();
+        }
+        awaitInSync(topic);
     }
 
     @Test
-    void othersLeadEverythingOfANodeWhoseOnlyDiskHangs(@TempDir Path home) throws Exception {
-        Path only = Files.createDirectory(home.resolve("only"));
-        try (VolatileDisk disk = VolatileDisk.mount(only, DISK_MEGABYTES);
-                FatJarCluster cluster = new FatJarCluster(home, 3, SETTINGS)) {
-            cluster.node(1).set("log.dirs", only.resolve("data").toString());
-
-            writesOn(cluster, disk, only.resolve("data"));
-        }
+    @Order(2)
+    void othersLeadEverythingOfANodeWhoseOnlyDiskHangs() throws Exception {
+        writeWhileDiskHangs(ONE_DISK, "only-disk");
     }
 
     @Test
-    void anotherNodeDecidesWhenASecondDiskOfTheControllerHangsUnderANewTopic(@TempDir Path home) throws Exception {
-        Path second = Files.createDirectory(home.resolve("second"));
-        try (VolatileDisk disk = VolatileDisk.mount(second, DISK_MEGABYTES);
-                FatJarCluster cluster = new FatJarCluster(home, 3, SETTINGS)) {
-            cluster.node(1).set("log.dirs", cluster.node(1).logDir() + "," + second.resolve("data"));
-            cluster.start(1, 2, 3);
-            makeController(cluster, 1);
-
-            disk.freeze();
-            try (Admin admin = Clients.admin(cluster.bootstrap());
-                    KafkaProducer<String, String> producer = Clients.producer(cluster.bootstrap(), PATIENT)) {
-                var unused = admin.createTopics(List.of(ledByTheFirst()));
-                writeToAll(producer);
-
-                Await.until("others lead", () -> !leaders(cluster).contains(1));
-                assertThat(controller(cluster)).isNotEqualTo(1);
-                assertThat(cluster.node(1).story()).contains("prevents it from applying metadata");
-            } finally {
-                disk.thaw();
-            }
-            Await.until("all are in sync again", Await.PATIENCE, () -> inSync(cluster) == PARTITIONS * 3);
-        }
+    @Order(3)
+    void othersLeadWhatIsOnOneDiskOfTwo() throws Exception {
+        writeWhileDiskHangs(TWO_DISKS, "second-disk");
     }
 
-    /** The lowest number follows a controller that stops. */
-    private static void makeController(FatJarCluster cluster, int wanted) throws Exception {
-        int present = controller(cluster);
+    private Path hangingDir(int nodeId) {
+        return home.resolve("disk-" + nodeId).resolve("data");
+    }
+
+    /** The broker with the lowest ID succeeds a controller that stops. */
+    private void makeController(int wanted) throws Exception {
+        int present = controller();
         if (present != wanted) {
             cluster.node(present).terminate(Await.PATIENCE);
             cluster.start(present);
         }
-        Await.until("node " + wanted + " is the controller", () -> controller(cluster) == wanted);
+        Await.until("node " + wanted + " is the controller", () -> controller() == wanted);
     }
 
-    private static int controller(FatJarCluster cluster) {
-        return FatJarCluster.toldBy(cluster.node(2), List.of()).controllerId();
+    private int controller() {
+        return FatJarCluster.toldBy(cluster.node(HEALTHY), List.of()).controllerId();
     }
 
-    private static NewTopic ledByTheFirst() {
-        Map<Integer, List<Integer>> replicas = new HashMap<>();
+    private static NewTopic ledBy(int leader, String topic) {
+        List<Integer> replicas = Stream.of(leader, 1, 2, 3).distinct().toList();
+        Map<Integer, List<Integer>> assignment = new HashMap<>();
         for (int partition = 0; partition < PARTITIONS; partition++) {
-            replicas.put(partition, List.of(1, 2, 3));
+            assignment.put(partition, replicas);
         }
-        return new NewTopic(TOPIC, replicas).configs(Map.of("min.insync.replicas", "2"));
+        return new NewTopic(topic, assignment).configs(Map.of("min.insync.replicas", "2"));
     }
 
-    private static void writesOn(FatJarCluster cluster, VolatileDisk disk, Path directory) throws Exception {
-        cluster.start(1, 2, 3);
-        cluster.createTopics(ledByTheFirst());
-        putOn(cluster, directory);
+    private void writeWhileDiskHangs(int nodeId, String topic) throws Exception {
+        List<Integer> ledByIt = Collections.nCopies(PARTITIONS, nodeId);
+        cluster.createTopics(ledBy(nodeId, topic));
+        moveToHangingDisk(nodeId, topic);
         try (KafkaProducer<String, String> producer = Clients.producer(cluster.bootstrap(), PATIENT)) {
-            writeToAll(producer);
+            writeToAll(producer, topic);
 
-            disk.slowDown(FOR_EVER);
+            disks.get(nodeId).slowDown(FOR_EVER);
             try {
-                writeToAll(producer);
+                writeToAll(producer, topic);
 
-                Await.until("others lead", () -> !leaders(cluster).equals(List.of(1, 1, 1, 1)));
+                Await.until("others lead", () -> !leaders(topic).equals(ledByIt));
             } finally {
-                disk.slowDown(Duration.ZERO);
+                disks.get(nodeId).slowDown(Duration.ZERO);
             }
-            Await.until("all are in sync again", Await.PATIENCE, () -> inSync(cluster) == PARTITIONS * 3);
-            writeToAll(producer);
+            awaitInSync(topic);
+            writeToAll(producer, topic);
         }
     }
 
-    private static void putOn(FatJarCluster cluster, Path directory) throws Exception {
+    private void moveToHangingDisk(int nodeId, String topic) throws Exception {
+        String directory = hangingDir(nodeId).toString();
         Map<TopicPartitionReplica, String> places = new HashMap<>();
         for (int partition = 0; partition < PARTITIONS; partition++) {
-            places.put(new TopicPartitionReplica(TOPIC, partition, 1), directory.toString());
+            places.put(new TopicPartitionReplica(topic, partition, nodeId), directory);
         }
-        try (Admin admin = Clients.admin(cluster.node(1).bootstrap())) {
+        try (Admin admin = Clients.admin(cluster.node(nodeId).bootstrap())) {
             admin.alterReplicaLogDirs(places).all().get();
             Await.until(
                     "the topic is on that disk",
                     () -> admin.describeReplicaLogDirs(places.keySet()).all().get().values().stream()
-                            .allMatch(place -> directory.toString().equals(place.getCurrentReplicaLogDir())));
+                            .allMatch(place -> directory.equals(place.getCurrentReplicaLogDir())));
         }
     }
 
-    private static void writeToAll(KafkaProducer<String, String> producer) throws Exception {
+    private static void writeToAll(KafkaProducer<String, String> producer, String topic) throws Exception {
         for (int partition = 0; partition < PARTITIONS; partition++) {
-            producer.send(new ProducerRecord<>(TOPIC, partition, "", "value")).get();
+            producer.send(new ProducerRecord<>(topic, partition, "", "value")).get();
         }
     }
 
-    private static List<Integer> leaders(FatJarCluster cluster) {
-        return partitions(cluster).map(MetadataResponsePartition::leaderId).toList();
+    private List<Integer> leaders(String topic) {
+        return partitions(topic).map(MetadataResponsePartition::leaderId).toList();
     }
 
-    private static int inSync(FatJarCluster cluster) {
-        return partitions(cluster)
-                .mapToInt(partition -> partition.isrNodes().size())
-                .sum();
+    private void awaitInSync(String topic) {
+        Await.until(
+                "all are in sync again",
+                () -> partitions(topic)
+                                .mapToInt(partition -> partition.isrNodes().size())
+                                .sum()
+                        == PARTITIONS * 3);
     }
 
-    private static Stream<MetadataResponsePartition> partitions(FatJarCluster cluster) {
-        return FatJarCluster.toldBy(cluster.node(2), List.of(TOPIC)).topics().stream()
-                .flatMap(topic -> topic.partitions().stream());
+    private Stream<MetadataResponsePartition> partitions(String topic) {
+        return FatJarCluster.toldBy(cluster.node(HEALTHY), List.of(topic)).topics().stream()
+                .flatMap(described -> described.partitions().stream());
     }
 }
