@@ -27,7 +27,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 final class BystanderClients implements AutoCloseable {
     private static final String TOPIC = "bystanders";
     private static final String GROUP = "bystanders";
-    private static final Duration INTERVAL = Duration.ofMillis(50);
+    private static final Duration INTERVAL = Duration.ofMillis(100);
 
     private final KafkaProducer<String, String> producer;
     private final KafkaConsumer<String, String> consumer;

@@ -2,6 +2,7 @@ package io.millrace.crowd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.coordinator.runtime.ShardHash;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.WireClient;
 import java.time.Duration;
@@ -28,11 +29,18 @@ import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 /** A client with one raw connection to each broker, so that one process can stand for many thousands. Owned by one thread. */
 public final class CrowdClient implements AutoCloseable {
     private static final int THREADS = 16;
+    /** The default number of partitions of the internal topics. */
+    private static final int SHARDS = 50;
+
     private static final Duration RETRY_LIMIT = Duration.ofMinutes(3);
     private static final Duration RETRY_BACKOFF = Duration.ofMillis(50);
 
     private final CrowdCluster cluster;
     private final Map<Integer, WireClient> connections = new HashMap<>();
+    /** The node ID of the coordinator that last served each partition of an internal topic. */
+    private final Map<Shard, Integer> coordinators = new HashMap<>();
+
+    private record Shard(CoordinatorType type, int partition) {}
 
     public CrowdClient(CrowdCluster cluster) {
         this.cluster = cluster;
@@ -90,18 +98,27 @@ public final class CrowdClient implements AutoCloseable {
             ApiMessage request,
             Class<T> responseType,
             ToIntFunction<T> errorCode) {
-        var find = new FindCoordinatorRequestData().setKeyType(type.id()).setCoordinatorKeys(List.of(key));
+        Shard shard = new Shard(type, ShardHash.partitionOf(key, SHARDS));
         return retrying(
                 () -> {
-                    int nodeId = retrying(
-                                    () -> call(1, 4, find, FindCoordinatorResponseData.class)
-                                            .coordinators()
-                                            .get(0),
-                                    found -> found.errorCode())
-                            .nodeId();
-                    return call(nodeId, version, request, responseType);
+                    int nodeId = coordinators.computeIfAbsent(shard, unknown -> findCoordinator(type, key));
+                    T response = call(nodeId, version, request, responseType);
+                    if (errorCode.applyAsInt(response) != Errors.NONE.code()) {
+                        coordinators.remove(shard);
+                    }
+                    return response;
                 },
                 errorCode);
+    }
+
+    private int findCoordinator(CoordinatorType type, String key) {
+        var find = new FindCoordinatorRequestData().setKeyType(type.id()).setCoordinatorKeys(List.of(key));
+        return retrying(
+                        () -> call(1, 4, find, FindCoordinatorResponseData.class)
+                                .coordinators()
+                                .get(0),
+                        found -> found.errorCode())
+                .nodeId();
     }
 
     public static <T> T retrying(Supplier<T> attempt, ToIntFunction<T> errorCode) {

@@ -34,16 +34,20 @@ final class CrowdSockets implements AutoCloseable {
     private static final int RECEIVE_BUFFER_BYTES = 16 << 10;
 
     private static final int TIMEOUT_MS = 300_000;
+    /** With C1, the JDK's default of AES-GCM would make the crowd slower than the broker. */
+    private static final String[] CIPHER_SUITES = {"TLS_CHACHA20_POLY1305_SHA256"};
 
     private final CrowdCluster cluster;
     private final int nodeId;
     private final SSLContext tls;
+    private final HttpProbe http;
     private final Queue<Socket> sockets = new ConcurrentLinkedQueue<>();
 
     CrowdSockets(CrowdCluster cluster, int nodeId) throws Exception {
         this.cluster = cluster;
         this.nodeId = nodeId;
         this.tls = cluster.tlsContext();
+        this.http = new HttpProbe(cluster.node(nodeId).http());
     }
 
     /** Connections to the broker that leads the most partitions of a topic. */
@@ -111,6 +115,7 @@ final class CrowdSockets implements AutoCloseable {
         if (encrypted) {
             SSLSocket layered =
                     (SSLSocket) tls.getSocketFactory().createSocket(socket, "127.0.0.1", socket.getPort(), true);
+            layered.setEnabledCipherSuites(CIPHER_SUITES);
             layered.startHandshake();
             socket = layered;
         }
@@ -122,8 +127,7 @@ final class CrowdSockets implements AutoCloseable {
 
     /** The sum of a metric's series on the broker. */
     long metric(String name) {
-        return (long) new HttpProbe(cluster.node(nodeId).http())
-                .get("/metrics")
+        return (long) http.get("/metrics")
                 .body()
                 .lines()
                 .filter(line -> line.startsWith(name + " ") || line.startsWith(name + "{"))
