@@ -10,6 +10,7 @@ import io.millrace.testkit.ExactlyOncePipeline;
 import io.millrace.testkit.ExactlyOncePipeline.Died;
 import io.millrace.testkit.ExactlyOncePipeline.Step;
 import io.millrace.testkit.Seeds;
+import io.millrace.testkit.SmallInternalTopics;
 import io.millrace.testkit.TestBroker;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,7 +39,7 @@ class ExactlyOnceIT {
     @Test
     void writesOneOutputForEachInputThroughKillsOfProgramAndBroker(@TempDir Path home) throws Exception {
         Random random = Seeds.random("ExactlyOnceIT", 1);
-        try (TestBroker broker = BrokerExtension.brokerIn(home, Map.of())) {
+        try (TestBroker broker = BrokerExtension.brokerIn(home, SmallInternalTopics.CONFIGS)) {
             broker.start();
             String input;
             String output;

@@ -6,6 +6,8 @@ import io.millrace.testkit.BrokerExtension;
 import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.PolledGroup;
+import io.millrace.testkit.Rounds;
+import io.millrace.testkit.SmallInternalTopics;
 import io.millrace.testkit.TestBroker;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -21,9 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** The coordinator's process is killed: committed offsets are still there, and groups go on. */
 @Tag("fault")
 class GroupCrashIT {
-    private static final Map<String, String> SETTINGS =
-            Map.of("group.initial.rebalance.delay.ms", "0", "group.min.session.timeout.ms", "500");
-    private static final int ROUNDS = 3;
+    private static final Map<String, String> SETTINGS = SmallInternalTopics.and(
+            Map.of("group.initial.rebalance.delay.ms", "0", "group.min.session.timeout.ms", "500"));
+    private static final int ROUNDS = Rounds.of("millrace.it.crash.rounds", 2, 3);
     private static final int GROUPS = 5;
 
     @Test

@@ -28,6 +28,7 @@ class RecoveryTimeIT {
     private static final int GIGABYTES = Integer.getInteger("millrace.it.recovery.gb", 1);
     private static final int PARTITIONS = 1_000;
     private static final int RECORD_BYTES = 16_000;
+    private static final int BATCH_RECORDS = 12;
 
     @Test
     void isReadyAgainWithinFiveSecondsWithAThousandPartitions(@TempDir Path home) throws Exception {
@@ -70,12 +71,22 @@ class RecoveryTimeIT {
         byte[] value = new byte[RECORD_BYTES];
         new Random(1).nextBytes(value);
         int perPartition = (int) ((long) GIGABYTES * 1_000_000_000 / PARTITIONS / RECORD_BYTES);
-        KafkaProducer<byte[], byte[]> producer = session.bytesProducer(
-                Map.of("acks", "1", "enable.idempotence", false, "batch.size", 64_000, "linger.ms", 5));
+        KafkaProducer<byte[], byte[]> producer = session.bytesProducer(Map.of(
+                "acks",
+                "1",
+                "enable.idempotence",
+                false,
+                "batch.size",
+                (BATCH_RECORDS + 1) * RECORD_BYTES,
+                "linger.ms",
+                5));
         Future<RecordMetadata> last = null;
-        for (int round = 0; round < perPartition; round++) {
+        // In turns, so that every partition has been written to shortly before the crash.
+        for (int left = perPartition; left > 0; left -= BATCH_RECORDS) {
             for (int partition = 0; partition < PARTITIONS; partition++) {
-                last = producer.send(new ProducerRecord<>(topic, partition, null, value));
+                for (int record = 0; record < Math.min(left, BATCH_RECORDS); record++) {
+                    last = producer.send(new ProducerRecord<>(topic, partition, null, value));
+                }
             }
         }
         producer.flush();

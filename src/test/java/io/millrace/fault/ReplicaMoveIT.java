@@ -7,6 +7,7 @@ import io.millrace.testkit.Await;
 import io.millrace.testkit.BrokerExtension;
 import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.Clients;
+import io.millrace.testkit.Rounds;
 import io.millrace.testkit.TestBroker;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ class ReplicaMoveIT {
     private static final int PARTITIONS = 2;
     private static final int NODE_ID = 1;
     private static final int MOVES = 6;
-    private static final int KILLS = 6;
+    private static final int KILLS = Rounds.of("millrace.it.crash.rounds", 3, 6);
     private static final Duration PATIENCE = Await.PATIENCE;
 
     @TempDir

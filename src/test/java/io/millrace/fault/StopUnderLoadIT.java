@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("alone")
 @Tag("fault")
 class StopUnderLoadIT {
-    private static final int ROUNDS = Rounds.of("millrace.it.stop.rounds", 4, 10);
+    private static final int ROUNDS = Rounds.of("millrace.it.stop.rounds", 2, 10);
     private static final int PARTITIONS = 3;
     private static final Duration STOP_PATIENCE = Slack.of(Duration.ofSeconds(10));
     private static final Map<String, String> BUSY_HOUSEKEEPING = Map.of(

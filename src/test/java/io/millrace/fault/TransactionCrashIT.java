@@ -6,6 +6,8 @@ import io.millrace.testkit.Await;
 import io.millrace.testkit.BrokerExtension;
 import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.CommittedReader;
+import io.millrace.testkit.Rounds;
+import io.millrace.testkit.SmallInternalTopics;
 import io.millrace.testkit.TestBroker;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -24,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The node that coordinates transactions and leads their partitions is killed again and again while they end. */
 @Tag("fault")
 class TransactionCrashIT {
-    private static final int ROUNDS = Integer.getInteger("millrace.it.crash.rounds", 4);
+    private static final int ROUNDS = Rounds.of("millrace.it.crash.rounds", 2, 6);
     private static final int PARTITIONS = 3;
 
     @Test
@@ -33,7 +35,7 @@ class TransactionCrashIT {
         System.out.println("kills while transactions end, seed " + seed);
         Random random = new Random(seed);
         Map<String, Boolean> acknowledged = new HashMap<>();
-        try (TestBroker broker = BrokerExtension.brokerIn(home, Map.of())) {
+        try (TestBroker broker = BrokerExtension.brokerIn(home, SmallInternalTopics.CONFIGS)) {
             broker.start();
             String topic;
             try (ClientSession session = new ClientSession(broker)) {
@@ -44,7 +46,7 @@ class TransactionCrashIT {
                 for (int number = 0; number <= killed; number++) {
                     String name = round + "/" + number;
                     if (number == killed) {
-                        endWhileKilled(broker, topic, name, acknowledged, random.nextInt(3));
+                        endWhileKilled(broker, topic, name, acknowledged, round % 2 == 1);
                     } else {
                         run(broker, topic, name, random.nextInt(3) > 0, acknowledged);
                     }
@@ -87,19 +89,17 @@ class TransactionCrashIT {
 
     /** The answer to the end is there, or not, when the node is killed: markers may be missing on any partition. */
     private static void endWhileKilled(
-            TestBroker broker, String topic, String name, Map<String, Boolean> acknowledged, int step)
+            TestBroker broker, String topic, String name, Map<String, Boolean> acknowledged, boolean commit)
             throws Exception {
         try (ClientSession session = new ClientSession(broker)) {
             KafkaProducer<String, String> producer = producer(session);
             producer.beginTransaction();
             send(producer, topic, name);
-            if (step == 0) {
-                broker.kill();
-            } else {
+            if (commit) {
                 producer.commitTransaction();
                 acknowledged.put(name, true);
-                broker.kill();
             }
+            broker.kill();
             broker.start();
         } catch (KafkaException lost) {
             System.out.println(name + " ended without an answer: " + lost);

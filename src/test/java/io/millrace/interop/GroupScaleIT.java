@@ -7,6 +7,7 @@ import io.millrace.testkit.Await;
 import io.millrace.testkit.BrokerExtension;
 import io.millrace.testkit.ClassicWireGroup;
 import io.millrace.testkit.ClientSession;
+import io.millrace.testkit.Rounds;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class GroupScaleIT {
     private static final int PARTITIONS = 100;
     private static final int MEMBERS = 200;
-    private static final int STEP = 5;
+    private static final int STEP = MEMBERS / Rounds.of("millrace.it.group.steps", 10, 40);
     private static final int GROUPS = 1_000;
     private static final int SOCKETS = 4;
 

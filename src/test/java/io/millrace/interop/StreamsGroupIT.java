@@ -7,6 +7,7 @@ import io.millrace.testkit.BrokerExtension;
 import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.Orders;
+import io.millrace.testkit.SmallInternalTopics;
 import io.millrace.testkit.TestBroker;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,12 +27,13 @@ class StreamsGroupIT {
     private static final int ROUNDS = 4;
     private static final int ROUND = 60;
     private static final Duration PATIENCE = Duration.ofMinutes(4);
-    private static final Map<String, String> SETTINGS = Map.of(
+    private static final Map<String, String> SETTINGS = SmallInternalTopics.and(Map.of(
             "group.streams.min.session.timeout.ms", "1000",
             "group.streams.session.timeout.ms", "5000",
             "group.streams.min.heartbeat.interval.ms", "100",
             "group.streams.heartbeat.interval.ms", "500",
-            "group.streams.num.standby.replicas", "1");
+            "group.streams.num.standby.replicas", "1",
+            "group.initial.rebalance.delay.ms", "0"));
 
     @Test
     void comesToTheSameThroughKillsOfInstancesAndBroker(@TempDir Path home) throws Exception {

@@ -8,6 +8,7 @@ import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.PeerClasspath;
+import io.millrace.testkit.SmallInternalTopics;
 import io.millrace.testkit.TestBroker;
 import io.millrace.testkit.WordCountProgram;
 import java.io.IOException;
@@ -34,8 +35,8 @@ class StreamsIT {
     private static final int ROUND = 100;
     private static final int ROUNDS = 3;
     private static final Duration PATIENCE = Duration.ofMinutes(3);
-    private static final Map<String, String> SETTINGS =
-            Map.of("group.initial.rebalance.delay.ms", "0", "group.min.session.timeout.ms", "500");
+    private static final Map<String, String> SETTINGS = SmallInternalTopics.and(
+            Map.of("group.initial.rebalance.delay.ms", "0", "group.min.session.timeout.ms", "500"));
 
     @Test
     void countsEachWordOnceThroughKillsOfApplicationAndBroker(@TempDir Path home) throws Exception {

@@ -31,23 +31,29 @@ class TableCrashIT {
             cluster.start(1, 2, NODES);
             cluster.createTopics(new NewTopic("orders", 2, (short) NODES)
                     .configs(Map.of("table.enable", "true", "table.load.timeout.ms", "60000")));
-            for (int dead = 1; dead <= NODES; dead++) {
-                produce(cluster);
-                int other = 1 + dead % NODES;
-                try (TableReader reader = TableReader.start(cluster.node(other).http())) {
-                    Await.untilAsserted(
-                            "the table is committed",
-                            () -> assertThat(reader.values("orders")).containsExactlyElementsOf(acknowledged));
-                    cluster.node(dead).process().kill();
-
-                    Await.untilAsserted(
-                            "the table is whole without node " + dead,
-                            () -> assertThat(reader.values("orders")).containsExactlyElementsOf(acknowledged));
-                }
-                cluster.node(dead).start();
-                cluster.awaitInSync("orders");
+            try (TableReader reader = TableReader.start(cluster.node(3).http())) {
+                readAcrossKill(cluster, reader, 1);
+                readAcrossKill(cluster, reader, 2);
+            }
+            try (TableReader reader = TableReader.start(cluster.node(1).http())) {
+                readAcrossKill(cluster, reader, 3);
             }
         }
+    }
+
+    private void readAcrossKill(FatJarCluster cluster, TableReader reader, int dead) throws Exception {
+        produce(cluster);
+        Await.untilAsserted(
+                "the table is committed",
+                () -> assertThat(reader.values("orders")).containsExactlyElementsOf(acknowledged));
+        cluster.node(dead).process().kill();
+
+        Await.untilAsserted(
+                "the table is whole without node " + dead,
+                () -> assertThat(reader.values("orders")).containsExactlyElementsOf(acknowledged));
+
+        cluster.node(dead).start();
+        cluster.awaitInSync("orders");
     }
 
     private void produce(FatJarCluster cluster) throws Exception {

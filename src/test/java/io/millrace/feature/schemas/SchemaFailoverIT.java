@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.jspecify.annotations.NullUnmarked;
 import org.junit.jupiter.api.Tag;
@@ -44,10 +45,15 @@ class SchemaFailoverIT {
 
     /** Every third client writes what others write too. */
     private void register(FatJarCluster cluster, int client) {
+        List<RegistryProbe> registries = IntStream.rangeClosed(1, 3)
+                .mapToObj(node ->
+                        new RegistryProbe(new HttpProbe(cluster.node(node).http())))
+                .toList();
         String name = client % 3 == 0 ? "shared" : "own" + client;
         for (int number = 0; number < SCHEMAS; number++) {
             String text = text(name, number);
-            Answer answer = registerSomewhere(cluster, client + number, name + "-" + number + "-value", text);
+            Answer answer =
+                    registerSomewhere(cluster, registries, client + number, name + "-" + number + "-value", text);
             int id = answer.json().getInteger("id");
             Integer before = idsByText.putIfAbsent(text, id);
             if (before != null && before != id) {
@@ -58,14 +64,14 @@ class SchemaFailoverIT {
     }
 
     /** As clients do that know all nodes: one that is dead is left for the next. */
-    private static Answer registerSomewhere(FatJarCluster cluster, int first, String subject, String text) {
+    private static Answer registerSomewhere(
+            FatJarCluster cluster, List<RegistryProbe> registries, int first, String subject, String text) {
         List<String> refusals = new ArrayList<>();
         for (int attempt = 0; attempt < 30; attempt++) {
             int node = 1 + (first + attempt) % 3;
             if (cluster.node(node).isRunning()) {
                 try {
-                    Answer answer =
-                            new RegistryProbe(new HttpProbe(cluster.node(node).http())).tryRegister(subject, text);
+                    Answer answer = registries.get(node - 1).tryRegister(subject, text);
                     if (answer.status() == 200) {
                         return answer;
                     }

@@ -10,6 +10,7 @@ import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.InstalledFeatures;
 import io.millrace.testkit.RequiresFeature;
+import io.millrace.testkit.SmallInternalTopics;
 import io.millrace.testkit.StoreServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -137,7 +138,7 @@ class RestoreIT {
     }
 
     private static Map<String, String> settings(StoreServer store) {
-        Map<String, String> settings = new HashMap<>(StoreServer.settings(store.url()));
+        Map<String, String> settings = SmallInternalTopics.and(StoreServer.settings(store.url()));
         settings.put("remote.log.manager.task.interval.ms", "200");
         settings.put("remote.backup.interval.ms", "500");
         settings.put("log.retention.check.interval.ms", "300");
