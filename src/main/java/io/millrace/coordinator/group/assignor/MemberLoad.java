@@ -37,7 +37,8 @@ final class MemberLoad {
     }
 
     boolean has(TopicId topic) {
-        return !partitions.getOrDefault(topic, new ArrayDeque<>()).isEmpty();
+        Deque<Integer> ofTopic = partitions.get(topic);
+        return ofTopic != null && !ofTopic.isEmpty();
     }
 
     int count() {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Tracks partition ownership while a uniform assignment is computed. Confined to that computation. */
 final class Ownership {
@@ -79,13 +80,13 @@ final class Ownership {
     }
 
     private void assignUnowned(TopicId topic, List<MemberLoad> candidates) {
-        if (candidates.isEmpty()) {
+        BitSet taken = owned.getOrDefault(topic, new BitSet());
+        int count = partitionCounts.getOrDefault(topic, 0);
+        if (candidates.isEmpty() || taken.nextClearBit(0) >= count) {
             return;
         }
         PriorityQueue<MemberLoad> leastFirst = new PriorityQueue<>(LEAST_LOADED_FIRST);
         leastFirst.addAll(candidates);
-        BitSet taken = owned.getOrDefault(topic, new BitSet());
-        int count = partitionCounts.getOrDefault(topic, 0);
         for (int partition = taken.nextClearBit(0); partition < count; partition = taken.nextClearBit(partition)) {
             MemberLoad least = leastFirst.remove();
             take(topic, partition, least);
@@ -100,9 +101,15 @@ final class Ownership {
     void balance(List<MemberLoad> loads, Map<TopicId, List<MemberLoad>> subscribers) {
         long budget =
                 partitionCounts.values().stream().mapToLong(Integer::longValue).sum() * Math.max(1, loads.size());
-        while (loads.stream().sorted(LEAST_LOADED_FIRST.reversed()).anyMatch(from -> moveOne(from, subscribers))) {
+        while (overloaded(loads).anyMatch(from -> moveOne(from, subscribers))) {
             Invariants.check(--budget >= 0, "the assignment does not converge");
         }
+    }
+
+    /** Returns the members that have at least two partitions more than another, the most loaded first. */
+    private static Stream<MemberLoad> overloaded(List<MemberLoad> loads) {
+        int lowest = loads.stream().mapToInt(MemberLoad::count).min().orElse(0);
+        return loads.stream().filter(load -> load.count() > lowest + 1).sorted(LEAST_LOADED_FIRST.reversed());
     }
 
     private boolean moveOne(MemberLoad from, Map<TopicId, List<MemberLoad>> subscribers) {

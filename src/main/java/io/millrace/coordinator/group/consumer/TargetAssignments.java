@@ -10,8 +10,10 @@ import io.millrace.coordinator.group.assignor.RangeAssignor;
 import io.millrace.coordinator.group.assignor.UniformAssignor;
 import io.millrace.coordinator.group.common.TopicCatalog;
 import io.millrace.coordinator.group.event.ConsumerGroupEvent;
+import io.millrace.coordinator.group.event.ConsumerMemberSpec;
 import io.millrace.coordinator.group.event.GroupEvent;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,16 +61,14 @@ public final class TargetAssignments {
     void compute(ConsumerGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
         Map<TopicId, Integer> partitionCounts = new LinkedHashMap<>();
         List<Assignee> assignees = new ArrayList<>(group.members().size());
+        // Members usually have the same subscription, which is resolved once.
+        Map<Subscription, Set<TopicId>> resolved = new HashMap<>();
         for (ConsumerMember member : group.members()) {
-            Set<TopicId> topics = new HashSet<>();
-            for (String name : group.topics().of(member.spec())) {
-                catalog.byName(name).ifPresent(topic -> {
-                    topics.add(topic.id());
-                    partitionCounts.put(topic.id(), topic.partitionCount());
-                });
-            }
-            assignees.add(new Assignee(
-                    member.memberId(), member.spec().instanceId(), member.spec().rackId(), topics, member.target()));
+            ConsumerMemberSpec spec = member.spec();
+            Set<TopicId> topics = resolved.computeIfAbsent(
+                    new Subscription(spec.topicNames(), spec.topicRegex()),
+                    first -> resolve(group.topics().of(spec), partitionCounts));
+            assignees.add(new Assignee(member.memberId(), spec.instanceId(), spec.rackId(), topics, member.target()));
         }
         Map<String, PartitionSet> targets = assignorOf(group).assign(assignees, partitionCounts, racks(assignees));
         for (Assignee assignee : assignees) {
@@ -81,4 +81,18 @@ public final class TargetAssignments {
         decisionBuilder.emit(
                 new ConsumerGroupEvent.TargetEpoch(group.groupId(), group.groupEpoch(), decisionBuilder.nowMs()));
     }
+
+    /** Returns the IDs of the named topics that exist, and adds them to {@code partitionCounts}. */
+    private Set<TopicId> resolve(Set<String> names, Map<TopicId, Integer> partitionCounts) {
+        Set<TopicId> topics = new HashSet<>();
+        for (String name : names) {
+            catalog.byName(name).ifPresent(topic -> {
+                topics.add(topic.id());
+                partitionCounts.put(topic.id(), topic.partitionCount());
+            });
+        }
+        return Set.copyOf(topics);
+    }
+
+    private record Subscription(List<String> topicNames, Optional<String> topicRegex) {}
 }
