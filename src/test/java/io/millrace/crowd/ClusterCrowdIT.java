@@ -1,0 +1,15 @@
+package io.millrace.crowd;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The crowds of {@link CrowdIT} on a cluster, which keeps two cores busy by itself. */
+@Tag("alone")
+class ClusterCrowdIT {
+    @Test
+    void threeBrokersServeBystandersBesideEveryCrowdAndLoseNothing(@TempDir Path home) throws Exception {
+        CrowdRun.run(home, 3, Crowds.all(false), System.out::println);
+    }
+}
