@@ -3,6 +3,7 @@ package io.millrace.monitoring;
 import io.millrace.common.metrics.Exposition;
 import io.millrace.common.metrics.FlushMeter;
 import io.millrace.common.metrics.Latency;
+import io.millrace.common.metrics.LatencyHistogram;
 import io.millrace.common.metrics.MetricsSource;
 
 /** Group commit metrics: duration, bytes and number of logs. Thread-safe because it reads adders. */
@@ -11,6 +12,11 @@ public final class FlushMetrics implements MetricsSource {
 
     public FlushMetrics(FlushMeter meter) {
         this.meter = meter;
+    }
+
+    /** Exports the duration of group commits as a histogram. Call before the first append. */
+    public static void exportLatency(FlushMeter meter, LatencyHistogram.Factory histograms) {
+        meter.latency().exportTo(histograms.create("millrace_flush_duration_seconds", "Duration of group commits"));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.millrace.monitoring;
 
 import io.millrace.common.metrics.Exposition;
+import io.millrace.common.metrics.LatencyHistogram;
 import io.millrace.common.metrics.MetricsSource;
 import io.millrace.common.metrics.RequestMeters;
 import io.millrace.common.metrics.RequestMeters.Meter;
@@ -23,6 +24,18 @@ public final class RequestMetrics implements MetricsSource {
         this.requests = requests;
         this.connections = connections;
         this.requestBytes = requestBytes;
+    }
+
+    /** Exports the latency of each API as a histogram. Call before clients are accepted. */
+    public static void exportLatency(RequestMeters requests, LatencyHistogram.Factory histograms) {
+        for (Meter meter : requests.all()) {
+            LatencyHistogram histogram = histograms.create(
+                    "millrace_kafka_request_duration_seconds",
+                    "Kafka request latency until the response is ready",
+                    "request",
+                    meter.name());
+            meter.latency().exportTo(histogram);
+        }
     }
 
     @Override

@@ -154,6 +154,7 @@ final class HttpServerWiring {
         HttpAccess access = new HttpAccess(services.access(), http.metricsOpen() ? Set.of("/metrics") : Set.of());
         serverState.enableQuotas(services.quotas());
         serverState.enableAudit(services.auditLog());
+        serverState.enableHistograms(telemetry);
         serverState.open(routes, health, users, access);
         return http.enabled() ? addresses() : List.of();
     }
@@ -180,13 +181,8 @@ final class HttpServerWiring {
             Vertx vertx, Telemetry telemetry, List<MetricsSource> metrics, Supplier<List<HealthCheck>> health) {
         List<MetricsSource> all = new ArrayList<>(metrics);
         all.add(new HealthMetrics(health));
-        Future<Void> bound = vertx.executeBlocking(
-                () -> {
-                    telemetry.bind(all);
-                    return null;
-                },
-                false);
-        return new MetricsResource(vertx, bound, telemetry::scrape);
+        telemetry.startClock(vertx);
+        return new MetricsResource(vertx, vertx.executeBlocking(() -> telemetry.bind(all), false));
     }
 
     private List<HealthCheck> health(BrokerResources resources, BrokerServices services, List<HealthCheck> openPorts) {

@@ -2,8 +2,10 @@ package io.millrace.server;
 
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.memory.HeapUse;
+import io.millrace.common.metrics.LatencyHistogram;
 import io.millrace.feature.BrokerContext;
 import io.millrace.feature.BrokerResources;
+import io.millrace.metadata.ClusterStore;
 import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.metadata.controller.Controller;
 import io.millrace.metadata.controller.ControllerTasks;
@@ -11,6 +13,7 @@ import io.millrace.metadata.runtime.ControllerBackgroundTasks;
 import io.millrace.metadata.runtime.ControllerVerticle;
 import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.metadata.runtime.MetadataLimits;
+import io.millrace.monitoring.TimedClusterStore;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
@@ -25,23 +28,24 @@ final class MetadataWiring {
     private final ControllerVerticle controller;
     private final Controller decisions;
 
-    MetadataWiring(BrokerContext broker) {
+    MetadataWiring(BrokerContext broker, LatencyHistogram.Factory histograms) {
         this.broker = broker;
-        this.controller = controller(broker);
+        this.controller = controller(broker, histograms);
         controller.enforce(new MetadataLimits(broker.heap().account(HeapUse.METADATA)));
         this.decisions = new Controller(broker.config(), broker.random(), broker.heap());
     }
 
-    private static ControllerVerticle controller(BrokerContext broker) {
+    private static ControllerVerticle controller(BrokerContext broker, LatencyHistogram.Factory histograms) {
         BrokerResources resources = broker.resources();
+        ClusterStore store = new TimedClusterStore(resources.store(), broker.clock(), histograms);
         return resources
                 .cluster()
                 .map(part -> new ControllerVerticle(
                         broker.nodeId(),
-                        resources.store(),
+                        store,
                         new ControllerBackgroundTasks(
                                 broker.config(), part.membership(), new ControllerTasks(), broker.clock())))
-                .orElseGet(() -> new ControllerVerticle(resources.store(), List.of()));
+                .orElseGet(() -> new ControllerVerticle(store, List.of()));
     }
 
     /** Adds an image listener, which is notified after those added earlier. Must be called before {@link #start}. */

@@ -1,6 +1,7 @@
 package io.millrace.server;
 
 import io.millrace.common.metrics.Exposition;
+import io.millrace.common.metrics.LatencyHistogram;
 import io.millrace.common.metrics.MetricsSource;
 import io.millrace.feature.BrokerContext;
 import io.millrace.feature.BrokerFeature;
@@ -44,9 +45,14 @@ final class MetricsWiring {
     private final PartitionVerticles partitions;
     private final MinInsyncReplicas minInsyncReplicas;
     private final ReplicaMetrics replicas;
+    private final LatencyHistogram.Factory histograms;
     private final List<MetricsSource> optionalSources = new ArrayList<>();
 
-    MetricsWiring(BrokerContext broker, MetadataWiring metadata, PartitionWiring partitions) {
+    MetricsWiring(
+            BrokerContext broker,
+            MetadataWiring metadata,
+            PartitionWiring partitions,
+            LatencyHistogram.Factory histograms) {
         this.broker = broker;
         this.metadata = metadata;
         this.cluster = metadata.controller();
@@ -56,6 +62,8 @@ final class MetricsWiring {
         this.minInsyncReplicas = new MinInsyncReplicas(broker.config(), cluster);
         this.replicas =
                 new ReplicaMetrics(cluster, this::quorum, directory, minInsyncReplicas::applyAsInt, broker.nodeId());
+        this.histograms = histograms;
+        FlushMetrics.exportLatency(this.partitions.flushes(), histograms);
     }
 
     private QuorumStatus quorum() {
@@ -76,6 +84,11 @@ final class MetricsWiring {
     /** Counts ISR changes, starting with the first image. */
     void subscribe() {
         metadata.subscribe(replicas);
+    }
+
+    /** Records the latency histograms of Kafka requests. Call before clients are accepted. */
+    void timeRequests(KafkaEndpoint endpoint) {
+        RequestMetrics.exportLatency(endpoint.requests(), histograms);
     }
 
     List<MetricsSource> sources(

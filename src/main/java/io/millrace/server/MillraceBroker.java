@@ -200,13 +200,13 @@ public final class MillraceBroker implements RunningNode {
      */
     private void start(BrokerResources resources) throws IOException {
         BrokerContext broker = new BrokerContext(config, clock, random, steps, resources, heap);
-        MetadataWiring metadata = new MetadataWiring(broker);
+        MetadataWiring metadata = new MetadataWiring(broker, telemetry);
         OpenPartitions open = OpenPartitions.none(resources.vertx());
         Optional<ClusterWiring> member =
                 resources.cluster().map(part -> new ClusterWiring(broker, metadata, open, part));
         PartitionWiring partitions = member.map(ClusterWiring::partitions)
                 .orElseGet(() -> PartitionWiring.standalone(broker, metadata, open));
-        MetricsWiring metrics = new MetricsWiring(broker, metadata, partitions);
+        MetricsWiring metrics = new MetricsWiring(broker, metadata, partitions, telemetry);
         member.map(ClusterWiring::replicationMetrics).ifPresent(metrics::add);
         PeerCalls peers = Peers.of(resources, broker.nodeId());
         ControllerVerticle controller = metadata.controller();
@@ -250,6 +250,7 @@ public final class MillraceBroker implements RunningNode {
         ApiTable apis = new KafkaApiWiring(services).build(broker, features);
         KafkaListenerWiring kafka =
                 new KafkaListenerWiring(broker, metadata, security, apis, services.quotas(), connections);
+        metrics.timeRequests(kafka.endpoint());
         addresses.addAll(kafka.start());
         housekeeping.start();
         member.ifPresent(ClusterWiring::awaitActive);

@@ -102,8 +102,8 @@ class HttpInOneProcessTest {
         return http.get("/metrics")
                 .body()
                 .lines()
-                .filter(line -> line.startsWith("# TYPE "))
-                .map(line -> line.split(" ", -1)[2])
+                .filter(line -> !line.startsWith("#"))
+                .map(line -> line.split("[ {]", -1)[0])
                 .collect(Collectors.toSet());
     }
 

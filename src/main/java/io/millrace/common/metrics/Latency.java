@@ -4,8 +4,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.LongStream;
 
 /**
- * A latency histogram whose buckets double from 1 microsecond to about 18 minutes. Thread-safe because every count is
- * an adder, but a reader does not get an atomic snapshot.
+ * The latencies behind the quantile gauges and the console's charts, in buckets that double from 1 microsecond to about
+ * 18 minutes. Thread-safe because every count is an adder, but a reader does not get an atomic snapshot.
  */
 public final class Latency {
     private static final int BUCKETS = 31;
@@ -13,6 +13,7 @@ public final class Latency {
 
     private final LongAdder[] buckets = new LongAdder[BUCKETS];
     private final LongAdder sumNanos = new LongAdder();
+    private volatile LatencyHistogram exported = LatencyHistogram.NONE;
 
     public Latency() {
         for (int index = 0; index < BUCKETS; index++) {
@@ -20,10 +21,16 @@ public final class Latency {
         }
     }
 
+    /** Also records all later values in the given histogram. */
+    public void exportTo(LatencyHistogram histogram) {
+        exported = histogram;
+    }
+
     public void record(long nanos) {
         long micros = Math.max(0, nanos) / FIRST_BOUND_NANOS;
         buckets[Math.min(BUCKETS - 1, Long.SIZE - Long.numberOfLeadingZeros(micros))].increment();
         sumNanos.add(nanos);
+        exported.record(nanos);
     }
 
     public long count() {

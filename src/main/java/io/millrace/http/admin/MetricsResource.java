@@ -17,19 +17,16 @@ public final class MetricsResource {
     private static final String OPEN_METRICS = "application/openmetrics-text; version=1.0.0; charset=utf-8";
 
     private final Vertx vertx;
-    private final Future<Void> bound;
-    private final UnaryOperator<String> scrape;
+    private final Future<UnaryOperator<String>> scraper;
 
     /**
      * Creates the resource.
      *
-     * @param bound completes when there are metrics to scrape
-     * @param scrape renders the metrics in the format of the given media type
+     * @param scraper completes when there are metrics, with a function that renders them in the given media type
      */
-    public MetricsResource(Vertx vertx, Future<Void> bound, UnaryOperator<String> scrape) {
-        this.bound = bound;
+    public MetricsResource(Vertx vertx, Future<UnaryOperator<String>> scraper) {
         this.vertx = vertx;
-        this.scrape = scrape;
+        this.scraper = scraper;
     }
 
     public void addTo(RouteTable.Builder routes) {
@@ -39,7 +36,7 @@ public final class MetricsResource {
     private Future<ApiReply> scrape(ApiRequest request) {
         boolean openMetrics = request.header("accept").contains("application/openmetrics-text");
         String format = openMetrics ? OPEN_METRICS : TEXT;
-        return bound.compose(ready ->
+        return scraper.compose(scrape ->
                 vertx.executeBlocking(() -> ApiReply.of(200, format, Buffer.buffer(scrape.apply(format))), false));
     }
 }

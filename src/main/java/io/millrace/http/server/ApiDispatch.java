@@ -1,5 +1,7 @@
 package io.millrace.http.server;
 
+import io.millrace.common.SystemClock;
+import io.millrace.common.metrics.LatencyHistogram;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.Endpoint;
@@ -63,7 +65,7 @@ final class ApiDispatch {
         this.maxBodyBytes = maxBodyBytes;
     }
 
-    void addTo(Router router, RouteTable table) {
+    void addTo(Router router, RouteTable table, LatencyHistogram.Factory histograms) {
         for (StreamRoute route : table.streams()) {
             io.vertx.ext.web.Route added = router.route(route.method(), vertxPath(route.path()));
             if (!route.mediaType().isEmpty()) {
@@ -76,12 +78,24 @@ final class ApiDispatch {
         for (Route route : table.routes()) {
             paths.add(route.path());
             FieldAliases aliases = FieldAliases.of(route);
-            router.route(route.method(), vertxPath(route.path())).handler(context -> respond(context, route, aliases));
+            LatencyHistogram latency = latencyOf(route, histograms);
+            router.route(route.method(), vertxPath(route.path()))
+                    .handler(context -> respond(context, route, aliases, latency));
         }
         for (String path : paths) {
             router.route(vertxPath(path)).handler(context -> Replies.methodNotAllowed(context, path, table));
         }
         router.route().last().handler(Replies::notFound);
+    }
+
+    private static LatencyHistogram latencyOf(Route route, LatencyHistogram.Factory histograms) {
+        return histograms.create(
+                "millrace_http_request_duration_seconds",
+                "HTTP request latency until the response is ready",
+                "method",
+                route.method().name(),
+                "route",
+                route.path());
     }
 
     private static String vertxPath(String path) {
@@ -154,7 +168,8 @@ final class ApiDispatch {
                                 "The session has expired or ended, or the user's password has changed since the stream started."));
     }
 
-    private void respond(RoutingContext context, Route route, FieldAliases aliases) {
+    private void respond(RoutingContext context, Route route, FieldAliases aliases, LatencyHistogram latency) {
+        long startNanos = SystemClock.INSTANCE.nowNanos();
         HttpServerRequest request = context.request();
         ErrorFormat errorFormat = route.errorFormatFor(request.getHeader("Accept"));
         Optional<Problem> refusal = route.isMutating()
@@ -166,6 +181,7 @@ final class ApiDispatch {
                 .or(() -> admission.quotaRejection(context, route.path(), charge -> charge.chargeOnEnd(request)));
         if (refusal.isPresent()) {
             auditRejection(context, route, refusal.get());
+            latency.record(SystemClock.INSTANCE.nowNanos() - startNanos);
             Replies.rejectEarly(context, refusal.get(), errorFormat);
             return;
         }
@@ -175,6 +191,7 @@ final class ApiDispatch {
                 .compose(body -> call(context, route, errorFormat, body, responseDeliveryTracker))
                 .map(aliases::addTo)
                 .otherwise(failure -> replyTo(failure, request, errorFormat))
+                .andThen(ready -> latency.record(SystemClock.INSTANCE.nowNanos() - startNanos))
                 .onSuccess(reply -> write(context.response(), route, errorFormat, reply)
                         .onComplete(sent -> responseDeliveryTracker.end(sent.succeeded() && sent.result() < REFUSED)))
                 .onComplete(done -> reading.release());

@@ -1,5 +1,6 @@
 package io.millrace.http.server;
 
+import io.millrace.common.metrics.LatencyHistogram;
 import io.millrace.http.HealthCheck;
 import io.millrace.http.RouteTable;
 import io.millrace.http.access.HttpAccess;
@@ -24,6 +25,9 @@ public final class HttpServerState {
 
     /** The audit logger. Set before requests are accepted. */
     private volatile HttpAudit audit = new HttpAudit(AuditLog.DISABLED);
+
+    /** Creates the latency histograms of the routes. Set before requests are accepted. */
+    private volatile LatencyHistogram.Factory histograms = (name, help, labels) -> LatencyHistogram.NONE;
 
     private volatile State state = new State(Optional.empty(), () -> List.of(waiting("starting")));
 
@@ -95,6 +99,15 @@ public final class HttpServerState {
 
     HttpAudit audit() {
         return audit;
+    }
+
+    /** Enables the latency histograms of the routes. */
+    public void enableHistograms(LatencyHistogram.Factory factory) {
+        histograms = factory;
+    }
+
+    LatencyHistogram.Factory histograms() {
+        return histograms;
     }
 
     /** Returns whether requests are accepted. */

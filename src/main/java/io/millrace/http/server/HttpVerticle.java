@@ -157,7 +157,7 @@ public final class HttpVerticle extends VerticleBase {
                         serverState.access(),
                         serverState.quotas(),
                         serverState.audit())
-                .addTo(made, routes);
+                .addTo(made, routes, serverState.histograms());
         openRouter = made;
         openRoutes = routes;
         return made;

@@ -8,7 +8,9 @@ import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.millrace.common.metrics.LatencyHistogram;
 import io.millrace.common.metrics.MetricsSource;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxBuilder;
 import io.vertx.core.VertxOptions;
@@ -20,6 +22,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,10 +30,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Vert.x reports metrics for HTTP, the event bus, worker pools and verticles. Its socket metrics are disabled,
  * because they would add overhead to every read and write of the Kafka connections, which have their own metrics. No
- * label value is controlled by a client.
+ * label value of a meter is controlled by a client.
  */
-public final class Telemetry {
-    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+public final class Telemetry implements LatencyHistogram.Factory {
+    private final CoarseClock clock = new CoarseClock();
+    private final PrometheusMeterRegistry registry =
+            new PrometheusMeterRegistry(PrometheusConfig.DEFAULT, new PrometheusRegistry(), clock);
     /** Listens to the JVM's garbage collectors until closed. Created late because it is slow to initialize. */
     private final AtomicReference<@Nullable JvmGcMetrics> gcMetrics = new AtomicReference<>();
 
@@ -50,8 +55,22 @@ public final class Telemetry {
                 .withMetrics(new MicrometerMetricsFactory(registry));
     }
 
-    /** Registers the JVM and broker metrics. Call once, when the broker is ready. */
-    public void bind(List<MetricsSource> sources) {
+    /** Starts the clock that expires the maximums of the timers. Call once. */
+    public void startClock(Vertx vertx) {
+        clock.start(vertx);
+    }
+
+    @Override
+    public LatencyHistogram create(String name, String help, String... labels) {
+        return new LazyTimer(registry, name, help, labels);
+    }
+
+    /**
+     * Registers the JVM and broker metrics. Call once, when the broker is ready.
+     *
+     * @return a blocking function that renders all metrics in the format of the given media type
+     */
+    public UnaryOperator<String> bind(List<MetricsSource> sources) {
         JvmGcMetrics listening = new JvmGcMetrics();
         gcMetrics.set(listening);
         List.of(
@@ -62,12 +81,7 @@ public final class Telemetry {
                         new FileDescriptorMetrics(),
                         listening)
                 .forEach(binder -> binder.bindTo(registry));
-        registry.getPrometheusRegistry().register(new MetricsCollector(sources));
-    }
-
-    /** Returns all metrics in a Prometheus exposition format. */
-    public String scrape(String accept) {
-        return registry.scrape(accept);
+        return new Scraper(registry, sources)::scrape;
     }
 
     /** Releases the resources held by the JVM metrics. */

@@ -1,6 +1,6 @@
 /**
  * One Micrometer registry for Vert.x, JVM and broker metrics, and its Prometheus exposition. This is the only package
- * that depends on Micrometer and Prometheus; to export metrics elsewhere, add a registry here.
+ * that depends on Micrometer and Prometheus.
  */
 @NullMarked
 package io.millrace.monitoring.prometheus;

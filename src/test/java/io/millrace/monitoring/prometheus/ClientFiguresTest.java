@@ -2,26 +2,29 @@ package io.millrace.monitoring.prometheus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.millrace.monitoring.clients.ClientMetricsStore;
 import io.millrace.monitoring.clients.ClientMetricsStore.Figure;
 import io.millrace.testkit.ManualClock;
-import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Whatever clients call their figures, the others can still be read. */
+/** No metric name that a client pushes can break the scrape. */
 class ClientFiguresTest {
     private final ManualClock clock = new ManualClock(1_000);
     private final ClientMetricsStore clients = new ClientMetricsStore(clock);
+    private final Scraper scraper =
+            new Scraper(new PrometheusMeterRegistry(PrometheusConfig.DEFAULT), List.of(clients));
 
     private List<String> shown() {
-        return new MetricsCollector(List.of(clients))
-                .collect().stream()
-                        .map(MetricSnapshot::getMetadata)
-                        .map(metadata -> metadata.getName())
-                        .toList();
+        return scraper.scrape("text/plain")
+                .lines()
+                .filter(line -> line.startsWith("# TYPE "))
+                .map(line -> line.split(" ", -1)[2])
+                .toList();
     }
 
     private void send(String... names) {

@@ -1,9 +1,7 @@
 package io.millrace.monitoring.prometheus;
 
-import io.millrace.common.metrics.Exposition;
 import io.millrace.common.metrics.Exposition.Family;
 import io.millrace.common.metrics.Exposition.Sample;
-import io.millrace.common.metrics.MetricsSource;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
@@ -17,33 +15,36 @@ import io.prometheus.metrics.model.snapshots.UnknownSnapshot.UnknownDataPointSna
 import java.util.List;
 
 /**
- * Collects Millrace's metrics on each scrape, so hot paths update plain adders and never touch a registry. Immutable.
+ * Exports the samples that {@link SourceMeters} leaves without a meter. Confined to one scrape at a time.
  *
  * <p>A counter whose name lacks the {@code _total} suffix, for compatibility with dashboards, is exposed as untyped.
  */
-final class MetricsCollector implements MultiCollector {
+final class SampleCollector implements MultiCollector {
     private static final String COUNTER_SUFFIX = "_total";
 
-    private final List<MetricsSource> sources;
+    private List<Family> families = List.of();
 
-    MetricsCollector(List<MetricsSource> sources) {
-        this.sources = List.copyOf(sources);
+    /** Replaces the exported samples. */
+    void set(List<Family> sampled) {
+        families = sampled;
+    }
+
+    static boolean isUntyped(Family family) {
+        return family.counter() && !family.name().endsWith(COUNTER_SUFFIX);
     }
 
     @Override
     public MetricSnapshots collect() {
-        Exposition out = new Exposition();
-        sources.forEach(source -> source.addTo(out));
         MetricSnapshots.Builder snapshots = MetricSnapshots.builder();
-        out.families().forEach(family -> snapshots.metricSnapshot(snapshot(family)));
+        families.forEach(family -> snapshots.metricSnapshot(snapshot(family)));
         return snapshots.build();
     }
 
     private static MetricSnapshot snapshot(Family family) {
-        if (!family.counter()) {
-            return gauge(family);
+        if (isUntyped(family)) {
+            return untyped(family);
         }
-        return family.name().endsWith(COUNTER_SUFFIX) ? counter(family) : untyped(family);
+        return family.counter() ? counter(family) : gauge(family);
     }
 
     private static MetricSnapshot gauge(Family family) {
