@@ -36,14 +36,14 @@
     <prometheus.version>1.7.0</prometheus.version>
     <!-- The one that the Netty of this Vert.x names. -->
     <tcnative.version>2.0.85.Final</tcnative.version>
-    <zstd.version>1.5.7-17</zstd.version>
+    <zstd.version>1.6.0-2</zstd.version>
     <lz4.version>1.16.0</lz4.version>
     <snappy.version>1.1.10.12</snappy.version>
     <re2j.version>1.9</re2j.version>
-    <cel.version>0.14.0</cel.version>
+    <cel.version>0.15.0</cel.version>
     <!-- The one that CEL brings. -->
-    <protobuf.version>4.35.1</protobuf.version>
-    <guava.version>33.6.0-jre</guava.version>
+    <protobuf.version>4.36.2</protobuf.version>
+    <guava.version>33.7.2-jre</guava.version>
     <avro.version>1.12.2</avro.version>
     <!-- The line that uses the Jackson that Vert.x and Avro use. -->
     <jsonschema.version>2.0.8</jsonschema.version>
@@ -53,13 +53,13 @@
     <preact.version>10.28.0</preact.version>
     <htm.version>3.1.1</htm.version>
     <uplot.version>1.6.30</uplot.version>
-    <logback.version>1.5.21</logback.version>
+    <logback.version>1.6.10</logback.version>
     <slf4j.version>2.0.20</slf4j.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <junit.version>5.14.1</junit.version>
+    <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <archunit.version>1.4.1</archunit.version>
-    <selenium.version>4.52.0</selenium.version>
+    <archunit.version>1.5.1</archunit.version>
+    <selenium.version>4.55.0</selenium.version>
     <axe.version>4.11.1</axe.version>
     <jmh.version>1.37</jmh.version>
     <errorprone.version>2.42.0</errorprone.version>
@@ -272,11 +272,10 @@
       <artifactId>uplot</artifactId>
       <version>${uplot.version}</version>
     </dependency>
-    <!-- Sends alerts by mail. The latest of its line that is published: there is none of ${vertx.version}. -->
+    <!-- Sends alerts by email. -->
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-mail-client</artifactId>
-      <version>5.0.8</version>
     </dependency>
     <!-- Figures: Vert.x's own, the JVM's and ours in one registry, read by Prometheus. -->
     <dependency>

@@ -55,7 +55,6 @@ public final class CelFilters {
     private static CelCompiler compiler() {
         return CelCompilerFactory.standardCelCompilerBuilder()
                 .setOptions(options(1))
-                .setStandardEnvironmentEnabled(false)
                 .setStandardDeclarations(CelStandardDeclarations.newBuilder()
                         .filterFunctions((function, overload) ->
                                 !(overload instanceof Arithmetic) || !GROWING.contains(overload))

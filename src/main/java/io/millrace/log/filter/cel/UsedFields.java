@@ -4,8 +4,7 @@ import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.ast.CelConstant;
 import dev.cel.common.ast.CelExpr;
 import dev.cel.common.ast.CelExpr.ExprKind;
-import dev.cel.common.navigation.CelNavigableAst;
-import dev.cel.common.navigation.CelNavigableExpr;
+import dev.cel.common.ast.CelExprVisitor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -44,10 +43,15 @@ final class UsedFields {
 
     /** Collects the fields that an expression requires, excluding those that it only tests with {@code has}. */
     static UsedFields of(CelAbstractSyntaxTree tree) {
-        return new UsedFields(CelNavigableAst.fromAst(tree)
-                .getRoot()
-                .allNodes()
-                .map(CelNavigableExpr::expr)
+        List<CelExpr> nodes = new ArrayList<>();
+        new CelExprVisitor() {
+            @Override
+            public void visit(CelExpr node) {
+                nodes.add(node);
+                super.visit(node);
+            }
+        }.visit(tree);
+        return new UsedFields(nodes.stream()
                 .map(UsedFields::path)
                 .filter(path -> path.size() > 1)
                 .distinct()
