@@ -47,7 +47,10 @@ final class LargeRequests implements Crowd {
                     expectSuccess(client.send(acknowledged));
                 }
             });
-            Await.until("the records sent with acks=0 are stored", () -> cluster.recordCount(topic) == producers);
+            Await.slowlyUntil(
+                    "the records sent with acks=0 are stored",
+                    Await.PATIENCE,
+                    () -> cluster.recordCount(topic) == producers);
         }
         return "%,d requests of %,d bytes at once, all stored".formatted(producers, recordBytes);
     }

@@ -33,7 +33,10 @@ final class StalledRequests implements Crowd {
                 clients.add(sockets.kafka(i % 2 == 1));
             }
             CrowdSockets.atOnce(producers, index -> clients.get(index).send(head));
-            Await.until("stalled requests are spooled", () -> sockets.metric("millrace_request_spool_bytes") > 0);
+            Await.slowlyUntil(
+                    "stalled requests are spooled",
+                    Await.PATIENCE,
+                    () -> sockets.metric("millrace_request_spool_bytes") > 0);
 
             WireClient other = sockets.kafka(false);
             long slowestNanos = 0;
@@ -46,7 +49,8 @@ final class StalledRequests implements Crowd {
             CrowdSockets.atOnce(
                     producers,
                     index -> LargeRequests.expectSuccess(clients.get(index).send(rest)));
-            Await.until("the spool is empty", () -> sockets.metric("millrace_request_spool_bytes") == 0);
+            Await.slowlyUntil(
+                    "the spool is empty", Await.PATIENCE, () -> sockets.metric("millrace_request_spool_bytes") == 0);
             return "%,d stalled requests finished later; another 1 MB request took at most %,d ms"
                     .formatted(producers, Duration.ofNanos(slowestNanos).toMillis());
         }

@@ -32,7 +32,8 @@ class StaleRightsIT {
                 cluster.networks().cut(1, other);
                 cluster.networks().cut(other, 1);
             }
-            Await.until("it reads no more", PATIENCE, () -> read(first).body().contains(DOUBT));
+            Await.slowlyUntil(
+                    "it reads no more", PATIENCE, () -> read(first).body().contains(DOUBT));
             Await.passing(Duration.ofSeconds(3));
             assertThat(read(first).status()).isEqualTo(503);
             assertThat(write(first).body()).contains(DOUBT);
@@ -43,7 +44,7 @@ class StaleRightsIT {
                 cluster.networks().mend(1, other);
                 cluster.networks().mend(other, 1);
             }
-            Await.until("it reads again", PATIENCE, () -> read(first).status() == 200);
+            Await.slowlyUntil("it reads again", PATIENCE, () -> read(first).status() == 200);
             cluster.awaitFullIsr();
 
             cluster.node(2).kill();

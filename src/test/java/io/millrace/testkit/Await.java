@@ -16,12 +16,18 @@ public final class Await {
      */
     public static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    private static final long POLL_INTERVAL_NANOS = 20_000_000;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+    private static final Duration SLOW_POLL_INTERVAL = Duration.ofMillis(250);
 
     private Await() {}
 
     /** Asks until the answer is as wanted; an exception counts as "not yet". Returns that answer. */
     public static <T> T until(String what, Duration patience, Callable<T> question, Predicate<T> wanted) {
+        return poll(what, patience, POLL_INTERVAL, question, wanted);
+    }
+
+    private static <T> T poll(
+            String what, Duration patience, Duration interval, Callable<T> question, Predicate<T> wanted) {
         long deadlineNanos = System.nanoTime() + patience.toNanos();
         Object last = "nothing";
         while (true) {
@@ -39,7 +45,7 @@ public final class Await {
                         "not within %s: %s; last seen: %s".formatted(patience, what, last),
                         last instanceof Exception cause ? cause : null);
             }
-            LockSupport.parkNanos(POLL_INTERVAL_NANOS);
+            LockSupport.parkNanos(interval.toNanos());
         }
     }
 
@@ -69,6 +75,11 @@ public final class Await {
                     }
                 },
                 String::isEmpty);
+    }
+
+    /** Polls a few times a second until the condition holds. For a costly check, such as a scrape, that is repeated for seconds. */
+    public static void slowlyUntil(String what, Duration patience, Callable<Boolean> condition) {
+        poll(what, patience, SLOW_POLL_INTERVAL, condition, holds -> holds);
     }
 
     /** Lets time pass, for faults that last. */

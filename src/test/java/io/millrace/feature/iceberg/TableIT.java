@@ -8,6 +8,7 @@ import io.millrace.testkit.CommittedReader;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
+import io.millrace.testkit.SmallInternalTopics;
 import io.millrace.testkit.TableReader;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,7 +31,7 @@ class TableIT {
 
     @Test
     void hasTheRowsThatAConsumerReads(@TempDir Path home) throws Exception {
-        try (FatJarNode node = new FatJarNode(home, Map.of())) {
+        try (FatJarNode node = new FatJarNode(home, SmallInternalTopics.CONFIGS)) {
             node.start();
             HttpProbe http = new HttpProbe(node.http());
             http.createTopic("orders", PARTITIONS);

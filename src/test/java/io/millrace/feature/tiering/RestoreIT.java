@@ -232,7 +232,7 @@ class RestoreIT {
                     .all()
                     .get();
         }
-        Await.until("the metadata is copied", () -> knowsLater(store));
+        Await.slowlyUntil("the metadata is copied", Await.PATIENCE, () -> knowsLater(store));
     }
 
     private static boolean knowsLater(StoreServer store) throws IOException {
@@ -254,7 +254,7 @@ class RestoreIT {
     private static void awaitEveryNode(StoreServer store, int nodes) {
         AtomicReference<List<String>> seen = new AtomicReference<>(List.of());
         AtomicLong sinceNanos = new AtomicLong(System.nanoTime());
-        Await.until("all logs are copied", () -> {
+        Await.slowlyUntil("all logs are copied", Await.PATIENCE, () -> {
             List<String> now = store.keys().stream()
                     .filter(key -> key.endsWith(".index") || key.endsWith(".metadata"))
                     .toList();

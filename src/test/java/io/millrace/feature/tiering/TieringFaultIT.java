@@ -170,7 +170,7 @@ class TieringFaultIT {
             for (int partition = 0; partition < PARTITIONS; partition++) {
                 TopicPartition one = new TopicPartition(TOPIC, partition);
                 long before = Await.until("somebody tells", PATIENCE, () -> firstOnDisk(admin, one), offset -> true);
-                Await.until("files of " + one + " go", PATIENCE, () -> firstOnDisk(admin, one) > before);
+                Await.slowlyUntil("files of " + one + " go", PATIENCE, () -> firstOnDisk(admin, one) > before);
             }
         }
     }
