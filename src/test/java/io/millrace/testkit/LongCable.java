@@ -48,7 +48,7 @@ final class LongCable implements AutoCloseable {
 
     private void lay(int delayMs) throws IOException, InterruptedException {
         NetworkNamespaces.ip("link", "add", ownBridge, "type", "bridge");
-        NetworkNamespaces.ip("link", "set", ownBridge, "up");
+        NetworkNamespaces.bringUp(ownBridge);
         plug(nearEnd, ownBridge);
         plug(farEnd, bridge);
         Path socket = directory.resolve("hub");
@@ -62,7 +62,8 @@ final class LongCable implements AutoCloseable {
 
     private static void plug(String end, String into) throws IOException, InterruptedException {
         NetworkNamespaces.ip("tuntap", "add", "dev", end, "mode", "tap");
-        NetworkNamespaces.ip("link", "set", end, "master", into, "up");
+        NetworkNamespaces.ip("link", "set", end, "master", into);
+        NetworkNamespaces.bringUp(end);
     }
 
     /** The hub leaves its socket behind. */

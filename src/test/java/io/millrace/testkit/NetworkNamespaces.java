@@ -18,6 +18,10 @@ import java.util.concurrent.ThreadLocalRandom;
  * <p>A direction is cut by giving the sender a wrong hardware address for the receiver: its packets go out and reach nobody,
  * and nobody tells it, as with a cable that was pulled. Routes to nowhere would be refused at once, and packet filters are
  * not there on every kernel.
+ *
+ * <p>No interface in the test's own namespace gains or loses an address. Chromium aborts its requests with {@code ERR_NETWORK_CHANGED}
+ * whenever one does, and browser tests run at the same time. The test's address is therefore only a local route, and interfaces get no
+ * IPv6 link-local address.
  */
 public final class NetworkNamespaces implements AutoCloseable {
     /** The number of the test itself, where it is one of two that are cut apart. */
@@ -27,6 +31,7 @@ public final class NetworkNamespaces implements AutoCloseable {
     /** Where {@code ip netns exec} looks for a namespace's own files of the system. */
     private static final Path NAMES = Path.of("/etc/netns");
 
+    private static final Path IPV6_INTERFACES = Path.of("/proc/net/if_inet6");
     private static final String NOBODY = "02:00:00:00:00:ff";
 
     private final String name = "mr%04x".formatted(ThreadLocalRandom.current().nextInt(0x10000));
@@ -61,19 +66,29 @@ public final class NetworkNamespaces implements AutoCloseable {
 
     private void create() throws IOException, InterruptedException {
         ip("link", "add", name, "type", "bridge");
-        ip("address", "add", subnet + TEST + "/24", "dev", name);
-        ip("link", "set", name, "up");
+        bringUp(name);
+        ip("route", "add", "local", testHost(), "dev", name);
+        ip("route", "add", subnet + "0/24", "dev", name, "src", testHost());
         for (int node = 1; node <= count; node++) {
             String namespace = namespace(node);
             String port = port(node);
             ip("netns", "add", namespace);
             namespaces.add(namespace);
             ip("link", "add", port, "type", "veth", "peer", "name", "eth0", "netns", namespace);
-            ip("link", "set", port, "master", name, "up");
+            ip("link", "set", port, "master", name);
+            bringUp(port);
             ip("-n", namespace, "address", "add", host(node) + "/24", "dev", "eth0");
             ip("-n", namespace, "link", "set", "eth0", "up");
             ip("-n", namespace, "link", "set", "lo", "up");
         }
+    }
+
+    /** Brings up an interface of the test's namespace without giving it an address. */
+    static void bringUp(String device) throws IOException, InterruptedException {
+        if (Files.exists(IPV6_INTERFACES)) {
+            ip("link", "set", device, "addrgenmode", "none");
+        }
+        ip("link", "set", device, "up");
     }
 
     private String namespace(int node) {
