@@ -101,6 +101,11 @@ public final class BrowserSession implements AutoCloseable {
         await("main#page");
     }
 
+    /** Leaves the console for a blank page. */
+    void leave() {
+        driver.get("about:blank");
+    }
+
     /** Makes the page as wide as a device is. */
     public void widen(int widthPx) {
         driver.executeCdpCommand(

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -19,7 +20,8 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * Hands one node and one browser, shared by all test classes, to tests that ask for a {@link FatJarNode}, an {@link HttpProbe} or a
  * {@link BrowserSession}. A test during which a page complained in the browser's console fails.
  */
-public final class ConsoleExtension implements ParameterResolver, BeforeEachCallback, AfterEachCallback {
+public final class ConsoleExtension
+        implements ParameterResolver, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
     private static final Namespace NAMESPACE = Namespace.create(ConsoleExtension.class);
 
     @Override
@@ -50,6 +52,12 @@ public final class ConsoleExtension implements ParameterResolver, BeforeEachCall
         assertThat(shared(context).browser.complaints())
                 .as("what the pages complained about")
                 .isEmpty();
+    }
+
+    /** An open page would keep polling the broker and redrawing while other test classes run. */
+    @Override
+    public void afterAll(ExtensionContext context) {
+        shared(context).browser.leave();
     }
 
     private static Shared shared(ExtensionContext context) {
