@@ -8,6 +8,7 @@ import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.CommittedReader;
 import io.millrace.testkit.FatJarNode;
+import io.millrace.testkit.InProcessCommand;
 import io.millrace.testkit.KafkaTools;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -88,7 +89,7 @@ class HangingTransactionIT {
                                 Arrays.stream(arguments),
                                 Stream.of("--bootstrap-server", node.bootstrap(), "--timeout", "60")))
                 .toArray(String[]::new);
-        try (ChildProcess command = FatJarNode.run(Path.of("."), all)) {
+        try (ChildProcess command = InProcessCommand.run(all)) {
             assertThat(command.awaitExit(ClientSession.PATIENCE))
                     .as(command.story())
                     .isZero();

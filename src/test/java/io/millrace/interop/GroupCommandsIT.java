@@ -7,11 +7,10 @@ import io.millrace.testkit.BrokerExtension;
 import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.Clients;
-import io.millrace.testkit.FatJarNode;
+import io.millrace.testkit.InProcessCommand;
 import io.millrace.testkit.PolledGroup;
 import io.millrace.testkit.RequiresFeature;
 import io.millrace.testkit.TestBroker;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -171,6 +170,6 @@ class GroupCommandsIT {
         String[] all = Stream.concat(
                         Stream.of(arguments), Stream.of("--bootstrap-server", broker.bootstrap(), "--timeout", "60"))
                 .toArray(String[]::new);
-        return FatJarNode.run(Path.of("."), all);
+        return InProcessCommand.run(all);
     }
 }

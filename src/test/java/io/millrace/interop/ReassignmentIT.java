@@ -6,7 +6,7 @@ import io.millrace.testkit.Await;
 import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.FatJarCluster;
-import io.millrace.testkit.FatJarNode;
+import io.millrace.testkit.InProcessCommand;
 import io.millrace.testkit.KafkaTools;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -181,7 +181,7 @@ class ReassignmentIT {
     private String millrace(String... arguments) throws Exception {
         List<String> all = new ArrayList<>(List.of(arguments));
         all.addAll(List.of("--bootstrap-server", cluster.bootstrap()));
-        try (ChildProcess command = FatJarNode.run(Path.of("."), all.toArray(String[]::new))) {
+        try (ChildProcess command = InProcessCommand.run(all.toArray(String[]::new))) {
             assertThat(command.awaitExit(Await.PATIENCE)).as(command.story()).isZero();
             return command.stdout() + command.stderr(); // Plans are notes.
         }

@@ -10,6 +10,7 @@ import io.millrace.testkit.Clients;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.FreePorts;
 import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.InProcessCommand;
 import io.millrace.testkit.KafkaTools;
 import io.millrace.testkit.SocketStream;
 import io.vertx.core.Vertx;
@@ -254,7 +255,7 @@ class RolesIT {
     private static String millrace(String... arguments) throws Exception {
         String[] all =
                 Stream.concat(Stream.of(arguments), Stream.of("-b", OPERATOR)).toArray(String[]::new);
-        try (ChildProcess command = FatJarNode.run(home, all)) {
+        try (ChildProcess command = InProcessCommand.run(all)) {
             assertThat(command.awaitExit(Duration.ofMinutes(1)))
                     .as(command::story)
                     .isZero();

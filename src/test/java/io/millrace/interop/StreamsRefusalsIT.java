@@ -6,7 +6,7 @@ import io.millrace.testkit.Await;
 import io.millrace.testkit.BrokerExtension;
 import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.ClientSession;
-import io.millrace.testkit.FatJarNode;
+import io.millrace.testkit.InProcessCommand;
 import io.millrace.testkit.TestBroker;
 import io.millrace.testkit.WireClient;
 import java.nio.file.Path;
@@ -126,7 +126,7 @@ class StreamsRefusalsIT {
         assertStatus(broker, part("0", group + "-nowhere"), MISSING_SOURCE_TOPICS, group + "-nowhere");
 
         try (ChildProcess tasks =
-                FatJarNode.run(Path.of("."), "group", "tasks", group, "--bootstrap-server", broker.bootstrap())) {
+                InProcessCommand.run("group", "tasks", group, "--bootstrap-server", broker.bootstrap())) {
             assertThat(tasks.awaitExit(ClientSession.PATIENCE)).isZero();
             assertThat(tasks.stdout()).contains("source topics exist: " + group + "-nowhere");
         }

@@ -6,11 +6,10 @@ import io.millrace.testkit.BrokerExtension;
 import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.CommittedReader;
-import io.millrace.testkit.FatJarNode;
+import io.millrace.testkit.InProcessCommand;
 import io.millrace.testkit.KafkaTools;
 import io.millrace.testkit.OldTransactionProgram;
 import io.millrace.testkit.PeerClasspath;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -103,7 +102,7 @@ class TransactionClientsIT {
         String[] all = Stream.concat(
                         Stream.of(arguments), Stream.of("--bootstrap-server", session.bootstrap(), "--timeout", "60"))
                 .toArray(String[]::new);
-        try (ChildProcess command = FatJarNode.run(Path.of("."), all)) {
+        try (ChildProcess command = InProcessCommand.run(all)) {
             assertThat(command.awaitExit(ClientSession.PATIENCE))
                     .as(command.story())
                     .isZero();

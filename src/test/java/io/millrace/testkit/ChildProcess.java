@@ -59,6 +59,11 @@ public final class ChildProcess implements AutoCloseable {
         return new ChildProcess(name, process, listener);
     }
 
+    /** Wraps a command that is already running on a thread of this JVM. */
+    static ChildProcess of(String name, InProcessCommand command) {
+        return new ChildProcess(name, command, line -> {});
+    }
+
     /** The command line prefix of a Java program that runs on the JDK of the tests. */
     public static String java() {
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
@@ -139,8 +144,9 @@ public final class ChildProcess implements AutoCloseable {
     /** All that the program said, for the message of a failed test. */
     public String story() {
         String state = process.isAlive() ? "running" : "exit code " + process.exitValue();
-        return "== %s (pid %d, %s), standard output:%n%s%n== standard error:%n%s"
-                .formatted(name, process.pid(), state, stdout(), stderr());
+        String where = process instanceof InProcessCommand ? "in process" : "pid " + process.pid();
+        return "== %s (%s, %s), standard output:%n%s%n== standard error:%n%s"
+                .formatted(name, where, state, stdout(), stderr());
     }
 
     /** With the programs that it started, such as the nodes of a cluster for development. */

@@ -7,6 +7,7 @@ import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.InProcessCommand;
 import io.millrace.testkit.RequiresFeature;
 import io.millrace.testkit.StoreServer;
 import io.vertx.core.json.JsonObject;
@@ -337,7 +338,7 @@ class TieringIT {
         assertThat(shown.getJsonArray("partitions").getJsonObject(0).getMap())
                 .containsEntry("store_end_offset", 416)
                 .containsEntry("disk_start_offset", 312);
-        try (ChildProcess command = FatJarNode.run(node.logDir(), "topic", "storage", "shown", "--http", node.http())) {
+        try (ChildProcess command = InProcessCommand.run("topic", "storage", "shown", "--http", node.http())) {
             assertThat(command.awaitExit(Await.PATIENCE)).isZero();
             assertThat(command.story()).contains("has 4.0 MB in remote storage (4 objects)", "local start", "312");
         }

@@ -7,6 +7,7 @@ import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.InProcessCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -25,7 +26,7 @@ class MirrorCommandsIT {
 
     /** Runs a command line that must succeed, and returns all its output. */
     private String run(String line) throws Exception {
-        try (ChildProcess command = FatJarNode.run(dir, line.split(" ", -1))) {
+        try (ChildProcess command = InProcessCommand.run(line.split(" ", -1))) {
             assertThat(command.awaitExit(ClientSession.PATIENCE))
                     .as(command.story())
                     .isEqualTo(ExitCode.OK);

@@ -7,6 +7,7 @@ import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
+import io.millrace.testkit.InProcessCommand;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -30,8 +31,7 @@ class SchemaRecordsIT {
             assertThat(sent.status()).as(sent.body()).isEqualTo(200);
 
             String address = node.http().replace("http://", "");
-            try (ChildProcess command = FatJarNode.run(
-                    home,
+            try (ChildProcess command = InProcessCommand.run(
                     "consume",
                     "orders",
                     "--decode",
