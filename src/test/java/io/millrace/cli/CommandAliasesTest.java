@@ -15,14 +15,16 @@ import picocli.CommandLine.Model.CommandSpec;
 /** Commands and options that were renamed still accept their former names. */
 class CommandAliasesTest {
     @ParameterizedTest
-    @CsvSource({
-        "broker drain 3, millrace broker drain",
-        "node drain 3, millrace broker drain",
-        "topic storage orders, millrace topic storage",
-        "topic store orders, millrace topic storage"
-    })
+    @CsvSource({"broker drain 3, millrace broker drain", "node drain 3, millrace broker drain"})
     void resolvesBothNamesToTheSameCommand(String line, String command) {
         assertThat(parse(line).qualifiedName()).isEqualTo(command);
+    }
+
+    @ParameterizedTest
+    @RequiresFeature("tiering")
+    @CsvSource({"topic storage orders", "topic store orders"})
+    void resolvesBothNamesOfTheStorageCommand(String line) {
+        resolvesBothNamesToTheSameCommand(line, "millrace topic storage");
     }
 
     @ParameterizedTest

@@ -6,6 +6,7 @@ import io.millrace.log.file.DeletionQueue;
 import io.millrace.testkit.BrowserSession;
 import io.millrace.testkit.FatJarCluster;
 import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.InstalledFeatures;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -93,13 +94,9 @@ class WorstDayIT {
             browser.press("Recreate and accept data loss");
             browser.await(".toast", "is online again");
 
-            browser.until("the election is not in the trail", () -> {
-                browser.open("/console/audit"); // An event is written a moment after what it tells of.
-                browser.awaitNo(".spin");
-                return browser.await("main").getText().contains("Elected leaders") ? true : null;
-            });
-            browser.await("td", "only-there-0");
-            browser.screenshot("audit");
+            if (InstalledFeatures.contains("search")) {
+                findElectionInAuditLog(browser);
+            }
 
             DeletionQueue.removeTree(cluster.node(3).logDir());
             cluster.start(3); // It would not start with an empty disk if anything had been there alone still.
@@ -107,6 +104,17 @@ class WorstDayIT {
             browser.open("/");
             browser.await(".all-well");
         }
+    }
+
+    /** The page searches the audit topic. */
+    private static void findElectionInAuditLog(BrowserSession browser) {
+        browser.until("the election is not in the audit log", () -> {
+            browser.open("/console/audit"); // Events are written asynchronously.
+            browser.awaitNo(".spin");
+            return browser.await("main").getText().contains("Elected leaders") ? true : null;
+        });
+        browser.await("td", "only-there-0");
+        browser.screenshot("audit");
     }
 
     private static void takeBackAMove(BrowserSession browser) {

@@ -60,8 +60,8 @@ class HiddenThingsOverHttpTest {
             "payments",
             "subject",
             "mine-value");
-    /** Of the routes at least so many, or the test asks for the wrong things. */
-    private static final int ANSWERED = 30;
+    /** More routes than this must succeed. Otherwise the test asks for resources that do not exist. */
+    private static final int ANSWERED = InstalledFeatures.contains("schemas") ? 30 : 25;
 
     private final HttpNode node;
     private final HttpProbe http;

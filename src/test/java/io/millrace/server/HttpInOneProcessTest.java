@@ -7,6 +7,7 @@ import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
+import io.millrace.testkit.InstalledFeatures;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
@@ -116,7 +117,10 @@ class HttpInOneProcessTest {
         for (String file : List.of("conf/alerts.yml", "conf/grafana/cluster.json", "conf/grafana/node.json")) {
             Matcher named = Pattern.compile("\\b(kafka|millrace|jvm|process|vertx)_[a-z_]+[a-z]")
                     .matcher(Files.readString(Path.of(file)));
-            Set<String> names = named.results().map(MatchResult::group).collect(Collectors.toSet());
+            Set<String> names = named.results()
+                    .map(MatchResult::group)
+                    .filter(name -> InstalledFeatures.contains("tiering") || !name.startsWith("millrace_remote_"))
+                    .collect(Collectors.toSet());
             assertThat(names).as(file).isNotEmpty();
             Await.untilAsserted(
                     "all is served", () -> assertThat(servedFigures()).as(file).containsAll(names));

@@ -190,7 +190,7 @@ class MaskedFieldsTest {
                 answered += answer.status() == 200 ? 1 : 0;
             }
         }
-        assertThat(answered).isGreaterThan(60);
+        assertThat(answered).as("successful responses").isGreaterThan(InstalledFeatures.contains("search") ? 60 : 35);
     }
 
     private List<String> questions() throws IOException {

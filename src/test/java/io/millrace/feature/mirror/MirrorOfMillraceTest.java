@@ -183,8 +183,18 @@ class MirrorOfMillraceTest {
 
             Path log = dir.resolve("east").resolve("orders-0");
             assertThat(log.resolve("unmirrored-10.log")).isNotEmptyFile();
-            assertThat(east.http().get("/topics/orders/partitions/0/records/10").body())
-                    .contains("100");
+            assertThat(east.http()
+                            .send(
+                                    "GET",
+                                    "/topics/orders/partitions/0/records?offset=10",
+                                    "",
+                                    "",
+                                    "Accept",
+                                    "application/vnd.kafka.json.v2+json")
+                            .array()
+                            .getJsonObject(0)
+                            .getInteger("value"))
+                    .isEqualTo(100);
             promote(east, false);
             east.http().produceNumbers("orders", 200, 201);
             awaitEnd(east, 16);
