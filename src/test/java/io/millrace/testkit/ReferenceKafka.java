@@ -52,6 +52,12 @@ public final class ReferenceKafka implements TestBroker {
 
     @Override
     public void start() throws IOException, InterruptedException {
+        launch(smallJvm("-Xmx512m"));
+        awaitBrokers(bootstrap(), 1);
+    }
+
+    /** Starts the process with this {@code java} command and its options, and does not wait until it serves clients. */
+    public void launch(List<String> jvm) throws IOException, InterruptedException {
         Path properties = home.resolve("server.properties");
         if (!Files.exists(properties)) {
             Files.writeString(
@@ -61,24 +67,31 @@ public final class ReferenceKafka implements TestBroker {
                             .collect(Collectors.joining("\n")));
             ChildProcess format = run(
                     "kafka storage format",
-                    "-Xmx256m",
+                    smallJvm("-Xmx256m"),
                     List.of("kafka.tools.StorageTool", "format", "-t", CLUSTER_ID, "-c", properties.toString()));
             if (format.awaitExit(START_PATIENCE) != 0) {
                 throw new AssertionError(format.story());
             }
         }
-        process = run("kafka", "-Xmx512m", List.of("kafka.Kafka", properties.toString()));
+        process = run("kafka", jvm, List.of("kafka.Kafka", properties.toString()));
+    }
+
+    /** Returns when this many brokers have joined the cluster. */
+    public static void awaitBrokers(String bootstrap, int count) {
         Await.until("Kafka answers", START_PATIENCE, () -> {
-            try (var admin = Clients.admin(bootstrap())) {
-                return !admin.describeCluster().nodes().get().isEmpty();
+            try (var admin = Clients.admin(bootstrap)) {
+                return admin.describeCluster().nodes().get().size() >= count;
             }
         });
     }
 
-    private static ChildProcess run(String name, String heap, List<String> mainAndArguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(ChildProcess.java(), heap, "-XX:+UseSerialGC"));
-        command.addAll(List.of(
-                "-XX:TieredStopAtLevel=1", "-cp", PeerClasspath.of("kafka").toString()));
+    private static List<String> smallJvm(String heap) {
+        return List.of(ChildProcess.java(), heap, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+    }
+
+    private static ChildProcess run(String name, List<String> jvm, List<String> mainAndArguments) throws IOException {
+        List<String> command = new ArrayList<>(jvm);
+        command.addAll(List.of("-cp", PeerClasspath.of("kafka").toString()));
         command.addAll(mainAndArguments);
         return ChildProcess.start(name, command);
     }

@@ -1,0 +1,121 @@
+package io.millrace.bench.comparison;
+
+import io.millrace.testkit.Await;
+import io.millrace.testkit.ChildProcess;
+import io.millrace.testkit.FatJarCluster;
+import io.millrace.testkit.FreePorts;
+import io.millrace.testkit.ReferenceKafka;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** The running brokers of one column of the table: Kafka, or one build of Millrace. Immutable. */
+record Cluster(String name, String bootstrap, List<ChildProcess> brokers) implements AutoCloseable {
+    /** The options of Kafka's start script. */
+    private static final List<String> KAFKA_JVM_OPTIONS = List.of(
+            "-Xms1g",
+            "-Xmx1g",
+            "-XX:+UseG1GC",
+            "-XX:MaxGCPauseMillis=20",
+            "-XX:InitiatingHeapOccupancyPercent=35",
+            "-XX:+ExplicitGCInvokesConcurrent");
+
+    /**
+     * Installs {@code jar} in {@code home} and starts it with {@code bin/millrace}, which chooses the JVM and its options.
+     *
+     * @param prefix the command in front of each broker's own
+     */
+    static Cluster millrace(String name, Path jar, Path home, Options options, List<String> prefix)
+            throws IOException, InterruptedException {
+        Path script = Files.createDirectories(home.resolve("bin")).resolve("millrace");
+        Files.copy(Path.of("bin", "millrace"), script, StandardCopyOption.COPY_ATTRIBUTES);
+        Files.copy(jar, Files.createDirectories(home.resolve("lib")).resolve("millrace.jar"));
+        FatJarCluster layout = new FatJarCluster(home, options.nodes(), options.settings());
+        List<ChildProcess> brokers = new ArrayList<>();
+        for (int nodeId = 1; nodeId <= options.nodes(); nodeId++) {
+            List<String> command = new ArrayList<>(prefix);
+            command.add(script.toString());
+            command.addAll(List.of(layout.node(nodeId).startArguments()));
+            brokers.add(ChildProcess.start(name + " " + nodeId, command, home, Map.of()));
+        }
+        for (ChildProcess broker : brokers) {
+            broker.awaitLine(line -> line.contains(" ready in "), Await.PATIENCE);
+        }
+        return new Cluster(name, layout.bootstrap(), brokers);
+    }
+
+    /** Starts Kafka with its default settings. Each broker is also a controller. */
+    static Cluster kafka(String java, Path home, int nodes, List<String> prefix)
+            throws IOException, InterruptedException {
+        List<String> jvm = new ArrayList<>(prefix);
+        jvm.add(java);
+        jvm.addAll(KAFKA_JVM_OPTIONS);
+        List<String> listeners = addresses(nodes);
+        List<String> controllers = addresses(nodes);
+        String voters = IntStream.range(0, nodes)
+                .mapToObj(index -> (index + 1) + "@" + controllers.get(index))
+                .collect(Collectors.joining(","));
+        List<ReferenceKafka> brokers = new ArrayList<>();
+        for (int index = 0; index < nodes; index++) {
+            String listener = "PLAINTEXT://" + listeners.get(index);
+            ReferenceKafka broker = new ReferenceKafka(
+                    Files.createDirectories(home.resolve("node-" + (index + 1))),
+                    Map.of(
+                            "node.id",
+                            Integer.toString(index + 1),
+                            "controller.quorum.voters",
+                            voters,
+                            "listeners",
+                            listener + ",CONTROLLER://" + controllers.get(index),
+                            "advertised.listeners",
+                            listener,
+                            // Otherwise the files of a deleted topic are removed during a later row.
+                            "log.segment.delete.delay.ms",
+                            "100"));
+            broker.launch(jvm);
+            brokers.add(broker);
+        }
+        String bootstrap = String.join(",", listeners);
+        ReferenceKafka.awaitBrokers(bootstrap, nodes);
+        return new Cluster(
+                "Kafka",
+                bootstrap,
+                brokers.stream().map(ReferenceKafka::process).toList());
+    }
+
+    private static List<String> addresses(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(index -> "127.0.0.1:" + FreePorts.next())
+                .toList();
+    }
+
+    /** Returns the path of the brokers' {@code java} program. */
+    String java() {
+        return info(brokers.get(0)).command().orElseThrow();
+    }
+
+    /** Returns the user and system time that all brokers have used so far. */
+    Duration cpuTime() {
+        return brokers.stream()
+                .map(broker -> info(broker).totalCpuDuration().orElseThrow())
+                .reduce(Duration.ZERO, Duration::plus);
+    }
+
+    private static ProcessHandle.Info info(ChildProcess broker) {
+        return ProcessHandle.of(broker.pid())
+                .orElseThrow(() -> new IllegalStateException("a broker has exited\n" + broker.story()))
+                .info();
+    }
+
+    @Override
+    public void close() {
+        brokers.forEach(ChildProcess::close);
+    }
+}

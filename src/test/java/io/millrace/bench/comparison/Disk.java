@@ -1,0 +1,91 @@
+package io.millrace.bench.comparison;
+
+import io.millrace.testkit.ChildProcess;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+
+/**
+ * The disk that all brokers write to. Immutable.
+ *
+ * <p>Latency is added by a preloaded library ({@code src/test/c/slow_fsync.c}). Unlike dm-delay, it needs no root privileges or kernel
+ * module. Unlike a FUSE file system, it takes no CPU time from the brokers.
+ */
+record Disk(Path directory, Duration addedLatency) {
+    private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(5);
+    private static final int LARGE_WRITE_BYTES = 8 << 20;
+    private static final int LARGE_WRITES = 48;
+    private static final int SMALL_WRITE_BYTES = 4 << 10;
+    private static final int SMALL_WRITES = 201;
+
+    /** Returns the command that must precede a broker's own for the latency to apply. Compiles the library if it is needed. */
+    List<String> commandPrefix() throws IOException, InterruptedException {
+        if (addedLatency.isZero()) {
+            return List.of();
+        }
+        Path library = directory.resolve("slow_fsync.so");
+        String delay = "-DDELAY_NANOS=" + addedLatency.toNanos() + "L";
+        run("cc", "-O2", "-shared", "-fPIC", delay, "-o", library.toString(), "src/test/c/slow_fsync.c", "-ldl");
+        return List.of("env", "LD_PRELOAD=" + library);
+    }
+
+    /** Writes back the page cache, so that the records that Kafka left there do not slow down the next round. */
+    void sync() throws IOException, InterruptedException {
+        run("sync");
+    }
+
+    /** Measures the disk without the added latency, and returns a description for the report. */
+    String describe() throws IOException {
+        try (FileChannel file = FileChannel.open(
+                directory.resolve("probe"),
+                StandardOpenOption.CREATE_NEW,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE)) {
+            double megabytesPerSecond =
+                    LARGE_WRITE_BYTES * 1e3 / medianWriteNanos(file, LARGE_WRITE_BYTES, LARGE_WRITES);
+            double latencyMs = medianWriteNanos(file, SMALL_WRITE_BYTES, SMALL_WRITES) / 1e6;
+            String measured = String.format(
+                    Locale.ROOT,
+                    "With fsync, the disk appends %,.0f MB/s and overwrites 4 KB in %.2f ms.",
+                    megabytesPerSecond,
+                    latencyMs);
+            return addedLatency.isZero()
+                    ? measured
+                    : measured + " An LD_PRELOAD library adds " + addedLatency.toNanos() / 1e6
+                            + " ms to each fsync, fdatasync and synchronous write of the brokers.";
+        }
+    }
+
+    private static long medianWriteNanos(FileChannel file, int bytes, int count) throws IOException {
+        byte[] content = new byte[bytes];
+        new Random(1).nextBytes(content);
+        ByteBuffer buffer = ByteBuffer.allocateDirect(bytes).put(content);
+        long[] nanos = new long[count];
+        file.position(0);
+        for (int index = 0; index < count; index++) {
+            long startNanos = System.nanoTime();
+            for (buffer.clear(); buffer.hasRemaining(); ) {
+                file.write(buffer);
+            }
+            file.force(false);
+            nanos[index] = System.nanoTime() - startNanos;
+        }
+        Arrays.sort(nanos);
+        return nanos[count / 2];
+    }
+
+    private static void run(String... command) throws IOException, InterruptedException {
+        try (ChildProcess process = ChildProcess.start(command[0], List.of(command))) {
+            if (process.awaitExit(COMMAND_TIMEOUT) != 0) {
+                throw new IOException(process.story());
+            }
+        }
+    }
+}

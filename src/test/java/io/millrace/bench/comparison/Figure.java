@@ -1,0 +1,42 @@
+package io.millrace.bench.comparison;
+
+import java.util.Locale;
+
+/** A number that is derived from a {@link Measurement}. */
+enum Figure {
+    RECORDS_PER_SECOND("records/s", "%,.0f"),
+    MEGABYTES_PER_SECOND("MB/s", "%,.0f"),
+    P50("p50 latency, ms", "%,.2f"),
+    P99("p99 latency, ms", "%,.1f"),
+    CPU_PER_RECORD("CPU µs/record", "%,.0f"),
+    CPU_PER_GIGABYTE("CPU s/GB", "%,.2f");
+
+    private final String label;
+    private final String pattern;
+
+    Figure(String label, String pattern) {
+        this.label = label;
+        this.pattern = pattern;
+    }
+
+    String label() {
+        return label;
+    }
+
+    String format(double value) {
+        return String.format(Locale.ROOT, pattern, value);
+    }
+
+    double of(Measurement measurement) {
+        double records = (double) measurement.records();
+        double bytes = records * Load.RECORD_BYTES;
+        return switch (this) {
+            case RECORDS_PER_SECOND -> records / measurement.seconds();
+            case MEGABYTES_PER_SECOND -> bytes / 1e6 / measurement.seconds();
+            case P50 -> measurement.p50Nanos() / 1e6;
+            case P99 -> measurement.p99Nanos() / 1e6;
+            case CPU_PER_RECORD -> measurement.cpuSeconds() * 1e6 / records;
+            case CPU_PER_GIGABYTE -> measurement.cpuSeconds() * 1e9 / bytes;
+        };
+    }
+}

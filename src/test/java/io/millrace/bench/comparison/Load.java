@@ -1,0 +1,16 @@
+package io.millrace.bench.comparison;
+
+import java.io.IOException;
+
+/** Clients that write to a topic with acks=all. Immutable: each call of {@link #run} has its own connections. */
+interface Load {
+    int RECORD_BYTES = 1_000;
+
+    /**
+     * Connects, calls {@link Meter#connected}, and sends records until the meter stops. Then waits for the outstanding responses.
+     * Fails if a broker returns an error.
+     *
+     * @return the number of acknowledged records, including those outside the measured time
+     */
+    long run(Topic topic, Meter meter) throws IOException;
+}

@@ -1,0 +1,56 @@
+package io.millrace.bench.comparison;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+
+/** The Markdown table of medians. Each column after the first is followed by its ratio to the first. Confined to one thread. */
+final class Table {
+    private final StringBuilder text = new StringBuilder();
+    private final int width;
+
+    Table(List<String> columns) {
+        List<String> cells = new ArrayList<>(List.of("Load", "Figure", columns.get(0)));
+        columns.stream().skip(1).forEach(column -> cells.addAll(List.of(column, "Ratio")));
+        width = cells.size();
+        addLine(cells);
+        addLine(Collections.nCopies(width, "---"));
+    }
+
+    /** Adds one line per figure of the row, given the rounds of each column. */
+    void add(Row row, List<List<Measurement>> columns) {
+        String description = row.description();
+        for (Figure figure : row.figures()) {
+            double baseline = median(figure, columns.get(0));
+            List<String> cells = new ArrayList<>(List.of(description, figure.label(), figure.format(baseline)));
+            for (List<Measurement> rounds : columns.subList(1, columns.size())) {
+                double median = median(figure, rounds);
+                cells.add(figure.format(median));
+                cells.add(String.format(Locale.ROOT, "%.2f", median / baseline));
+            }
+            addLine(cells);
+            description = "";
+        }
+    }
+
+    void addFailure(Row row) {
+        List<String> cells = new ArrayList<>(List.of(row.description(), "failed"));
+        cells.addAll(Collections.nCopies(width - cells.size(), ""));
+        addLine(cells);
+    }
+
+    private static double median(Figure figure, List<Measurement> rounds) {
+        double[] sorted = rounds.stream().mapToDouble(figure::of).sorted().toArray();
+        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+    }
+
+    private void addLine(List<String> cells) {
+        text.append("| ").append(String.join(" | ", cells)).append(" |\n");
+    }
+
+    @Override
+    public String toString() {
+        return text.toString();
+    }
+}
