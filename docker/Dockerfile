@@ -19,8 +19,7 @@ WORKDIR /var/lib/millrace
 # By default, the broker advertises the container address that the client connected to. With a mapped port, set
 # MILLRACE_ADVERTISED_LISTENERS, as compose.yaml does.
 ENV MILLRACE_LISTENERS=PLAINTEXT://0.0.0.0:9092 \
-    MILLRACE_LOG_DIRS=/var/lib/millrace \
-    MILLRACE_EXTRA_JAVA_OPTS=-XX:+TieredCompilation
+    MILLRACE_LOG_DIRS=/var/lib/millrace
 VOLUME /var/lib/millrace
 EXPOSE 9092
 STOPSIGNAL SIGTERM

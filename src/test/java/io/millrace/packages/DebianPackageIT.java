@@ -34,13 +34,7 @@ class DebianPackageIT {
             assertThat(debian.run("systemd-analyze", "verify", UNIT)).doesNotContain("millrace");
             debian.run("install", "-d", "-o", "millrace", "/var/cache/millrace"); // as systemd does for CacheDirectory
             List<String> service = service(debian);
-            String javaOptions = javaOptions(debian);
-            assertThat(debian.path("/etc/default/millrace"))
-                    .as("names the default that it replaces")
-                    .content()
-                    .contains("#" + javaOptions.replaceFirst("=", "=\"") + "\"");
-            List<String> program =
-                    debian.as("millrace", "env", "CACHE_DIRECTORY=/var/cache/millrace", javaOptions, service.get(0));
+            List<String> program = debian.as("millrace", "env", "CACHE_DIRECTORY=/var/cache/millrace", service.get(0));
             new InstalledMillrace(home, program)
                     .doesTheMainJob(
                             debian.path("/var/cache/millrace"),
@@ -66,15 +60,6 @@ class DebianPackageIT {
                     .isEmpty();
             assertThat(debian.path("/etc/passwd")).content().doesNotContain("millrace");
         }
-    }
-
-    /** The unit's {@code MILLRACE_EXTRA_JAVA_OPTS=…}. */
-    private static String javaOptions(DebianRoot debian) throws Exception {
-        return Files.readAllLines(debian.path(UNIT)).stream()
-                .filter(line -> line.startsWith("Environment=\"MILLRACE_EXTRA_JAVA_OPTS="))
-                .map(line -> line.substring(line.indexOf('"') + 1, line.lastIndexOf('"')))
-                .findFirst()
-                .orElseThrow();
     }
 
     /** The command line that the unit has systemd run; a variable without a value is no word of it. */

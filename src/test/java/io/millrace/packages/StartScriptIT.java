@@ -26,7 +26,7 @@ class StartScriptIT {
     private static final String JAVA = """
             #!/bin/sh
             for word; do
-              case $word in -XX:ArchiveClassesAtExit=*) : >"${word#*=}" ;; esac
+              case $word in -XX:ArchiveClassesAtExit=*) echo "$@" >"${word#*=}" ;; esac
             done
             echo "$@"
             """;
@@ -46,6 +46,17 @@ class StartScriptIT {
         assertThat(run(home, "version")).doesNotContain("SharedArchiveFile");
     }
 
+    @Test
+    void keepsCompilerDecisionsOutOfTheAotCache(@TempDir Path home) throws Exception {
+        install(home);
+        Files.writeString(home.resolve("java/release"), "JAVA_VERSION=\"25.0.1\"\n");
+
+        run(home, "start");
+
+        Await.until("the archive exists", () -> archives(home.resolve("lib")).size() == 1);
+        assertThat(archives(home.resolve("lib")).get(0)).content().contains("-XX:-AOTRecordTraining");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             start       | max        |                                     | -Xmx1024m -XX:MaxDirectMemorySize=512m -XX:+UseSerialGC | G1
@@ -59,6 +70,11 @@ class StartScriptIT {
             start       | max        | MILLRACE_JAVA_OPTS=-Xmx300m         | -Xmx300m -jar                                           | Serial
             start       | max        | JAVA_TOOL_OPTIONS=-Xmx300m          | -XX:+UseSerialGC                                        | -Xm
             start       | max        | MILLRACE_EXTRA_JAVA_OPTS=-XX:+UseZGC | -Xmx1024m                                              | Serial
+            start       | max        |                                     | -XX:+UseSerialGC -jar                                   | -XX:Tiered
+            start       | max        | MILLRACE_HEAP=1g                    | -XX:+UseSerialGC -jar                                   | -XX:Tiered
+            start --dev | max        |                                     | -XX:TieredStopAtLevel=1                                 | G1
+            version     | max        | MILLRACE_HEAP=1g                    | -XX:TieredStopAtLevel=1                                 | G1
+            version     | max        | MILLRACE_EXTRA_JAVA_OPTS=-XX:+TieredCompilation | -XX:+TieredCompilation                      | -XX:TieredStop
             """)
     void sizesTheJvmFromTheMachineAndTheCgroupUnlessToldOtherwise(
             String command, String cgroupLimit, String variable, String expected, String absent, @TempDir Path home)
