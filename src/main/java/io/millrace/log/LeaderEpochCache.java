@@ -110,6 +110,10 @@ public final class LeaderEpochCache {
         synced = false; // Set after the write, or a concurrent fsync of the old file would count for this one.
     }
 
+    boolean isSynced() {
+        return synced;
+    }
+
     /** Fsyncs the file if it has changed since the last fsync. Any thread. */
     void fsync(FileOpener opener) throws IOException {
         if (!synced) {

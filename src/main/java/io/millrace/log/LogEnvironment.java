@@ -11,6 +11,7 @@ import io.millrace.log.file.OpenFiles;
 import io.millrace.log.file.PreallocationBudget;
 import io.millrace.log.producer.ProducerMemory;
 import io.millrace.log.producer.ProducerStateManager;
+import io.millrace.log.wal.WriteAheadLogs;
 import java.nio.file.Path;
 
 /**
@@ -31,6 +32,7 @@ public record LogEnvironment(
         DeletionQueue deletions,
         RecoveryBacklog backlog,
         Checkpoints checkpoints,
+        WriteAheadLogs writeAheadLogs,
         int producerIdExpirationMs) {
     /** Creates the environment of a starting broker, with no pending deletions or checkpoints. */
     public static LogEnvironment create(Clock clock, FileOpener opener, int producerIdExpirationMs, HeapBudget heap) {
@@ -43,6 +45,7 @@ public record LogEnvironment(
                 new DeletionQueue(clock),
                 new RecoveryBacklog(),
                 new Checkpoints(),
+                new WriteAheadLogs(),
                 producerIdExpirationMs);
     }
 

@@ -5,12 +5,15 @@ import io.millrace.log.file.LogFiles;
 import io.millrace.log.segment.BatchCursor;
 import io.millrace.log.segment.LogSegment;
 import io.millrace.log.segment.SegmentFile;
+import io.millrace.log.wal.WalEntry;
+import io.millrace.log.wal.WalTarget;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +30,8 @@ final class LogFlush implements FlushTicket {
     private final LogPosition from;
     private final LogPosition end;
     private final long truncations;
+    private final @Nullable WalEntry walEntry;
+    private final @Nullable WalTarget walTarget;
 
     /**
      * Creates a flush of the {@code dirty} segments, which hold the bytes from {@code from} to {@code end}. The list
@@ -39,6 +44,25 @@ final class LogFlush implements FlushTicket {
         this.from = from;
         this.end = end;
         this.truncations = state.truncations();
+        this.walEntry =
+                dirty.isEmpty() || health.hasFsyncFailed() ? null : state.wal().entryFor(from, end);
+        this.walTarget = dirty.isEmpty() ? null : state.wal().target();
+    }
+
+    @Override
+    public @Nullable WalEntry walEntry() {
+        return walEntry;
+    }
+
+    /** Returns whether the write-ahead log made the records durable, so that the segment was not fsynced. */
+    boolean usedWal() {
+        return walEntry != null && walEntry.isDurable();
+    }
+
+    /** Returns the target that this flush makes usable by fsyncing its segment. */
+    @Nullable
+    WalTarget walTarget() {
+        return walTarget;
     }
 
     @Override
@@ -79,6 +103,9 @@ final class LogFlush implements FlushTicket {
             fsyncDirectories();
         } catch (IOException failed) {
             health.fsyncFailed(true);
+            if (walTarget != null) {
+                walTarget.close();
+            }
             if (!again) {
                 LOG.warn(
                         "{}: fsync failed in {} for offsets {} to {}; they remain unacknowledged and will be"

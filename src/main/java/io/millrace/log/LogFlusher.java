@@ -79,7 +79,10 @@ final class LogFlusher {
         }
         long flushedBytes = flush.sizeBytes();
         state.environment().backlog().add(flushedBytes);
-        preallocation.onFlushed(flushedBytes);
+        if (!flush.usedWal()) {
+            preallocation.onFlushed(flushedBytes);
+            state.wal().onFsynced(flush.walTarget());
+        }
         state.advanceFlushedEnd(flush.end());
         LogPosition end = state.logEnd();
         long nowNanos = state.environment().clock().nowNanos();

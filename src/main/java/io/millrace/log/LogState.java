@@ -46,6 +46,7 @@ public final class LogState {
 
     private final CorruptionTracker corruption = new CorruptionTracker(this);
     private final HotTail hotTail = new HotTail();
+    private final LogWalLink wal = new LogWalLink(this);
 
     /** The recovery point that is checkpointed or being checkpointed. Set by the checkpoint writer. */
     private volatile long recoveryPoint;
@@ -225,6 +226,10 @@ public final class LogState {
         transactions.fsync(environment.opener());
     }
 
+    LogWalLink wal() {
+        return wal;
+    }
+
     HotTail hotTail() {
         return hotTail;
     }
@@ -272,6 +277,7 @@ public final class LogState {
 
     void close() {
         closed = true;
+        wal.close();
         accountForSegments();
     }
 

@@ -111,6 +111,9 @@ final class LogTrimmer {
 
     /** Renames the files and queues them for deletion. Readers that hold a reference can continue. */
     private void scheduleDeletion(LogSegment segment) throws IOException {
+        // A power failure may undo the rename after the WAL has dropped the entries. Recovery would truncate the log at
+        // the hole.
+        segment.records().fsyncIfWritten();
         segment.renameForDeletion(state.directory());
         for (var path : segment.paths()) {
             state.environment().deletions().add(path, state.config().fileDeleteDelayMs());

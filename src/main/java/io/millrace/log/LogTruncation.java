@@ -63,6 +63,7 @@ final class LogTruncation {
 
     /** Replaces an entirely lost segment, whose file may no longer exist, with an empty one. */
     private void replaceLostSegment(LogSegment lost, long newEnd) throws IOException {
+        state.wal().revoke();
         rewindLogEnd(new LogPosition(newEnd, lost.baseOffset(), 0), Math.min(state.logStartOffset(), newEnd));
         state.corruption().requestFileCheck(); // Until the next check, because this may fail midway.
         removeSegmentsAfter(lost);
@@ -88,6 +89,7 @@ final class LogTruncation {
     }
 
     private void truncateAt(LogSegment kept, int position, long newEnd) throws IOException {
+        state.wal().revoke();
         rewindLogEnd(new LogPosition(newEnd, kept.baseOffset(), position), Math.min(state.logStartOffset(), newEnd));
         removeSegmentsAfter(kept);
         truncateSegment(kept, position);
@@ -139,6 +141,7 @@ final class LogTruncation {
 
     /** As {@link PartitionLog#truncateFullyAndStartAt}. */
     void truncateFullyAndStartAt(long offset) throws IOException {
+        state.wal().revoke();
         List<LogSegment> removed = new ArrayList<>(state.segments().list());
         LogSegment same = segmentAt(offset);
         if (same != null) {

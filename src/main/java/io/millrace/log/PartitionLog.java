@@ -101,7 +101,7 @@ public final class PartitionLog {
         return components.state().logEnd();
     }
 
-    /** Returns the end of the durable data (the recovery point). Any thread. */
+    /** Returns the end of the data that is durable, in its segment or in the write-ahead log. Any thread. */
     public LogPosition flushedEnd() {
         return components.state().flushedEnd();
     }

@@ -89,6 +89,7 @@ public final class SegmentSwap {
         }
         Path directory = state.directory();
         LogSegment segment = cleaned.segment();
+        state.wal().revoke();
         state.gaps().allowGaps();
         segment.rename(directory, LogFiles.SWAP);
         FileReplacement.fsync(directory);

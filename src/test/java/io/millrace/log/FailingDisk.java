@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A disk that fills up, tears writes, fails to force and loses power, as the test says. Single-threaded. */
 final class FailingDisk implements FileOpener {
@@ -47,6 +48,32 @@ final class FailingDisk implements FileOpener {
 
     private static final FileTime UNTOUCHED = FileTime.fromMillis(0);
 
+    private @Nullable Path links;
+    private int linkCount;
+
+    /** Keeps a hard link to each file in {@code directory}, so that a file written in another way never gets a deleted file's key. */
+    void preventKeyReuse(Path directory) {
+        links = directory;
+    }
+
+    private void keepKey(Path file) throws IOException {
+        if (links != null) {
+            Files.createLink(links.resolve(Integer.toString(++linkCount)), file);
+        }
+    }
+
+    /** Treats the segments under a directory as fsynced, so that later writes to them can be lost. */
+    void trackAsFsynced(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file :
+                    files.filter(path -> path.toString().endsWith(".log")).toList()) {
+                try (FileChannel channel = open(file, StandardOpenOption.WRITE)) {
+                    channel.force(false);
+                }
+            }
+        }
+    }
+
     @Override
     public FileChannel open(Path path, OpenOption... options) throws IOException {
         Set<OpenOption> readable = new HashSet<>(List.of(options));
@@ -54,6 +81,7 @@ final class FailingDisk implements FileOpener {
         readable.remove(ExtendedOpenOption.DIRECT); // What is where on the disk is this class's own business.
         FileChannel channel = FileChannel.open(path, readable);
         Object key = keyOf(path);
+        keepKey(path);
         if (channel.size() == 0) {
             forced.put(key, new byte[0]); // A file that is gone may have had this key.
         }
@@ -77,6 +105,7 @@ final class FailingDisk implements FileOpener {
                     byte[] mixed = mix(safe, Files.readAllBytes(left), random);
                     Files.write(left, mixed);
                     forced.put(keyOf(left), mixed);
+                    keepKey(left);
                 }
             }
         }

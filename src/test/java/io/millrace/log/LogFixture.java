@@ -213,6 +213,7 @@ public final class LogFixture implements AutoCloseable {
                 while (bytes.hasRemaining()) {
                     slice.read(bytes, bytes.position());
                 }
+                assertThat(bytes.limit()).as("bytes at offset %d", next).isPositive();
                 RecordBatch batch = new RecordBatch();
                 for (int at = 0; at + 12 <= bytes.limit(); at += batch.sizeBytes()) {
                     batch.wrap(bytes, at);

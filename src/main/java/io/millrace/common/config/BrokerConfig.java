@@ -290,6 +290,11 @@ public final class BrokerConfig {
         return values.number("disk.min.free.bytes");
     }
 
+    /** Returns 0 if the write-ahead log is disabled. */
+    public long logWalBytes() {
+        return values.number("log.wal.bytes");
+    }
+
     public int numRecoveryThreadsPerDataDir() {
         return values.integer("num.recovery.threads.per.data.dir");
     }

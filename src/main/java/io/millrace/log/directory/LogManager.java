@@ -15,6 +15,7 @@ import io.millrace.log.file.DeletionQueue;
 import io.millrace.log.file.DiskSpaceReserve;
 import io.millrace.log.file.FileOpener;
 import io.millrace.log.remote.ChunkFiles;
+import io.millrace.log.wal.WriteAheadLog;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -126,6 +127,7 @@ public final class LogManager implements AutoCloseable {
             String settled = NodeIdentity.verifyOrFormat(directories.online(), config.nodeId(), clusterId);
             Map<TopicPartition, Path> interrupted = LogMoves.recoverMoves(directories.online());
             for (LogDirectory directory : directories.online()) {
+                WalStartup.open(directory.path(), config, environment);
                 directory.removeIncomplete();
                 for (Path leftover : directory.leftovers()) {
                     environment.deletions().add(leftover, 0);
@@ -172,6 +174,11 @@ public final class LogManager implements AutoCloseable {
         return new ChunkFiles(environment.files());
     }
 
+    /** The write-ahead logs of the online directories. */
+    public Collection<WriteAheadLog> writeAheadLogs() {
+        return environment.writeAheadLogs().all();
+    }
+
     /** Moves between log directories. */
     public LogMoves moves() {
         return moves;
@@ -197,6 +204,7 @@ public final class LogManager implements AutoCloseable {
                 checkpoint(); // Otherwise, after a crash, the entries of a deleted log of this name would apply to the
                 // new one.
             }
+            environment.writeAheadLogs().revoke(directory.path(), topicPartition);
             PartitionLog created = LogLoader.create(
                     environment, topicPartition, topicId, directory.path().resolve(topicPartition.toString()), config);
             logs.put(topicPartition, created);
@@ -357,6 +365,11 @@ public final class LogManager implements AutoCloseable {
     @Override
     public void close() throws IOException {
         Set<LogDirectory> unclean = new HashSet<>();
+        for (LogDirectory directory : online) {
+            if (!closeWriteAheadLog(directory)) {
+                unclean.add(directory);
+            }
+        }
         for (PartitionLog log : logs.values()) {
             try {
                 log.close();
@@ -379,6 +392,22 @@ public final class LogManager implements AutoCloseable {
             for (LogDirectory directory : online) {
                 directory.close();
             }
+        }
+    }
+
+    private boolean closeWriteAheadLog(LogDirectory directory) {
+        Optional<WriteAheadLog> wal = environment.writeAheadLogs().in(directory.path());
+        try {
+            if (wal.isPresent()) {
+                wal.get().close();
+            }
+            return true;
+        } catch (IOException failed) {
+            LOG.warn(
+                    "The write-ahead log in {} was not removed and will be replayed at the next startup: {}",
+                    directory.path(),
+                    failed.toString());
+            return false;
         }
     }
 

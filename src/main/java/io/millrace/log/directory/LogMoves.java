@@ -164,6 +164,8 @@ public final class LogMoves {
         if (!future.isNearlyCaughtUp() && !future.isCancelled()) {
             return false;
         }
+        // The partition may have been in the target directory before.
+        environment.writeAheadLogs().revoke(future.target(), log.topicPartition());
         future.complete();
         // Includes the copy, or a crash after the rename would lose the log start offset.
         environment.checkpoints().write();

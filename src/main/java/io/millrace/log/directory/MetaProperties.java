@@ -33,7 +33,8 @@ record MetaProperties(String clusterId, int nodeId, String directoryId) {
         } catch (IllegalArgumentException | CharacterCodingException notProperties) {
             throw new CheckpointFile.MalformedException(file + " is not a properties file");
         }
-        if (!"1".equals(properties.getProperty("version"))) {
+        String version = properties.getProperty("version");
+        if (!"1".equals(version) && !MetaPropertiesWalMarker.VERSION.equals(version)) {
             throw new CheckpointFile.MalformedException(file + " does not have version=1");
         }
         String directoryId = required(file, properties, "directory.id");

@@ -9,6 +9,7 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +38,9 @@ public final class CachedFile {
 
     /** The failure of an early fsync, which the next {@link #fsync} reports. Guarded by {@link #syncLock}. */
     private @Nullable IOException unreportedFailure;
+
+    /** The number of failed fsyncs. Changed under {@link #syncLock}. */
+    private final AtomicInteger fsyncFailures = new AtomicInteger();
 
     // Changed under the lock of this object.
     private volatile Path path;
@@ -175,8 +179,12 @@ public final class CachedFile {
         }
     }
 
-    /** Fsyncs the file before its log asks for it, so that it can be closed. */
-    void syncEarly() {
+    public int fsyncFailures() {
+        return fsyncFailures.get();
+    }
+
+    /** Fsyncs any unsynced writes before the file's log asks for it. A failure is reported by the next {@link #fsync}. */
+    public void syncEarly() {
         FileChannel pinned;
         synchronized (this) {
             pinned = channel;
@@ -204,7 +212,12 @@ public final class CachedFile {
         synchronized (this) {
             writesBefore = writes;
         }
-        pinned.force(withMetadata);
+        try {
+            pinned.force(withMetadata);
+        } catch (IOException failed) {
+            fsyncFailures.incrementAndGet();
+            throw failed;
+        }
         synchronized (this) {
             if (writes == writesBefore) {
                 setUnsynced(false);

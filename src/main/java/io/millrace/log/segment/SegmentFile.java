@@ -32,6 +32,9 @@ public final class SegmentFile {
     /** The preallocated zeros after {@link #sizeBytes}; written by the owner. */
     private @Nullable PreallocatedSpace preallocated;
 
+    /** The number of truncations, including those of preallocated space and failed writes. Owner only. */
+    private int truncations;
+
     public SegmentFile(OpenFiles files, Path path, int sizeBytes) {
         this(new CachedFile(files, path, true), sizeBytes);
     }
@@ -116,6 +119,30 @@ public final class SegmentFile {
     }
 
     /**
+     * Fsyncs any unsynced writes on behalf of someone other than the log's flush. A failure is counted in {@link #fsyncFailures}, and
+     * the next {@link #fsync} reports it. Any thread.
+     */
+    public void fsyncIfWritten() throws IOException {
+        if (retain()) {
+            try {
+                file.syncEarly();
+            } finally {
+                release();
+            }
+        }
+    }
+
+    /** Any thread. */
+    public int fsyncFailures() {
+        return file.fsyncFailures();
+    }
+
+    /** Owner only. */
+    public int truncations() {
+        return truncations;
+    }
+
+    /**
      * Writes {@code bytes} after the logical end, normally in one system call. They are invisible to readers until
      * {@link #commitWrite}. On failure the caller must call {@link #rollBackWrite}.
      */
@@ -158,6 +185,7 @@ public final class SegmentFile {
     }
 
     private void truncateTail() throws IOException {
+        truncations++;
         stopPreallocation();
         FileChannel channel = file.pin();
         try {
@@ -173,6 +201,7 @@ public final class SegmentFile {
     /** Removes all bytes at and after {@code position}. On failure nothing is removed. */
     public void truncateTo(int position) throws IOException {
         Invariants.check(position <= sizeBytes, "position=%d size=%d", position, sizeBytes);
+        truncations++;
         stopPreallocation();
         FileChannel channel = file.pin();
         try {
@@ -277,7 +306,7 @@ public final class SegmentFile {
         }
     }
 
-    /** Rewrites existing bytes at {@code position}, which a failed fsync may have lost. */
+    /** Rewrites bytes at {@code position} that a failed fsync or a power failure may have lost. */
     public void rewrite(ByteBuffer bytes, long position) throws IOException {
         FileChannel channel = file.pin();
         try {

@@ -261,6 +261,12 @@ public final class TransactionIndex {
         Files.deleteIfExists(file);
     }
 
+    /** Returns whether {@link #fsync} has nothing to do. */
+    public boolean isSynced() {
+        Entries now = cached.get();
+        return now == null || now.count == 0 || now == forced;
+    }
+
     /** Fsyncs the entries. Any thread. */
     public void fsync(FileOpener opener) throws IOException {
         Entries now = cached.get();

@@ -1,6 +1,8 @@
 package io.millrace.partition.flush;
 
 import io.millrace.log.FlushTicket;
+import io.millrace.log.wal.WalEntry;
+import io.millrace.log.wal.WriteAheadLog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,15 +13,23 @@ import org.jspecify.annotations.Nullable;
  * The logs that one group commit makes durable, up to their ends at the time the group was formed.
  *
  * <p>Formed and finished on the owner's context. In between, {@link #fsyncRemaining} may run on several threads. Each
- * ticket is claimed by one of them, and the owner reads the failures only after all have returned.
+ * task is claimed by one of them, and the owner reads the failures only after all have returned.
  */
 final class FlushGroup<M extends FlushMember> {
     private final long startNanos;
     private final long sizeBytes;
+    private final long directBytes;
     private final List<M> members;
     private final FlushTicket[] tickets;
     private final boolean[] synced;
     private final @Nullable Exception[] failures;
+    /** One for each write-ahead log that a ticket could use, even if it had no space. */
+    private final List<WalBatch> batches = new ArrayList<>(1);
+
+    private final List<WalBatch> nonEmptyBatches;
+    /** The indexes of the tickets that fsync their own segments. */
+    private final List<Integer> direct = new ArrayList<>();
+
     private final AtomicInteger next = new AtomicInteger();
 
     /** Takes a ticket from each member, skipping those that cannot provide one. */
@@ -28,18 +38,40 @@ final class FlushGroup<M extends FlushMember> {
         List<M> taking = new ArrayList<>(due.size());
         List<FlushTicket> taken = new ArrayList<>(due.size());
         long bytes = 0;
+        long bytesOutsideWal = 0;
         for (M member : due) {
-            bytes += member.flushState().unflushedBytes();
-            member.beginFlush().ifPresent(ticket -> {
+            long memberBytes = member.flushState().unflushedBytes();
+            FlushTicket ticket = member.beginFlush().orElse(null);
+            if (ticket != null) {
+                WalEntry entry = ticket.walEntry();
+                if (entry == null || !batchFor(entry.wal()).tryAdd(entry, taken.size())) {
+                    direct.add(taken.size());
+                    bytesOutsideWal += memberBytes;
+                }
+                bytes += memberBytes;
                 taking.add(member);
                 taken.add(ticket);
-            });
+            }
         }
         sizeBytes = bytes;
+        directBytes = bytesOutsideWal;
+        nonEmptyBatches =
+                batches.stream().filter(batch -> !batch.entries().isEmpty()).toList();
         members = List.copyOf(taking);
         tickets = taken.toArray(FlushTicket[]::new);
         synced = new boolean[tickets.length];
         failures = new Exception[tickets.length];
+    }
+
+    private WalBatch batchFor(WriteAheadLog wal) {
+        for (WalBatch batch : batches) {
+            if (batch.wal() == wal) {
+                return batch;
+            }
+        }
+        WalBatch added = new WalBatch(wal);
+        batches.add(added);
+        return added;
     }
 
     long startNanos() {
@@ -51,8 +83,22 @@ final class FlushGroup<M extends FlushMember> {
         return sizeBytes;
     }
 
+    /** Returns the part of {@link #sizeBytes} that does not go through a write-ahead log. */
+    long directBytes() {
+        return directBytes;
+    }
+
     int count() {
         return tickets.length;
+    }
+
+    /** Returns the number of fsync tasks: one for each write-ahead log, and one for each other ticket. */
+    int taskCount() {
+        return nonEmptyBatches.size() + direct.size();
+    }
+
+    List<WalBatch> walBatches() {
+        return batches;
     }
 
     /** Returns whether a request is waiting for one of the logs. Runs on the owner's context. */
@@ -79,15 +125,35 @@ final class FlushGroup<M extends FlushMember> {
         return members;
     }
 
-    /** Fsyncs tickets until all are claimed. Blocks on disk I/O. A failure of one does not stop the others. */
+    /** Runs tasks until all are claimed. Blocks on disk I/O. A failure of one does not stop the others. */
     void fsyncRemaining() {
-        for (int i = next.getAndIncrement(); i < tickets.length; i = next.getAndIncrement()) {
-            try {
-                tickets[i].fsync();
-                synced[i] = true;
-            } catch (Exception failure) {
-                failures[i] = failure;
+        for (int task = next.getAndIncrement(); task < taskCount(); task = next.getAndIncrement()) {
+            if (task < nonEmptyBatches.size()) {
+                write(nonEmptyBatches.get(task));
+            } else {
+                fsync(direct.get(task - nonEmptyBatches.size()));
             }
+        }
+    }
+
+    private void write(WalBatch batch) {
+        List<WalEntry> entries = batch.entries();
+        batch.wal().append(entries);
+        for (int i = 0; i < entries.size(); i++) {
+            if (entries.get(i).isDurable()) {
+                synced[batch.ticketIndex(i)] = true;
+            } else {
+                fsync(batch.ticketIndex(i));
+            }
+        }
+    }
+
+    private void fsync(int index) {
+        try {
+            tickets[index].fsync();
+            synced[index] = true;
+        } catch (Exception failure) {
+            failures[index] = failure;
         }
     }
 

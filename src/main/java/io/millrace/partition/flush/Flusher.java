@@ -1,6 +1,7 @@
 package io.millrace.partition.flush;
 
 import io.millrace.common.metrics.FlushMeter;
+import io.millrace.log.wal.WriteAheadLog;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -46,7 +47,7 @@ public final class Flusher {
 
     /** Completes on the calling context when every ticket has been fsynced or has failed. */
     Future<Void> fsync(FlushGroup<?> group) {
-        int threads = Math.min(group.count(), group.awaited() ? AWAITED_THREADS : BACKGROUND_THREADS);
+        int threads = Math.min(group.taskCount(), group.awaited() ? AWAITED_THREADS : BACKGROUND_THREADS);
         Callable<Void> work = () -> {
             group.fsyncRemaining();
             return null;
@@ -77,17 +78,21 @@ public final class Flusher {
         if (preallocations < MAX_PREALLOCATIONS) {
             log.preallocationTask().ifPresent(work -> {
                 preallocations++;
-                pool.run(() -> {
-                            work.run();
-                            return null;
-                        })
-                        .onComplete(done -> {
-                            preallocations--;
-                            if (done.failed() && !(done.cause() instanceof RejectedExecutionException)) {
-                                LOG.error("Log preallocation failed", done.cause());
-                            }
-                        });
+                runInBackground("Log preallocation", work).onComplete(done -> preallocations--);
             });
         }
+    }
+
+    /** Grows or checkpoints a write-ahead log in the background, if that is due. */
+    void maintain(WriteAheadLog wal) {
+        wal.dueTask().ifPresent(work -> runInBackground("Write-ahead log maintenance", work));
+    }
+
+    private Future<Void> runInBackground(String name, Runnable work) {
+        return run(work::run).onFailure(failure -> {
+            if (!(failure instanceof RejectedExecutionException)) {
+                LOG.error("{} failed", name, failure);
+            }
+        });
     }
 }

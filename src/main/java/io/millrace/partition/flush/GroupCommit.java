@@ -94,7 +94,7 @@ public final class GroupCommit<M extends FlushMember> {
             finish(group);
             return;
         }
-        throttle.onGroupStart(group.startNanos(), group.sizeBytes());
+        throttle.onGroupStart(group.startNanos(), group.directBytes());
         inFlight = true;
         flusher.fsync(group).onComplete(done -> {
             if (done.failed()) {
@@ -120,8 +120,8 @@ public final class GroupCommit<M extends FlushMember> {
      */
     private boolean shouldFlushInline(FlushGroup<M> group) {
         return group.replicated()
-                ? group.count() <= MAX_REPLICATED_INLINE_LOGS && lastNanos < MAX_REPLICATED_INLINE_NANOS
-                : group.count() <= MAX_INLINE_LOGS && lastNanos < MAX_INLINE_NANOS;
+                ? group.taskCount() <= MAX_REPLICATED_INLINE_LOGS && lastNanos < MAX_REPLICATED_INLINE_NANOS
+                : group.taskCount() <= MAX_INLINE_LOGS && lastNanos < MAX_INLINE_NANOS;
     }
 
     /** Returns whether no group is in flight, or one has finished since the last call. */
@@ -139,6 +139,9 @@ public final class GroupCommit<M extends FlushMember> {
         group.finish(nowNanos);
         for (M member : group.members()) {
             flusher.preallocate(member.flushState());
+        }
+        for (WalBatch batch : group.walBatches()) {
+            flusher.maintain(batch.wal());
         }
         finished.accept(group.members());
     }

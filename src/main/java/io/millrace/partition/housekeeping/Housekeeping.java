@@ -4,6 +4,7 @@ import io.millrace.common.Clock;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.HousekeepingConfig;
 import io.millrace.log.directory.LogManager;
+import io.millrace.log.wal.WriteAheadLog;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.AsyncResult;
@@ -29,6 +30,8 @@ public final class Housekeeping {
 
     /** How often to check whether enough data was flushed to warrant an early checkpoint. */
     private static final long BACKLOG_CHECK_MS = 1_000;
+
+    private static final long WAL_CHECK_MS = 1_000;
 
     private static final long REMOVAL_MS = 1_000;
 
@@ -99,6 +102,7 @@ public final class Housekeeping {
             repeat("checkpoint", config::checkpointIntervalMs, this::checkpoint);
             repeat("file deletion", () -> REMOVAL_MS, this::removeFiles);
             repeat("early checkpoint", () -> BACKLOG_CHECK_MS, this::checkpointLargeBacklog);
+            repeat("write-ahead log maintenance", () -> WAL_CHECK_MS, this::maintainWriteAheadLogs);
             repeat("scrub", () -> LogScrubber.STEP_INTERVAL_MS, logScrubber::step);
             repeat("compaction", () -> compaction.mayHaveWork() ? 0 : cleanerBackoffMs.getAsLong(), compaction::round);
         });
@@ -134,6 +138,14 @@ public final class Housekeeping {
     private Future<Void> checkpointLargeBacklog() {
         return files.run(() -> {
             logs.checkpointLargeBacklog();
+            return null;
+        });
+    }
+
+    /** Group commits start the work that load causes. This job covers a WAL that is idle, or whose disk is filling up. */
+    private Future<Void> maintainWriteAheadLogs() {
+        return files.run(() -> {
+            logs.writeAheadLogs().forEach(WriteAheadLog::maintain);
             return null;
         });
     }

@@ -5,6 +5,7 @@ import static io.millrace.common.config.key.ConfigType.INT;
 import static io.millrace.common.config.key.ConfigType.LONG;
 import static io.millrace.common.config.key.ValueRule.any;
 import static io.millrace.common.config.key.ValueRule.atLeast;
+import static io.millrace.common.config.key.ValueRule.betweenOr;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -85,6 +86,14 @@ final class LogKeys {
                         "5000",
                         atLeast(1),
                         "The interval at which recovery points, log start offsets and high watermarks are checkpointed."),
+                broker(
+                        "log.wal.bytes",
+                        LONG,
+                        "134217728",
+                        betweenOr(1 << 20, 4L << 30, 0),
+                        "The maximum size of the write-ahead log in each log directory, which makes small writes to many"
+                                + " partitions durable with one fsync. It uses at most 2 % of the disk. With 0, each"
+                                + " partition fsyncs its own log."),
                 broker(
                                 "disk.min.free.bytes",
                                 LONG,

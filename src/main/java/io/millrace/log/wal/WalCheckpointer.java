@@ -1,0 +1,107 @@
+package io.millrace.log.wal;
+
+import static io.millrace.log.wal.WriteAheadLog.FILES;
+
+import io.millrace.common.Clock;
+import io.millrace.log.file.FileOpener;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Creates, recycles and deletes the files of a WAL. Files with frames are always invalidated oldest first, because an append must not
+ * outlive the entry that revokes it. The caller lets one thread at a time use this object; any thread may call {@link #needsFiles}.
+ */
+final class WalCheckpointer {
+    private final Path directory;
+    private final int fileBytes;
+    private final FileOpener opener;
+    private final Clock clock;
+    private final WalMarker marker;
+    private final WalWriter writer;
+    private final SegmentSync segments;
+    private final List<WalFile> files = new ArrayList<>();
+    private volatile int fileCount;
+    private long generation;
+
+    WalCheckpointer(Path directory, int fileBytes, FileOpener opener, Clock clock, WalMarker marker, WalWriter writer) {
+        this.directory = directory;
+        this.fileBytes = fileBytes;
+        this.opener = opener;
+        this.clock = clock;
+        this.marker = marker;
+        this.writer = writer;
+        this.segments = new SegmentSync(writer);
+    }
+
+    int fileCount() {
+        return fileCount;
+    }
+
+    /** The WAL grows to twice the space in use, so it has its full size when the first checkpoint starts. */
+    boolean needsFiles() {
+        return fileCount < Math.min(FILES, 1 + 2 * writer.usedBytes() / fileBytes);
+    }
+
+    void addFile() throws IOException {
+        marker.setWalInUse(true);
+        WalFile file = WalFile.create(opener, directory.resolve(WalFile.PREFIX + files.size()), fileBytes);
+        files.add(file);
+        fileCount = files.size();
+        file.recycle(++generation, clock.monotonicMs());
+        writer.addSpare(file);
+    }
+
+    /** Fsyncs the segments that the full files have entries for, and recycles those files. Appends continue meanwhile. */
+    void checkpoint() throws IOException {
+        List<WalFile> used = writer.usedFiles();
+        segments.fsync(writer.targetsIn(used));
+        for (WalFile file : used.subList(0, Math.max(0, used.size() - 1))) {
+            writer.runExclusively(
+                    () -> { // A repair may be reading the file.
+                        try {
+                            file.recycle(++generation, clock.monotonicMs());
+                        } catch (IOException failed) {
+                            writer.stop();
+                            throw failed;
+                        }
+                        writer.removeOldest();
+                        writer.addSpare(file);
+                    });
+        }
+    }
+
+    /** Stops writing, fsyncs all segments that have entries, and deletes the WAL. Needs no free disk space. Can be retried. */
+    void deleteAll() throws IOException {
+        writer.stop();
+        List<WalFile> used = writer.usedFiles();
+        segments.fsync(writer.targetsIn(used));
+        for (WalFile file : used) {
+            writer.runExclusively(() -> {
+                file.delete();
+                writer.removeOldest();
+            });
+            files.remove(file);
+        }
+        for (WalFile file : files) {
+            file.delete();
+        }
+        files.clear();
+        fileCount = 0;
+        marker.setWalInUse(false);
+        writer.restart();
+    }
+
+    boolean hasFileOlderThan(long ageMs) {
+        long nowMs = clock.monotonicMs();
+        return files.stream().anyMatch(file -> nowMs - file.recycledMs() > ageMs);
+    }
+
+    /** Closes the files that {@link #deleteAll} could not delete. */
+    void close() throws IOException {
+        for (WalFile file : files) {
+            file.close();
+        }
+    }
+}

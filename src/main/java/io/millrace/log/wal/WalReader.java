@@ -1,0 +1,145 @@
+package io.millrace.log.wal;
+
+import static io.millrace.log.wal.WalFormat.FRAME_HEADER_BYTES;
+import static io.millrace.log.wal.WalFormat.MAX_FRAME_BYTES;
+import static io.millrace.log.wal.WalFormat.PAGE_BYTES;
+
+import io.millrace.common.TopicId;
+import io.millrace.common.TopicPartition;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reads the appends that are in a WAL and have not been revoked. Confined to one thread, and the files must not change meanwhile. */
+final class WalReader {
+    /**
+     * Batches that belong at a position of a segment.
+     *
+     * @param batches valid only during the callback
+     */
+    record Append(TopicPartition partition, TopicId topicId, long baseOffset, int position, ByteBuffer batches) {}
+
+    interface AppendConsumer {
+        void accept(Append append) throws IOException;
+    }
+
+    private record Source(Path path, WalFormat.Header header) {}
+
+    private final ByteBuffer buffer = ByteBuffer.allocate(MAX_FRAME_BYTES);
+    private final List<Source> sources = new ArrayList<>();
+    /** The sequence number of each partition's last revoke entry. */
+    private final Map<TopicPartition, Long> revokedAt = new HashMap<>();
+    /** The sequence number of the frame in the buffer, or -1 before the first. */
+    private long sequence;
+
+    WalReader(List<Path> files) throws IOException {
+        for (Path file : files) {
+            try (FileChannel channel = FileChannel.open(file)) {
+                read(channel, 0, PAGE_BYTES);
+                Optional<WalFormat.Header> header = WalFormat.readHeader(buffer, file);
+                header.ifPresent(found -> sources.add(new Source(file, found)));
+            }
+        }
+        sources.sort(Comparator.comparingLong(source -> source.header().generation()));
+    }
+
+    /** Returns the files that have a header, oldest first. */
+    List<Path> files() {
+        return sources.stream().map(Source::path).toList();
+    }
+
+    /**
+     * Passes the appends to the consumer in the order in which they were written.
+     *
+     * @throws CorruptWalException before the first callback, if a frame other than the last is invalid
+     */
+    void forEach(AppendConsumer consumer) throws IOException {
+        scan(append -> {});
+        scan(append -> {
+            if (sequence > revokedAt.getOrDefault(append.partition(), -1L)) {
+                consumer.accept(append);
+            }
+        });
+    }
+
+    private void scan(AppendConsumer consumer) throws IOException {
+        sequence = -1;
+        for (Source source : sources) {
+            try (FileChannel channel = FileChannel.open(source.path())) {
+                scan(source, channel, consumer);
+            }
+        }
+    }
+
+    /** Searches the pages after the last frame too, because another valid frame there proves that one is missing. */
+    private void scan(Source source, FileChannel channel, AppendConsumer consumer) throws IOException {
+        long sizeBytes = channel.size();
+        long expectedAt = PAGE_BYTES;
+        long at = PAGE_BYTES;
+        while (at < sizeBytes) {
+            if (!readFrame(channel, at, source.header().nonce())) {
+                at += PAGE_BYTES;
+                continue;
+            }
+            long found = buffer.getLong(WalFormat.FRAME_SEQUENCE_AT);
+            if (at != expectedAt || (sequence >= 0 && found != sequence + 1)) {
+                throw new CorruptWalException(source.path(), "a frame before byte " + at + " is missing or invalid");
+            }
+            sequence = found;
+            at += WalFormat.roundUpToPage(buffer.limit());
+            expectedAt = at;
+            readEntries(source.path(), consumer);
+        }
+    }
+
+    private boolean readFrame(FileChannel channel, long at, long nonce) throws IOException {
+        if (!read(channel, at, FRAME_HEADER_BYTES) || buffer.getLong(WalFormat.FRAME_NONCE_AT) != nonce) {
+            return false;
+        }
+        int sizeBytes = buffer.getInt(WalFormat.FRAME_SIZE_AT);
+        return sizeBytes > FRAME_HEADER_BYTES
+                && sizeBytes <= MAX_FRAME_BYTES
+                && read(channel, at, sizeBytes)
+                && buffer.getInt(0) == WalFormat.checksum(buffer, sizeBytes);
+    }
+
+    private void readEntries(Path file, AppendConsumer consumer) throws IOException {
+        buffer.position(FRAME_HEADER_BYTES);
+        while (buffer.hasRemaining()) {
+            byte type = buffer.get();
+            switch (type) {
+                case WalFormat.REVOKE -> revokedAt.merge(WalFormat.readPartition(buffer), sequence, Math::max);
+                case WalFormat.APPEND -> consumer.accept(readAppend());
+                default -> throw new CorruptWalException(file, "it has an entry of unknown type " + type);
+            }
+        }
+    }
+
+    private Append readAppend() {
+        TopicPartition partition = WalFormat.readPartition(buffer);
+        TopicId topicId = new TopicId(buffer.getLong(), buffer.getLong());
+        long baseOffset = buffer.getLong();
+        int position = buffer.getInt();
+        int sizeBytes = buffer.getInt();
+        ByteBuffer batches = buffer.slice(buffer.position(), sizeBytes);
+        buffer.position(buffer.position() + sizeBytes);
+        return new Append(partition, topicId, baseOffset, position, batches);
+    }
+
+    /** Returns false if the file ends first. */
+    private boolean read(FileChannel channel, long at, int sizeBytes) throws IOException {
+        buffer.clear().limit(sizeBytes);
+        int count = 0;
+        while (buffer.hasRemaining() && count >= 0) {
+            count = channel.read(buffer, at + buffer.position());
+        }
+        return buffer.flip().limit() == sizeBytes;
+    }
+}

@@ -1,0 +1,90 @@
+package io.millrace.log.wal;
+
+import io.millrace.common.TopicId;
+import io.millrace.common.TopicPartition;
+import io.millrace.log.segment.LogSegment;
+import io.millrace.log.segment.SegmentFile;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A segment file whose appends may be made durable through the WAL. A target is valid only if the file's name, length and earlier bytes
+ * are durable, because replay does not create or truncate files. It therefore starts with a successful fsync, and ends when the file is
+ * truncated or an fsync of it fails.
+ *
+ * <p>Created by the partition's owner. Other threads use it under the lock of the {@link WalWriter}.
+ */
+public final class WalTarget {
+    private final WriteAheadLog wal;
+    private final TopicPartition partition;
+    private final LogSegment segment;
+    private final byte[] entryPrefix;
+    private final int truncations;
+    private final int fsyncFailures;
+    private volatile boolean closed;
+    /** The generation of the newest WAL file that lists this target. Guarded by the writer's lock. */
+    private long generation = -1;
+
+    /** Creates a target for the current state of the file. It may be used once an fsync that starts after this call has succeeded. */
+    public WalTarget(WriteAheadLog wal, TopicPartition partition, TopicId topicId, LogSegment segment) {
+        this.wal = wal;
+        this.partition = partition;
+        this.segment = segment;
+        this.entryPrefix = WalFormat.appendPrefix(partition, topicId, segment.baseOffset());
+        this.truncations = segment.records().truncations();
+        this.fsyncFailures = segment.records().fsyncFailures();
+    }
+
+    /** Returns whether appends to this segment can use this target. Owner only. */
+    public boolean covers(LogSegment active) {
+        return !closed && segment == active && file().truncations() == truncations && !hasFsyncFailed();
+    }
+
+    /** Returns an entry for a range of whole batches, or null if it is large enough to justify its own fsync. */
+    public @Nullable WalEntry entry(int position, int sizeBytes) {
+        return sizeBytes > WalEntry.MAX_BYTES ? null : new WalEntry(this, position, sizeBytes);
+    }
+
+    /** Rejects all entries that are not written yet, including those of a flush in progress. */
+    public void close() {
+        closed = true;
+        if (hasFsyncFailed()) {
+            wal.requestCheckpoint(); // Rewrites the lost pages before the kernel evicts them.
+        }
+    }
+
+    boolean acceptsEntries() {
+        return !closed && !hasFsyncFailed();
+    }
+
+    /** Returns whether the kernel may have dropped pages that are durable only in the WAL. Stays true. */
+    boolean hasFsyncFailed() {
+        return file().fsyncFailures() != fsyncFailures;
+    }
+
+    /** Returns true the first time that it is called for a WAL file. */
+    boolean markListedIn(long fileGeneration) {
+        boolean first = generation != fileGeneration;
+        generation = fileGeneration;
+        return first;
+    }
+
+    WriteAheadLog wal() {
+        return wal;
+    }
+
+    TopicPartition partition() {
+        return partition;
+    }
+
+    long baseOffset() {
+        return segment.baseOffset();
+    }
+
+    SegmentFile file() {
+        return segment.records();
+    }
+
+    byte[] entryPrefix() {
+        return entryPrefix;
+    }
+}

@@ -1,0 +1,246 @@
+package io.millrace.log.wal;
+
+import static io.millrace.log.wal.WalFormat.FRAME_HEADER_BYTES;
+import static io.millrace.log.wal.WalFormat.MAX_FRAME_BYTES;
+
+import io.millrace.common.TopicPartition;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes frames to the files of a WAL. Each frame is durable before the next is written, so only the last one can be torn.
+ *
+ * <p>Thread-safe because of its lock. The thread that holds the lock also writes the entries of the threads that wait for it, so all
+ * owners share one fsync.
+ */
+final class WalWriter {
+    private static final Logger LOG = LoggerFactory.getLogger(WalWriter.class);
+
+    private final int fileBytes;
+    private final ReentrantLock lock = new ReentrantLock();
+    /** At most one element for each thread in {@link #append}. */
+    private final Queue<List<WalEntry>> waiting = new ConcurrentLinkedQueue<>();
+    /** The files that have frames, oldest first. Frames are added to the last one. */
+    private final ArrayDeque<WalFile> used = new ArrayDeque<>();
+    /** The recycled files, in the order of their generations. */
+    private final ArrayDeque<WalFile> spare = new ArrayDeque<>();
+    /** The entries in {@link #frame}. */
+    private final List<WalEntry> framed = new ArrayList<>();
+
+    private @Nullable ByteBuffer frame;
+    private long sequence;
+    /** Set by a failed write or by {@link #stop}. Nothing is written until all files have been removed. */
+    private volatile boolean stopped;
+
+    private volatile long freeBytes;
+    private volatile long usedBytes;
+
+    WalWriter(int fileBytes) {
+        this.fileBytes = fileBytes;
+    }
+
+    /** Work that must not overlap with writes. */
+    interface Exclusive {
+        void run() throws IOException;
+    }
+
+    long freeBytes() {
+        return freeBytes;
+    }
+
+    long usedBytes() {
+        return usedBytes;
+    }
+
+    boolean isStopped() {
+        return stopped;
+    }
+
+    /** Writes as many of the entries as possible and marks them durable. */
+    void append(List<WalEntry> entries) {
+        waiting.add(entries);
+        lock.lock();
+        try {
+            for (List<WalEntry> group = waiting.poll(); group != null; group = waiting.poll()) {
+                group.forEach(this::add);
+            }
+            writeEntries();
+        } finally {
+            framed.clear();
+            unlock();
+        }
+    }
+
+    private void add(WalEntry entry) {
+        if (!framed.isEmpty() && frame().remaining() < entry.sizeBytes()) {
+            writeEntries();
+        }
+        if ((!framed.isEmpty() || beginFrame(entry.sizeBytes())) && entry.encode(frame())) {
+            used.getLast().addTarget(entry.target()); // Before the write, which may reach the disk even if it fails.
+            framed.add(entry);
+        }
+    }
+
+    private void writeEntries() {
+        if (!framed.isEmpty() && writeFrame()) {
+            framed.forEach(WalEntry::markDurable);
+        }
+        framed.clear();
+    }
+
+    /** Starts a frame in a file that has room for its first entry. Returns false if there is none. */
+    private boolean beginFrame(int entryBytes) {
+        if (stopped) {
+            return false;
+        }
+        if (used.isEmpty() || used.getLast().remainingBytes() < FRAME_HEADER_BYTES + entryBytes) {
+            if (spare.isEmpty()) {
+                return false;
+            }
+            used.addLast(spare.removeFirst());
+        }
+        frame().clear()
+                .limit(Math.min(MAX_FRAME_BYTES, used.getLast().remainingBytes()))
+                .position(FRAME_HEADER_BYTES);
+        return true;
+    }
+
+    private boolean writeFrame() {
+        WalFile file = used.getLast();
+        stopped = true; // Unless the write succeeds. A frame after a missing one would look like corruption.
+        try {
+            file.write(frame(), sequence++);
+            stopped = false;
+        } catch (IOException failed) {
+            LOG.warn(
+                    "Cannot write to {}, so each partition will fsync its own log for a while: {}",
+                    file.path(),
+                    failed.toString());
+        }
+        return !stopped;
+    }
+
+    private ByteBuffer frame() {
+        if (frame == null) {
+            frame = WalFormat.allocate(MAX_FRAME_BYTES);
+        }
+        return frame;
+    }
+
+    /** Durably marks all entries of a partition as void. Returns false if the mark could not be written. */
+    boolean revoke(TopicPartition partition) {
+        byte[] entry = WalFormat.revoke(partition);
+        lock.lock();
+        try {
+            if (!beginFrame(entry.length)) {
+                return false;
+            }
+            frame().put(entry);
+            if (!writeFrame()) {
+                return false;
+            }
+            used.forEach(file -> file.targets().remove(partition));
+            return true;
+        } finally {
+            unlock();
+        }
+    }
+
+    /** Returns the segments of a partition that have entries. Waits for a write in progress. */
+    Set<WalTarget> targetsOf(TopicPartition partition) {
+        lock.lock();
+        try {
+            Set<WalTarget> targets = new LinkedHashSet<>();
+            used.forEach(file -> targets.addAll(file.targets().getOrDefault(partition, List.of())));
+            return targets;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Returns the segments that have entries in the given files. */
+    Set<WalTarget> targetsIn(Collection<WalFile> files) {
+        lock.lock();
+        try {
+            Set<WalTarget> targets = new LinkedHashSet<>();
+            files.forEach(file -> file.targets().values().forEach(targets::addAll));
+            return targets;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Returns the files that have frames, oldest first. */
+    List<WalFile> usedFiles() {
+        lock.lock();
+        try {
+            return List.copyOf(used);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    void runExclusively(Exclusive work) throws IOException {
+        lock.lock();
+        try {
+            work.run();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Takes the oldest file out of use, once its frames have been durably invalidated. */
+    void removeOldest() {
+        lock.lock();
+        try {
+            Objects.requireNonNull(used.pollFirst()).targets().clear();
+        } finally {
+            unlock();
+        }
+    }
+
+    void addSpare(WalFile file) {
+        lock.lock();
+        try {
+            spare.addLast(file);
+        } finally {
+            unlock();
+        }
+    }
+
+    /** Stops writing, and gives up the spare files. */
+    void stop() {
+        lock.lock();
+        try {
+            stopped = true;
+            spare.clear();
+        } finally {
+            unlock();
+        }
+    }
+
+    /** Allows writing again, after all files have been deleted. */
+    void restart() {
+        stopped = false;
+    }
+
+    private void unlock() {
+        long remainingBytes = used.isEmpty() ? 0 : used.getLast().remainingBytes();
+        freeBytes = stopped ? 0 : remainingBytes + (long) spare.size() * fileBytes;
+        usedBytes = (long) used.size() * fileBytes - remainingBytes;
+        lock.unlock();
+    }
+}

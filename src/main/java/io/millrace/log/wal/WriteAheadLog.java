@@ -1,0 +1,203 @@
+package io.millrace.log.wal;
+
+import io.millrace.common.Clock;
+import io.millrace.common.TopicPartition;
+import io.millrace.log.file.DiskSpaceReserve;
+import io.millrace.log.file.FileOpener;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The write-ahead log of one log directory. A group commit copies the unflushed batches of many partitions into it and fsyncs once. A
+ * background checkpoint later fsyncs their segments. The WAL is an optimization only: if it is absent, full or failing, each log fsyncs
+ * its own segment.
+ *
+ * <p>Invariants: every flushed byte is fsynced in its segment or is in the WAL, and an entry is {@link #revoke revoked} before its bytes
+ * are removed from a file that keeps its name.
+ *
+ * <p>Thread-safe. {@link #maintenanceLock} is taken before the writer's lock.
+ */
+public final class WriteAheadLog {
+    static final int FILES = 16;
+
+    private static final Logger LOG = LoggerFactory.getLogger(WriteAheadLog.class);
+    private static final long MIN_BYTES = 1 << 20;
+    /** The WAL takes at most this fraction of its disk. */
+    private static final int DISK_FRACTION = 50;
+    /** The files are created only after this many flushes could have used them. */
+    private static final int FLUSHES_BEFORE_START = 64;
+    /** A WAL that takes longer to wrap around is deleted, so that it keeps no copy of deleted records. */
+    private static final long MAX_FILE_AGE_MS = 300_000;
+
+    private static final long RETRY_BACKOFF_MS = 10_000;
+
+    private final Path directory;
+    private final int fileBytes;
+    private final Clock clock;
+    private final WalWriter writer;
+    private final WalCheckpointer checkpointer;
+    private final ReentrantLock maintenanceLock = new ReentrantLock();
+    private final AtomicBoolean maintenanceScheduled = new AtomicBoolean();
+    private final AtomicBoolean checkpointRequested = new AtomicBoolean();
+    private final AtomicInteger missedFlushes = new AtomicInteger();
+    private volatile long pausedUntilMs;
+    private volatile boolean closed;
+    /** Whether the last maintenance failed. Guarded by {@link #maintenanceLock}. */
+    private boolean failing;
+
+    /** Creates a WAL without files, in a directory that {@link WalRecovery} has left without any. */
+    public WriteAheadLog(Path directory, long maxBytes, FileOpener opener, Clock clock, WalMarker marker) {
+        long sizeBytes =
+                Math.max(MIN_BYTES, Math.min(maxBytes, directory.toFile().getTotalSpace() / DISK_FRACTION));
+        this.directory = directory;
+        this.fileBytes = Math.toIntExact(sizeBytes / FILES) & -WalFormat.PAGE_BYTES;
+        this.clock = clock;
+        this.writer = new WalWriter(fileBytes);
+        this.checkpointer = new WalCheckpointer(directory, fileBytes, opener, clock, marker, writer);
+        this.pausedUntilMs = clock.monotonicMs();
+    }
+
+    /** Returns how many bytes of entries will probably fit. Some space is held back for padding and for revoking entries. */
+    public long availableBytes() {
+        return writer.freeBytes() - fileBytes / 8;
+    }
+
+    /** Records that a flush did not use the WAL because there was no space. */
+    public void onMissed() {
+        if (missedFlushes.get() < FLUSHES_BEFORE_START) {
+            missedFlushes.incrementAndGet();
+        }
+    }
+
+    /** Writes and fsyncs the entries. The caller must fsync the segment of each one that is not durable afterward. Blocks on disk I/O. */
+    public void append(List<WalEntry> entries) {
+        writer.append(entries);
+    }
+
+    /**
+     * Makes a partition's segments independent of the WAL, and ensures that its entries are never replayed. Call before a segment is
+     * truncated or replaced, and before a directory takes the partition's name. The log's {@link WalTarget} must already be closed.
+     * Blocks on disk I/O.
+     */
+    public void revoke(TopicPartition partition) throws IOException {
+        Set<WalTarget> targets = writer.targetsOf(partition);
+        if (targets.isEmpty()) {
+            return;
+        }
+        new SegmentSync(writer).fsync(targets);
+        if (!writer.revoke(partition)) {
+            maintenanceLock.lock();
+            try {
+                checkpointer.deleteAll();
+            } finally {
+                maintenanceLock.unlock();
+            }
+        }
+    }
+
+    void requestCheckpoint() {
+        checkpointRequested.set(true);
+    }
+
+    /** Returns the task that adds files or runs a checkpoint, if one is due. The caller must run it on a thread that may block. */
+    public Optional<Runnable> dueTask() {
+        boolean due = writer.isStopped() || needsFiles() || needsCheckpoint();
+        if (!due || isPaused() || !maintenanceScheduled.compareAndSet(false, true)) {
+            return Optional.empty();
+        }
+        return Optional.of(() -> {
+            try {
+                maintain();
+            } finally {
+                maintenanceScheduled.set(false);
+            }
+        });
+    }
+
+    private boolean needsFiles() {
+        return missedFlushes.get() >= FLUSHES_BEFORE_START && checkpointer.needsFiles();
+    }
+
+    private boolean needsCheckpoint() {
+        return checkpointRequested.get() || writer.usedBytes() >= (long) fileBytes * FILES / 2;
+    }
+
+    private boolean isPaused() {
+        return closed || clock.monotonicMs() < pausedUntilMs;
+    }
+
+    /** Does the work that is due, unless another thread is doing it. Also called by a timer. Blocks on disk I/O. */
+    public void maintain() {
+        if (!maintenanceLock.tryLock()) {
+            return;
+        }
+        try {
+            if (!isPaused()) {
+                runMaintenance();
+                failing = false;
+            }
+        } catch (IOException failed) {
+            pause();
+            if (!failing) {
+                LOG.warn(
+                        "Cannot maintain the write-ahead log in {}. Its records are kept, and each partition fsyncs its own"
+                                + " log while it has no space. Check the disk. Cause: {}",
+                        directory,
+                        failed.toString());
+            }
+            failing = true;
+        } finally {
+            maintenanceLock.unlock();
+        }
+    }
+
+    private void runMaintenance() throws IOException {
+        boolean active = checkpointer.fileCount() > 0 || needsFiles();
+        if (writer.isStopped() || (active && DiskSpaceReserve.isLowOnSpace(directory))) {
+            checkpointer.deleteAll();
+            pause();
+        } else if (checkpointer.hasFileOlderThan(MAX_FILE_AGE_MS)) {
+            checkpointer.deleteAll();
+            missedFlushes.set(0);
+        }
+        while (!isPaused() && needsFiles()) {
+            checkpointer.addFile();
+        }
+        if (needsCheckpoint()) {
+            checkpointRequested.set(false);
+            checkpointer.checkpoint();
+        }
+    }
+
+    private void pause() {
+        pausedUntilMs = clock.monotonicMs() + RETRY_BACKOFF_MS;
+    }
+
+    /** Returns the size of the files. */
+    public long sizeBytes() {
+        return (long) checkpointer.fileCount() * fileBytes;
+    }
+
+    /** Fsyncs the segments and deletes the files. If this fails, the next startup replays them. */
+    public void close() throws IOException {
+        maintenanceLock.lock();
+        try {
+            closed = true;
+            checkpointer.deleteAll();
+        } finally {
+            try {
+                checkpointer.close();
+            } finally {
+                maintenanceLock.unlock();
+            }
+        }
+    }
+}

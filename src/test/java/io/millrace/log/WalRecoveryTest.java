@@ -1,0 +1,298 @@
+package io.millrace.log;
+
+import static io.millrace.log.WalFixture.append;
+import static io.millrace.log.WalFixture.flush;
+import static io.millrace.log.WalFixture.logDirectory;
+import static io.millrace.log.WalFixture.walFiles;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.millrace.common.TopicPartition;
+import io.millrace.log.directory.LogManager;
+import io.millrace.log.directory.StorageException;
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Properties;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each test starts with record 1 fsynced in its segment, and records 2 and 3 durable only in the write-ahead log. */
+class WalRecoveryTest {
+    private static final TopicPartition PARTITION = new TopicPartition("orders", 0);
+    private static final int PAGE = LogFixture.PAGE_BYTES;
+
+    private WalFixture fixture;
+    private PartitionLog log;
+
+    @BeforeEach
+    void writeThreeRecords(@TempDir Path home) throws IOException {
+        fixture = new WalFixture(home);
+        log = fixture.create(PARTITION);
+        assertThat(write(1)).isFalse();
+        assertThat(write(2)).isTrue();
+        assertThat(write(3)).isTrue();
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        fixture.close();
+    }
+
+    private boolean write(long timestamp) throws IOException {
+        append(log, 0, 100, timestamp);
+        return flush(log);
+    }
+
+    private List<Long> recordsAfterPowerFailure() throws IOException {
+        fixture.losePower();
+        return LogFixture.timestampsOf(fixture.log(PARTITION));
+    }
+
+    private static String version(Path logDirectory) throws IOException {
+        Properties properties = new Properties();
+        try (Reader reader = Files.newBufferedReader(logDirectory.resolve("meta.properties"))) {
+            properties.load(reader);
+        }
+        return properties.getProperty("version");
+    }
+
+    private static void flipBit(Path file, int position) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[position] ^= 1;
+        Files.write(file, bytes);
+    }
+
+    @Test
+    void replayRestoresRecordsThatTheSegmentLost() throws IOException {
+        Path copy = fixture.fsyncedCopy();
+        assertThat(copy.resolve("a/orders-0/00000000000000000000.log")).hasSize(log.sizeBytes() / 3);
+
+        assertThat(recordsAfterPowerFailure()).containsExactly(1L, 2L, 3L);
+    }
+
+    @Test
+    void replayedRecordsSurviveASecondPowerFailure() throws IOException {
+        Path copy = fixture.fsyncedCopy();
+        fixture.disk.trackAsFsynced(copy);
+        fixture.restartOn(copy);
+
+        assertThat(recordsAfterPowerFailure()).containsExactly(1L, 2L, 3L);
+    }
+
+    @Test
+    void aDisabledWalIsStillReplayed() throws IOException {
+        Path copy = fixture.fsyncedCopy();
+
+        try (LogManager restarted = fixture.open(copy, "0")) {
+            assertThat(LogFixture.timestampsOf(restarted.log(PARTITION).orElseThrow()))
+                    .containsExactly(1L, 2L, 3L);
+            assertThat(restarted.writeAheadLogs()).isEmpty();
+            assertThat(walFiles(copy.resolve("a"))).isEmpty();
+        }
+    }
+
+    @Test
+    void otherProgramsRejectTheDirectoryUntilACleanShutdown() throws IOException {
+        assertThat(version(logDirectory(log))).isEqualTo("1-wal");
+
+        fixture.close();
+
+        assertThat(version(logDirectory(log))).isEqualTo("1");
+        assertThat(walFiles(logDirectory(log))).isEmpty();
+        assertThat(logDirectory(log).resolve(".kafka_cleanshutdown")).exists();
+        Path copy = fixture.fsyncedCopy();
+        assertThat(copy.resolve("a/orders-0/00000000000000000000.log")).hasSize(log.sizeBytes());
+    }
+
+    @Test
+    void aTornLastFrameIsIgnored() throws IOException {
+        Path copy = fixture.fsyncedCopy();
+        flipBit(walFiles(copy.resolve("a")).get(0), 2 * PAGE + 100);
+
+        fixture.restartOn(copy);
+
+        assertThat(LogFixture.timestampsOf(fixture.log(PARTITION))).containsExactly(1L, 2L);
+    }
+
+    @Test
+    void aCorruptEarlierFrameStopsTheStartupAndKeepsTheFiles() throws IOException {
+        Path copy = fixture.fsyncedCopy();
+        Path file = walFiles(copy.resolve("a")).get(0);
+        flipBit(file, PAGE + 100);
+
+        assertThatThrownBy(() -> fixture.open(copy, "1048576"))
+                .isInstanceOf(StorageException.class)
+                .hasMessageContaining(file + " is corrupt")
+                .hasMessageContaining("move all millrace-wal.* files");
+        assertThat(file).exists();
+    }
+
+    @Test
+    void truncatedRecordsDoNotReturn() throws IOException {
+        log.truncateTo(1);
+        write(4);
+
+        assertThat(recordsAfterPowerFailure()).containsExactly(1L, 4L);
+    }
+
+    @Test
+    void aFlushThatWasInFlightDuringATruncationWritesNoEntry() throws IOException {
+        append(log, 0, 100, 4);
+        FlushTicket inFlight = log.prepareFlush();
+        log.truncateTo(3);
+        append(log, 0, 100, 5);
+
+        assertThat(WalFixture.complete(log, inFlight)).isFalse();
+    }
+
+    @Test
+    void aRecreatedReplicaDoesNotGetTheOldRecords() throws IOException {
+        fixture.manager().delete(PARTITION);
+        log = fixture.create(PARTITION);
+        write(4);
+
+        assertThat(recordsAfterPowerFailure()).containsExactly(4L);
+    }
+
+    @Test
+    void aLogThatMovesBackDoesNotGetTheRecordsThatItTruncatedElsewhere() throws IOException {
+        fixture.move(log);
+        log.truncateTo(1);
+        write(4);
+        fixture.move(log);
+
+        assertThat(recordsAfterPowerFailure()).containsExactly(1L, 4L);
+    }
+
+    @Test
+    void aCompactedSegmentIsNotOverwritten() throws Exception {
+        log.components().roller().rollNow();
+        write(4);
+        CleanedSegment cleaned = log.swap().begin(log.swap().cleanable(log.logEnd()));
+        ByteBuffer kept = LogFixture.batch(1, 100, 3);
+        cleaned.append(kept.putLong(0, 2).putInt(12, 0));
+        cleaned.finish();
+        assertThat(log.swap().replace(cleaned)).isTrue();
+
+        assertThat(recordsAfterPowerFailure()).containsExactly(3L, 4L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"delete", "compact"})
+    void aPowerFailureAfterARollLeavesNoGap(String cleanupPolicy) throws IOException {
+        log.updateConfig(log.config().with("cleanup.policy", cleanupPolicy));
+        append(log, 0, 100, 4);
+        log.components().roller().rollNow();
+
+        List<Long> records = recordsAfterPowerFailure();
+
+        assertThat(records).startsWith(1L, 2L, 3L).hasSize(cleanupPolicy.equals("compact") ? 4 : 3);
+        assertThat(fixture.log(PARTITION).logEnd().offset()).isEqualTo(records.size());
+    }
+
+    @Test
+    void aFullWalFallsBackToTheSegmentAndCanStillRevoke() throws IOException {
+        long timestamp = 4;
+        while (write(timestamp)) {
+            timestamp++;
+        }
+        assertThat(timestamp).isEqualTo(17); // One file of 15 frames.
+
+        log.truncateTo(1);
+        write(100);
+
+        assertThat(recordsAfterPowerFailure()).containsExactly(1L, 100L);
+    }
+
+    @Test
+    void theWalWrapsAroundWithinItsSize() throws IOException {
+        int walFlushes = 0;
+        for (long timestamp = 4; timestamp <= 800; timestamp++) {
+            walFlushes += write(timestamp) ? 1 : 0;
+            fixture.maintain();
+        }
+
+        assertThat(walFlushes).isGreaterThan(780);
+        assertThat(walFiles(logDirectory(log))).hasSize(16);
+        assertThat(recordsAfterPowerFailure())
+                .isEqualTo(LongStream.rangeClosed(1, 800).boxed().toList());
+    }
+
+    @Test
+    void anIdleWalIsDeleted() throws IOException {
+        fixture.clock.advanceMs(301_000);
+        fixture.maintain();
+
+        assertThat(walFiles(logDirectory(log))).isEmpty();
+        assertThat(version(logDirectory(log))).isEqualTo("1");
+        assertThat(recordsAfterPowerFailure()).containsExactly(1L, 2L, 3L);
+    }
+
+    @Test
+    void aFailedWalWriteFallsBackToTheSegment() throws IOException {
+        fixture.disk.forceFailsOf = "millrace-wal.0";
+        assertThat(write(4)).isFalse();
+        fixture.disk.forceFailsOf = "none";
+        fixture.maintain();
+        assertThat(walFiles(logDirectory(log))).isEmpty();
+
+        fixture.clock.advanceMs(11_000);
+        fixture.maintain();
+
+        assertThat(write(5)).isTrue();
+        assertThat(recordsAfterPowerFailure()).containsExactly(1L, 2L, 3L, 4L, 5L);
+    }
+
+    @Test
+    void aFailedSegmentFsyncKeepsTheWal() throws IOException {
+        fixture.disk.forceFailsOf = ".log";
+        fixture.clock.advanceMs(301_000);
+        fixture.maintain();
+
+        assertThat(walFiles(logDirectory(log))).isNotEmpty();
+        Path copy = fixture.fsyncedCopy();
+        fixture.disk.forceFailsOf = "none";
+        fixture.restartOn(copy);
+        assertThat(LogFixture.timestampsOf(fixture.log(PARTITION))).containsExactly(1L, 2L, 3L);
+    }
+
+    @Test
+    void pagesThatAFailedFsyncDroppedAreRewrittenBeforeTheWalIsDeleted() throws IOException {
+        fixture.disk.forceFailsOf = ".log";
+        fixture.clock.advanceMs(301_000);
+        fixture.maintain();
+        fixture.disk.forceFailsOf = "none";
+        fixture.clock.advanceMs(11_000);
+
+        fixture.maintain();
+
+        assertThat(walFiles(logDirectory(log))).isEmpty();
+        assertThat(recordsAfterPowerFailure()).containsExactly(1L, 2L, 3L);
+    }
+
+    @Test
+    void recordsThatChangedInThePageCacheAreNotLogged() throws IOException {
+        append(log, 0, 100, 4);
+        flipBit(log.directory().resolve("00000000000000000000.log"), (int) log.sizeBytes() - 5);
+
+        assertThat(flush(log)).isFalse();
+    }
+
+    @Test
+    void aLargeFlushFsyncsItsSegment() throws IOException {
+        log.updateConfig(log.config().with("segment.bytes", "1000000"));
+        append(log, 0, 100_000, 4);
+
+        assertThat(flush(log)).isFalse();
+        assertThat(write(5)).isTrue();
+    }
+}
