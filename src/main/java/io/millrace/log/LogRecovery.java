@@ -155,6 +155,10 @@ final class LogRecovery {
         }
         boolean prepared = damage == null && cursor.corruption() != null && isPreallocatedTail(cursor, nextOffset, due);
         damage = damage == null && !prepared ? cursor.corruption() : damage;
+        if (damage == null && endsBefore(due, nextOffset)) {
+            truncateTransactionIndex(segment, nextOffset);
+            return new Scan(nextOffset, false, false, "the next segment starts at offset " + due.getAsLong());
+        }
         // If another segment follows, a torn write is indistinguishable from corruption and counts as such.
         boolean torn = damage != null && due.isEmpty() && UnsyncedTail.startsAt(records, cursor.position(), nextOffset);
         if (prepared) {
@@ -176,6 +180,15 @@ final class LogRecovery {
         }
         truncateTransactionIndex(segment, nextOffset);
         return new Scan(nextOffset, prepared || damage != null, torn, damage);
+    }
+
+    /**
+     * Returns whether a power failure has kept the next segment but not the last batches of this one. A follower that continued after the
+     * gap would never fetch them. Gaps below the recovery point are left to {@link SegmentGapDetector}, and a log that may have gaps
+     * fsyncs a segment before it creates the next.
+     */
+    private boolean endsBefore(OptionalLong due, long nextOffset) {
+        return contiguous && due.isPresent() && due.getAsLong() > recoveryPoint && nextOffset < due.getAsLong();
     }
 
     /**

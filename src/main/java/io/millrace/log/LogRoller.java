@@ -29,6 +29,9 @@ final class LogRoller {
         }
         long baseOffset = lastOffset - end.offset() <= Integer.MAX_VALUE ? end.offset() : firstOffset;
         state.takeProducerSnapshot();
+        if (state.config().cleanupCompact() || state.gaps().gapsAllowed()) {
+            fsyncUnflushed(old);
+        }
         LogSegment next = create(state.environment(), state.directory(), baseOffset, state.config(), state.nowMs());
         try {
             trimToSize(old);
@@ -39,6 +42,16 @@ final class LogRoller {
         }
         state.segments().append(next);
         state.advanceLogEnd(new LogPosition(end.offset(), baseOffset, 0));
+    }
+
+    /** Recovery could not tell a lost end of this segment from a gap that compaction left. */
+    private static void fsyncUnflushed(LogSegment segment) throws IOException {
+        SegmentFile records = segment.records();
+        int failures = records.fsyncFailures();
+        records.fsyncIfWritten();
+        if (records.fsyncFailures() != failures) {
+            throw new IOException("Cannot roll " + records.path() + ", because its fsync failed");
+        }
     }
 
     /**
