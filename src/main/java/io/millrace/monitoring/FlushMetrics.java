@@ -36,5 +36,7 @@ public final class FlushMetrics implements MetricsSource {
                 .sample(meter.bytes());
         out.counter("millrace_flush_logs_total", "Logs flushed by group commits")
                 .sample(meter.logs());
+        out.counter("millrace_flush_wal_logs_total", "Logs that group commits flushed through a write-ahead log")
+                .sample(meter.walLogs());
     }
 }

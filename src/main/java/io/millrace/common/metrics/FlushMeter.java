@@ -13,6 +13,7 @@ public final class FlushMeter {
 
     private final LongAdder bytes = new LongAdder();
     private final LongAdder logs = new LongAdder();
+    private final LongAdder walLogs = new LongAdder();
 
     /** Records a completed group commit. */
     public void flushed(long tookNanos, long flushedBytes, int logCount) {
@@ -20,6 +21,15 @@ public final class FlushMeter {
         bytes.add(flushedBytes);
         logs.add(logCount);
         sizes.record(flushedBytes * 1_000);
+    }
+
+    /** Records how many logs of a group commit were made durable by a write-ahead log. */
+    public void flushedThroughWal(int logCount) {
+        walLogs.add(logCount);
+    }
+
+    public long walLogs() {
+        return walLogs.sum();
     }
 
     /** Returns a quantile of the group commit size, accurate to a factor of two, or 0 if there were no commits. */

@@ -181,11 +181,6 @@ public final class WriteAheadLog {
         pausedUntilMs = clock.monotonicMs() + RETRY_BACKOFF_MS;
     }
 
-    /** Returns the size of the files. */
-    public long sizeBytes() {
-        return (long) checkpointer.fileCount() * fileBytes;
-    }
-
     /** Fsyncs the segments and deletes the files. If this fails, the next startup replays them. */
     public void close() throws IOException {
         maintenanceLock.lock();

@@ -97,6 +97,17 @@ final class FlushGroup<M extends FlushMember> {
         return nonEmptyBatches.size() + direct.size();
     }
 
+    /** Returns the number of tickets that a write-ahead log made durable. */
+    int walCount() {
+        int count = 0;
+        for (WalBatch batch : nonEmptyBatches) {
+            for (WalEntry entry : batch.entries()) {
+                count += entry.isDurable() ? 1 : 0;
+            }
+        }
+        return count;
+    }
+
     List<WalBatch> walBatches() {
         return batches;
     }

@@ -43,6 +43,7 @@ public final class Flusher {
     /** Records the metrics of a finished group. */
     void recordMetrics(FlushGroup<?> group, long nowNanos) {
         meter.flushed(nowNanos - group.startNanos(), group.sizeBytes(), group.count());
+        meter.flushedThroughWal(group.walCount());
     }
 
     /** Completes on the calling context when every ticket has been fsynced or has failed. */
