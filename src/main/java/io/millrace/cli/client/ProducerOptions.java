@@ -71,6 +71,15 @@ public final class ProducerOptions {
         return properties;
     }
 
+    /** Fails for a transactional ID. The producer would reject the first record, and then wait a whole timeout for it when it closes. */
+    public static void requireNotTransactional(Map<String, Object> properties) {
+        if (properties.containsKey(ProducerConfig.TRANSACTIONAL_ID_CONFIG)) {
+            throw new InvalidSetting(
+                    ProducerConfig.TRANSACTIONAL_ID_CONFIG,
+                    "This command does not use transactions. Remove the setting.");
+        }
+    }
+
     /** The Picocli converter for {@link Acks#of}. */
     static final class AcksConverter implements ITypeConverter<Acks> {
         @Override

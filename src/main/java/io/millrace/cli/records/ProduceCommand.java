@@ -213,7 +213,9 @@ public final class ProduceCommand implements Callable<Integer> {
     private Map<String, Object> properties() {
         Map<String, Object> defaults = producing.properties(client.timeoutMs());
         defaults.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, MAX_RECORD_BYTES);
-        return client.properties(defaults);
+        Map<String, Object> properties = client.properties(defaults);
+        ProducerOptions.requireNotTransactional(properties);
+        return properties;
     }
 
     private InputStream input() throws IOException {
