@@ -40,6 +40,9 @@ final class FailbackReplicator implements AutoCloseable {
     static final String GROUP = FailbackProgressGroup.ID;
 
     private static final Duration POLL = Duration.ofMillis(500);
+
+    /** Short, because closing a consumer waits for the fetch that it has sent ahead, past the end of the log. */
+    private static final int RANGE_FETCH_WAIT_MS = 20;
     /** Large, because each transaction has a fixed cost on the brokers. */
     private static final int RECORDS_PER_TRANSACTION = 10_000;
 
@@ -80,7 +83,7 @@ final class FailbackReplicator implements AutoCloseable {
         this.there = there;
         this.foreign = new ForeignWrites(there);
         this.adminThere = Admin.create(there);
-        this.reader = reader(here);
+        this.reader = consumer(here, IsolationLevel.READ_COMMITTED);
         Map<String, Object> settings = new HashMap<>(there);
         settings.put("transactional.id", GROUP);
         settings.putIfAbsent("compression.type", "lz4");
@@ -90,11 +93,14 @@ final class FailbackReplicator implements AutoCloseable {
         this.writer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
-    static KafkaConsumer<byte[], byte[]> reader(Map<String, Object> cluster) {
-        return reader(cluster, IsolationLevel.READ_COMMITTED);
+    /** A consumer for a range of records that already exist. */
+    static KafkaConsumer<byte[], byte[]> rangeReader(Map<String, Object> cluster, IsolationLevel isolation) {
+        Map<String, Object> settings = new HashMap<>(cluster);
+        settings.putIfAbsent("fetch.max.wait.ms", RANGE_FETCH_WAIT_MS);
+        return consumer(settings, isolation);
     }
 
-    static KafkaConsumer<byte[], byte[]> reader(Map<String, Object> cluster, IsolationLevel isolation) {
+    private static KafkaConsumer<byte[], byte[]> consumer(Map<String, Object> cluster, IsolationLevel isolation) {
         Map<String, Object> settings = new HashMap<>(cluster);
         settings.put("group.id", GROUP); // The consumer does not join this group.
         settings.put("isolation.level", isolation.toString());
@@ -109,7 +115,11 @@ final class FailbackReplicator implements AutoCloseable {
     void begin(Set<TopicPartition> partitions) throws ExecutionException, InterruptedException {
         writer.initTransactions(); // This fences any other instance and aborts its open transaction.
         reader.assign(partitions);
-        new DivergenceFinder(reader, adminThere, () -> reader(here), () -> reader(there))
+        new DivergenceFinder(
+                        reader,
+                        adminThere,
+                        () -> rangeReader(here, IsolationLevel.READ_COMMITTED),
+                        () -> rangeReader(there, IsolationLevel.READ_COMMITTED))
                 .seek(partitions, offsets, foreign, deleted);
     }
 

@@ -67,7 +67,7 @@ final class ForeignWrites {
 
     /** Counts from the first record in a range. It may have none, because a coordinator can write a marker twice. */
     private long between(TopicPartition partition, long from, long to, IsolationLevel isolation) {
-        try (KafkaConsumer<byte[], byte[]> consumer = FailbackReplicator.reader(there, isolation)) {
+        try (KafkaConsumer<byte[], byte[]> consumer = FailbackReplicator.rangeReader(there, isolation)) {
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));
             consumer.seek(partition, Math.max(from, consumer.position(partition, FailbackReplicator.TIMEOUT)));

@@ -34,7 +34,7 @@ final class LastRecords {
         ranges.keySet().forEach(partition -> read.put(partition, new ArrayList<>()));
         Map<TopicPartition, OffsetRange> open = new HashMap<>(ranges);
         open.values().removeIf(OffsetRange::isEmpty);
-        try (KafkaConsumer<byte[], byte[]> consumer = FailbackReplicator.reader(cluster, isolation)) {
+        try (KafkaConsumer<byte[], byte[]> consumer = FailbackReplicator.rangeReader(cluster, isolation)) {
             consumer.assign(List.copyOf(open.keySet()));
             open.forEach((partition, range) -> consumer.seek(partition, range.start()));
             Timer timer = Time.SYSTEM.timer(FailbackReplicator.TIMEOUT);
