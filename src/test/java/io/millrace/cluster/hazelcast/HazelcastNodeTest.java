@@ -9,6 +9,7 @@ import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
 import com.hazelcast.internal.partition.impl.StuckMigration;
 import com.hazelcast.spi.exception.PartitionMigratingException;
+import io.millrace.common.Clock;
 import io.millrace.common.SystemClock;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.FreePorts;
@@ -169,7 +170,9 @@ class HazelcastNodeTest {
     void aSecondNodeOfTheSameNumberIsRefusedWithASentence() throws IOException {
         start(1, 0, new UUID(1, 1));
 
-        assertThatThrownBy(() -> start(1, 1, new UUID(9, 9)))
+        ClusterSettings duplicate = settings(1, 1, new UUID(9, 9));
+
+        assertThatThrownBy(() -> nodes.add(HazelcastNode.start(duplicate, new FastClock())))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("Node ID 1 is already in use");
     }
@@ -260,8 +263,13 @@ class HazelcastNodeTest {
     }
 
     private HazelcastNode start(int nodeId, int port, UUID incarnation) throws IOException {
+        return start(settings(nodeId, port, incarnation));
+    }
+
+    private ClusterSettings settings(int nodeId, int port, UUID incarnation) {
         List<String> seeds = ports.stream().map(number -> "127.0.0.1:" + number).toList();
-        return start(nodeId, "127.0.0.1", ports.get(port), incarnation, seeds);
+        return new ClusterSettings(
+                nodeId, incarnation, "test-" + ports, "127.0.0.1", ports.get(port), seeds, Optional.empty());
     }
 
     private HazelcastNode start(int nodeId, String host, int port, UUID incarnation, List<String> seeds)
@@ -273,5 +281,20 @@ class HazelcastNodeTest {
         HazelcastNode node = HazelcastNode.start(settings, SystemClock.INSTANCE);
         nodes.add(node);
         return node;
+    }
+
+    /** Runs twenty times as fast as real time, which shortens the wait for an older duplicate to leave. */
+    private static final class FastClock implements Clock {
+        private final long startNanos = System.nanoTime();
+
+        @Override
+        public long nowMs() {
+            return System.currentTimeMillis();
+        }
+
+        @Override
+        public long nowNanos() {
+            return 20 * (System.nanoTime() - startNanos);
+        }
     }
 }
