@@ -2,6 +2,7 @@ package io.millrace.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.testkit.Rounds;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -11,12 +12,12 @@ import org.junit.jupiter.api.Test;
  * {@code -Dsimulation.seeds=N} runs more of them.
  */
 class ReplicationSimulationTest {
-    private static final int SEEDS = 400;
+    private static final int SEEDS = Rounds.of("simulation.seeds", 150, 400);
 
     @Test
     void nothingCommittedIsLostWhateverFails() {
         long only = Long.getLong("simulation.seed", -1);
-        long count = only >= 0 ? 1 : Long.getLong("simulation.seeds", SEEDS);
+        long count = only >= 0 ? 1 : SEEDS;
         List<String> broken = new ArrayList<>();
         long acknowledged = 0;
         for (long seed = Math.max(0, only); count > 0; seed++, count--) {

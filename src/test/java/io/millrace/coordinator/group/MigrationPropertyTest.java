@@ -11,6 +11,7 @@ import io.millrace.coordinator.group.common.GroupSettings;
 import io.millrace.coordinator.group.consumer.ConsumerGroup;
 import io.millrace.coordinator.group.consumer.ConsumerMember;
 import io.millrace.coordinator.group.event.CommittedOffset;
+import io.millrace.testkit.SeededTest;
 import io.millrace.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,8 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.RepetitionInfo;
 
 /**
  * Random lives of a group whose members are restarted with another protocol, leave, die, miss answers and meet a new
@@ -41,11 +40,11 @@ class MigrationPropertyTest {
     private boolean cooperative;
     private int created;
 
-    @RepeatedTest(30)
-    void sharesPartitionsAndKeepsOffsetsWhateverTheProtocol(RepetitionInfo repetition) {
-        random = Seeds.random("MigrationPropertyTest", repetition.getCurrentRepetition());
+    @SeededTest(rounds = 12, longRounds = 30)
+    void sharesPartitionsAndKeepsOffsetsWhateverTheProtocol(int repetition) {
+        random = Seeds.random("MigrationPropertyTest", repetition);
         driver = new GroupDriver(GroupSettings.DEFAULTS, topics, random);
-        cooperative = repetition.getCurrentRepetition() % 2 == 0;
+        cooperative = repetition % 2 == 0;
         for (int member = 0; member < MEMBERS; member++) {
             members.add(member());
         }

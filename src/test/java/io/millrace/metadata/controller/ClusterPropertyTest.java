@@ -5,23 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.controller.RegisterBroker.PreviousShutdown;
+import io.millrace.testkit.SeededTest;
 import io.millrace.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.RepetitionInfo;
 
 /** Random histories of a cluster's metadata; {@link ClusterModel} checks after every commit what must always hold. */
 class ClusterPropertyTest {
     private static final int STEPS = 300;
     private static final int NODES = 5;
 
-    @RepeatedTest(200)
-    void elections(RepetitionInfo repetition) {
-        Random random = Seeds.random("elections", repetition.getCurrentRepetition());
+    @SeededTest(rounds = 60, longRounds = 200)
+    void elections(int repetition) {
+        Random random = Seeds.random("elections", repetition);
         ClusterModel cluster = ClusterModel.of(3, random);
         int created = 0;
 

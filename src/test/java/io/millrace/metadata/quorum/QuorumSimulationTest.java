@@ -1,6 +1,7 @@
 package io.millrace.metadata.quorum;
 
 import io.millrace.metadata.quorum.SimulatedQuorum.Faults;
+import io.millrace.testkit.Rounds;
 import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
 
@@ -54,7 +55,7 @@ class QuorumSimulationTest {
     private static void run(LongConsumer life) {
         Long one = Long.getLong("seed");
         long first = one != null ? one : Long.getLong("seeds") != null ? System.nanoTime() : 1;
-        long count = one != null ? 1 : Long.getLong("seeds", 30);
+        long count = one != null ? 1 : Rounds.of("seeds", 12, 30);
         for (long seed = first; seed < first + count; seed++) {
             try {
                 life.accept(seed);

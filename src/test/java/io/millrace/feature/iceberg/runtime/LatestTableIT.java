@@ -29,6 +29,7 @@ import io.millrace.feature.iceberg.table.metadata.TableSnapshot;
 import io.millrace.feature.iceberg.table.metadata.TableVersion;
 import io.millrace.feature.iceberg.table.rows.RangeTranslation.Translated;
 import io.millrace.feature.iceberg.table.rows.RangeTranslator;
+import io.millrace.testkit.SeededTest;
 import io.millrace.testkit.Seeds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -42,8 +43,6 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,10 +70,10 @@ class LatestTableIT {
 
     private record Change(long offset, String key, @Nullable String value) {}
 
-    @RepeatedTest(6)
-    void isWhatAMapIs(@TempDir Path home, RepetitionInfo repetition) throws Exception {
+    @SeededTest(rounds = 2, longRounds = 6)
+    void isWhatAMapIs(int repetition, @TempDir Path home) throws Exception {
         directory = home;
-        Random random = Seeds.random("isWhatAMapIs", repetition.getCurrentRepetition());
+        Random random = Seeds.random("isWhatAMapIs", repetition);
         for (int partition = 0; partition < PARTITIONS; partition++) {
             log.add(new ArrayList<>());
         }

@@ -6,6 +6,7 @@ import io.millrace.common.TopicId;
 import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
 import io.millrace.feature.queues.coordinator.AcquireRequest.Batch;
 import io.millrace.feature.queues.coordinator.OffsetRuns.Run;
+import io.millrace.testkit.SeededTest;
 import io.millrace.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,8 +17,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.RepetitionInfo;
 
 /**
  * Random lives of a partition in a share group, through timeouts, members that go, leaders that are replaced and writes that fail, beside a
@@ -58,9 +57,9 @@ class ShareSimulationTest {
         return new ShareLimits(LOCK_MS, MAX_DELIVERIES, MAX_LOCKS, BACKOFF, true);
     }
 
-    @RepeatedTest(20)
-    void everyRecordIsSettledAndHasOneOwnerAtATime(RepetitionInfo repetition) {
-        random = Seeds.random("ShareSimulationTest", repetition.getCurrentRepetition());
+    @SeededTest(rounds = 6, longRounds = 20)
+    void everyRecordIsSettledAndHasOneOwnerAtATime(int repetition) {
+        random = Seeds.random("ShareSimulationTest", repetition);
         states.send(new ShareCommand.Initialize(KEY, 0, 0)).reply();
         for (int step = 0; step < STEPS; step++) {
             step();
@@ -121,7 +120,9 @@ class ShareSimulationTest {
             count += run.last() - run.first() + 1;
             for (long offset = run.first(); offset <= run.last(); offset++) {
                 assertThat(held).as("offset %d is %s's", offset, member).doesNotContainKey(offset);
-                assertThat(accepted).as("delivered again").doesNotContain(offset);
+                assertThat(accepted.contains(offset))
+                        .as("offset %d is delivered again", offset)
+                        .isFalse();
                 assertThat(resting.getOrDefault(offset, 0L)).isLessThanOrEqualTo(nowMs);
                 held.put(offset, new Held(member, nowMs + LOCK_MS));
                 assertThat(run.deliveries()).isLessThanOrEqualTo(MAX_DELIVERIES);

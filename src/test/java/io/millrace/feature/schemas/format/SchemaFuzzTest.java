@@ -10,14 +10,13 @@ import io.millrace.feature.schemas.type.ReferenceLookup;
 import io.millrace.feature.schemas.type.SchemaText;
 import io.millrace.feature.schemas.type.SchemaType;
 import io.millrace.feature.schemas.type.WireFormat;
+import io.millrace.testkit.SeededTest;
 import io.millrace.testkit.Seeds;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.RepetitionInfo;
 
 /** Whatever is handed in, nothing is thrown: texts with a few wrong places, and bytes that nobody wrote. */
 class SchemaFuzzTest {
@@ -47,9 +46,9 @@ class SchemaFuzzTest {
     private static final List<String> VALUES = List.of(
             "{}", "5", "null", "[1,{\"a\":null}]", "{\"a\":\"x\",\"b\":1.5}", "\"text\"", "{\"a\":{\"int\":5}}", "{");
 
-    @RepeatedTest(10)
-    void nothingIsThrown(RepetitionInfo repetition) {
-        Random random = Seeds.random("schema-fuzz", repetition.getCurrentRepetition());
+    @SeededTest(rounds = 4, longRounds = 10)
+    void nothingIsThrown(int repetition) {
+        Random random = Seeds.random("schema-fuzz", repetition);
         int parsed = 0;
         for (SchemaType type : SchemaType.values()) {
             List<String> texts = TEXTS.getOrDefault(type, List.of());

@@ -9,12 +9,11 @@ import io.millrace.feature.schemas.type.ReferenceLookup;
 import io.millrace.feature.schemas.type.SchemaMismatchException;
 import io.millrace.feature.schemas.type.SchemaText;
 import io.millrace.feature.schemas.type.SchemaType;
+import io.millrace.testkit.SeededTest;
 import io.millrace.testkit.Seeds;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -126,9 +125,9 @@ class JsonSchemaCompatibilityTest {
     }
 
     /** Needs no oracle: where the rules find no problem, every document that fitted before fits now. */
-    @RepeatedTest(30)
-    void whatIsCompatibleTakesEveryDocument(RepetitionInfo repetition) throws Exception {
-        Random random = Seeds.random("json-rules", repetition.getCurrentRepetition());
+    @SeededTest(rounds = 10, longRounds = 30)
+    void whatIsCompatibleTakesEveryDocument(int repetition) throws Exception {
+        Random random = Seeds.random("json-rules", repetition);
         int compared = 0;
         for (int attempt = 0; attempt < 400; attempt++) {
             RandomJsonSchema schemas = new RandomJsonSchema(random);
@@ -151,9 +150,9 @@ class JsonSchemaCompatibilityTest {
         assertThat(compared).isGreaterThan(300);
     }
 
-    @RepeatedTest(10)
-    void whatSaysTheSameInOtherWordsIsCompatible(RepetitionInfo repetition) {
-        Random random = Seeds.random("json-words", repetition.getCurrentRepetition());
+    @SeededTest(rounds = 4, longRounds = 10)
+    void whatSaysTheSameInOtherWordsIsCompatible(int repetition) {
+        Random random = Seeds.random("json-words", repetition);
         for (int attempt = 0; attempt < 200; attempt++) {
             RandomJsonSchema schemas = new RandomJsonSchema(random);
             JsonNode before = schemas.file();
@@ -170,9 +169,9 @@ class JsonSchemaCompatibilityTest {
     }
 
     /** Most of what is refused can be shown by a document at random; for the rest one would have to be lucky. */
-    @RepeatedTest(5)
-    void whatIsIncompatibleHasDocumentsThatDoNotFit(RepetitionInfo repetition) throws Exception {
-        Random random = Seeds.random("json-refusals", repetition.getCurrentRepetition());
+    @SeededTest(rounds = 2, longRounds = 5)
+    void whatIsIncompatibleHasDocumentsThatDoNotFit(int repetition) throws Exception {
+        Random random = Seeds.random("json-refusals", repetition);
         int refused = 0;
         int shown = 0;
         for (int attempt = 0; attempt < 400; attempt++) {

@@ -2,6 +2,7 @@ package io.millrace.feature.search.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.testkit.Rounds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -32,7 +33,8 @@ class CsvLineTest {
     @Test
     void aParserGetsTheTextBackAndNoFormula() {
         Random random = new Random(7);
-        for (int round = 0; round < 200_000; round++) {
+        int rounds = Rounds.of("csv.rounds", 20_000, 200_000);
+        for (int round = 0; round < rounds; round++) {
             StringBuilder text = new StringBuilder();
             for (int length = random.nextInt(8); length > 0; length--) {
                 text.append("=+-@;;\t,\"\"\n\r a1'|＝".charAt(random.nextInt(18)));

@@ -25,6 +25,7 @@ import io.millrace.feature.tiering.s3.TransferThrottle;
 import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.testkit.ManualClock;
+import io.millrace.testkit.SeededTest;
 import io.millrace.testkit.Seeds;
 import io.millrace.testkit.StoreServer;
 import io.vertx.core.Future;
@@ -49,8 +50,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -100,9 +99,9 @@ class BackupPropertyTest {
         memory.close();
     }
 
-    @RepeatedTest(4)
-    void aRestoreHasEverythingThatARoundHasConfirmed(RepetitionInfo repetition) throws IOException {
-        random = Seeds.random("BackupPropertyTest", repetition.getCurrentRepetition());
+    @SeededTest(rounds = 1, longRounds = 4)
+    void aRestoreHasEverythingThatARoundHasConfirmed(int repetition) throws IOException {
+        random = Seeds.random("BackupPropertyTest", repetition);
         create(6);
         failureRate = 0.1;
         for (int step = 1; step <= 300; step++) {

@@ -28,6 +28,7 @@ import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ReplicatedNode;
 import io.millrace.testkit.ReplicatedNodes;
+import io.millrace.testkit.SeededTest;
 import io.millrace.testkit.Seeds;
 import io.millrace.testkit.SteadyClock;
 import io.millrace.testkit.StoreServer;
@@ -43,8 +44,6 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -139,10 +138,10 @@ class TieringClusterTest {
         memory.close();
     }
 
-    @RepeatedTest(2)
-    void keepsEveryRecordSomewhere(RepetitionInfo repetition) throws IOException {
+    @SeededTest(rounds = 1, longRounds = 2)
+    void keepsEveryRecordSomewhere(int repetition) throws IOException {
         start("-1");
-        Random random = Seeds.random("TieringClusterTest", repetition.getCurrentRepetition());
+        Random random = Seeds.random("TieringClusterTest", repetition);
         Random luck = new Random(random.nextLong());
         store.faults((method, path) -> luck.nextInt(5) == 0 ? FAULTS[luck.nextInt(FAULTS.length)] : StoreFault.NONE);
 
