@@ -163,7 +163,9 @@ class HttpWorldsTest {
             }
         }
 
-        assertThat(done).as("what the caller got done").hasSizeGreaterThan(30);
+        assertThat(done)
+                .as("what the caller got done")
+                .hasSizeGreaterThan(InstalledFeatures.contains("schemas") ? 30 : 18);
         assertThat(Untouched.in(full)).isEqualTo(before);
         assertThat(hiddenSchemas()).isEqualTo(schemas);
         assertThat(findings).isEmpty();
