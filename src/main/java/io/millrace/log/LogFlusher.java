@@ -79,8 +79,12 @@ final class LogFlusher {
         }
         long flushedBytes = flush.sizeBytes();
         state.environment().backlog().add(flushedBytes);
-        if (!flush.usedWal()) {
+        // A flush that missed the WAL does not count. Preallocating for many logs would delay the WAL's own growth or
+        // checkpoint.
+        if (flush.walEntry() == null) {
             preallocation.onFlushed(flushedBytes);
+        }
+        if (!flush.usedWal()) {
             state.wal().onFsynced(flush.walTarget());
         }
         state.advanceFlushedEnd(flush.end());
