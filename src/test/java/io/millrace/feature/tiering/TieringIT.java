@@ -9,6 +9,7 @@ import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.InProcessCommand;
 import io.millrace.testkit.RequiresFeature;
+import io.millrace.testkit.SmallInternalTopics;
 import io.millrace.testkit.StoreServer;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
@@ -59,7 +60,7 @@ class TieringIT {
         server = new StoreServer(Files.createDirectories(home.resolve("store")));
         server.start();
         store = new FaultyStore(server.port());
-        Map<String, String> settings = new HashMap<>(StoreServer.settings(store.url()));
+        Map<String, String> settings = SmallInternalTopics.and(StoreServer.settings(store.url()));
         settings.put("remote.log.manager.task.interval.ms", "200");
         settings.put("remote.delete.delay.ms", "200");
         settings.put("remote.deleted.topics.ms", "0");
