@@ -28,12 +28,17 @@ class ClusterFaultIT {
                 WatchedLoad load = new WatchedLoad(cluster.bootstrap(), FaultCluster.TOPIC, PARTITIONS).inBursts()) {
             FaultRun run = new FaultRun(cluster, load, new Random(seed));
 
-            run.strike(NetworkFaults.leaderAlone(LONGER_THAN_DETECTION));
-            run.strike(DiskFaults.lostSegmentOfNextLeader());
-            run.strike(ProcessFaults.pauseLeader(LONGER_THAN_DETECTION));
-            run.strike(ProcessFaults.rollingRestart());
-            run.strike(DiskFaults.flippedBit());
-            run.strike(ProcessFaults.killAll());
+            try {
+                run.strike(NetworkFaults.leaderAlone(LONGER_THAN_DETECTION));
+                run.strike(DiskFaults.lostSegmentOfNextLeader());
+                run.strike(ProcessFaults.pauseLeader(LONGER_THAN_DETECTION));
+                run.strike(ProcessFaults.rollingRestart());
+                run.strike(DiskFaults.flippedBit());
+                run.strike(ProcessFaults.killAll());
+            } catch (Exception | AssertionError failed) {
+                System.out.println(cluster.story());
+                throw failed;
+            }
             FaultReport report = run.finish();
 
             System.out.println(report.table());
