@@ -32,7 +32,7 @@ class AdoptionIT {
 
     @Test
     void servesTheTopicsOfAKafkaThatWasKilledAndLeavesThemInOrder(@TempDir Path home) throws Exception {
-        try (ReferenceKafka kafka = new ReferenceKafka(home, Map.of())) {
+        try (ReferenceKafka kafka = KafkaPast.quicklyRestarting(home, Map.of())) {
             kafka.start();
             fill(kafka);
             kafka.kill();

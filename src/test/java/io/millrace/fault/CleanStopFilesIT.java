@@ -73,7 +73,7 @@ class CleanStopFilesIT {
     @Test
     void aCleanStopLeavesWhatKafkaWouldLeaveAndItsRetentionKeepsTheRecords() throws Exception {
         Map<String, String> quick = Map.of("log.retention.check.interval.ms", "300");
-        try (ReferenceKafka kafka = new ReferenceKafka(home, quick);
+        try (ReferenceKafka kafka = KafkaPast.quicklyRestarting(home, quick);
                 FatJarNode node = new FatJarNode(home, quick)) {
             kafka.start();
             fill(kafka);

@@ -11,6 +11,7 @@ import io.millrace.testkit.ReferenceKafka;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -53,7 +54,7 @@ final class KafkaPast {
 
     /** A Kafka whose metadata log is in a directory of its own, as its users can have it. */
     static ReferenceKafka kafka(Path home) {
-        return new ReferenceKafka(
+        return quicklyRestarting(
                 home,
                 Map.of(
                         "metadata.log.dir", metadataDir(home).toString(),
@@ -63,6 +64,16 @@ final class KafkaPast {
                         "group.initial.rebalance.delay.ms", "0",
                         "log.initial.task.delay.ms",
                                 "3600000")); // Kafka deletes by its default before it knows better.
+    }
+
+    /** A start and a controlled shutdown each take several heartbeats, and a start after a kill waits for the old session to expire. */
+    static ReferenceKafka quicklyRestarting(Path home, Map<String, String> overrides) {
+        Map<String, String> settings = new HashMap<>(Map.of(
+                "broker.heartbeat.interval.ms", "200",
+                "broker.session.timeout.ms", "5000",
+                "log.cleaner.dedupe.buffer.size", "8388608"));
+        settings.putAll(overrides);
+        return new ReferenceKafka(home, settings);
     }
 
     static Path metadataDir(Path home) {

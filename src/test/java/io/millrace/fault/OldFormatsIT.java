@@ -32,7 +32,7 @@ class OldFormatsIT {
 
     @Test
     void servesThemAsKafkaDoesAndKafkaCanHaveThemBack(@TempDir Path home) throws Exception {
-        try (ReferenceKafka kafka = new ReferenceKafka(home, Map.of())) {
+        try (ReferenceKafka kafka = KafkaPast.quicklyRestarting(home, Map.of())) {
             kafka.start();
             try (ClientSession session = new ClientSession(kafka)) {
                 session.create(OLD.topic(), 1, Map.of("retention.ms", "-1"));

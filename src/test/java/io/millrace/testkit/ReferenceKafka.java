@@ -42,11 +42,6 @@ public final class ReferenceKafka implements TestBroker {
         settings.put("transaction.state.log.num.partitions", "3");
         settings.put("log.initial.task.delay.ms", "300");
         settings.put("group.consumer.min.heartbeat.interval.ms", "100");
-        // A start and a controlled shutdown each take several heartbeats, and a start after a kill outwaits the old
-        // session.
-        settings.put("broker.heartbeat.interval.ms", "200");
-        settings.put("broker.session.timeout.ms", "5000");
-        settings.put("log.cleaner.dedupe.buffer.size", "8388608");
         settings.putAll(overrides);
     }
 
