@@ -64,6 +64,7 @@ class KafkaTakeoverIT {
                 Files.move(directory, directory.resolveSibling(directory.getFileName() + "-of-the-first"));
                 LogFixture.copyTree(past.resolve(home.relativize(directory)), directory);
             }
+            node.set("log.wal.bytes", "0"); // Kafka rejects a directory in which a crash has left a write-ahead log.
             takeOverAndGiveBack(kafka, node, true);
         }
     }
