@@ -84,7 +84,7 @@ public final class CommandRunner {
         commands.add("bench", () -> new BenchCommand(console, clock));
         commands.add("dump-log", () -> new DumpLogCommand(console));
         commands.add("version", () -> new VersionCommand(console));
-        commands.add("load-classes", () -> new LoadClassesCommand(starter));
+        commands.add("load-classes", () -> new LoadClassesCommand(starter, this::run));
         moreCommands.accept(commands);
     }
 

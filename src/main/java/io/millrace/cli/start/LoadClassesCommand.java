@@ -15,14 +15,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
  * Loads the classes of a standalone and a clustered broker by starting both kinds in this JVM, for {@code
- * bin/share-classes}. A JVM with {@code -XX:ArchiveClassesAtExit} then writes them to one CDS archive. The brokers stop
- * with the process.
+ * bin/share-classes}. It also runs common commands, which load the classes that serve a broker's first requests. A JVM
+ * with {@code -XX:ArchiveClassesAtExit} then writes them all to one CDS archive. The brokers stop with the process.
  */
 @Command(
         name = "load-classes",
@@ -32,7 +33,11 @@ public final class LoadClassesCommand implements Callable<Integer> {
     private static final int NODES = 3; // A cluster forms only once a majority of three brokers is up.
     private static final int TIMEOUT_SECONDS = 120;
 
+    private static final Map<String, String> QUICK_GROUPS =
+            Map.of("group.initial.rebalance.delay.ms", "0", "offsets.topic.num.partitions", "1");
+
     private final NodeStarter starter;
+    private final ToIntFunction<String[]> commands;
 
     @Option(
             names = "--data",
@@ -41,13 +46,17 @@ public final class LoadClassesCommand implements Callable<Integer> {
             description = "Parent directory for the brokers' data directories.")
     private Path data = Path.of("");
 
-    public LoadClassesCommand(NodeStarter starter) {
+    /** @param commands runs one command line in this JVM and returns its exit code */
+    public LoadClassesCommand(NodeStarter starter, ToIntFunction<String[]> commands) {
         this.starter = starter;
+        this.commands = commands;
     }
 
     @Override
     public Integer call() throws IOException, InterruptedException, ExecutionException, TimeoutException {
-        starter.start(request("alone", Map.of())).close();
+        try (RunningNode standalone = starter.start(request("alone", QUICK_GROUPS))) {
+            runCommonCommands(standalone);
+        }
         List<String> addresses = freeAddresses();
         CompletableFuture<?>[] nodes = new CompletableFuture<?>[NODES];
         for (int index = 0; index < NODES; index++) {
@@ -55,6 +64,30 @@ public final class LoadClassesCommand implements Callable<Integer> {
         }
         CompletableFuture.anyOf(nodes).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         return ExitCode.OK;
+    }
+
+    /** A command that times out on a busy machine prints its error. The archive is then smaller, but still of use. */
+    private void runCommonCommands(RunningNode broker) {
+        String kafka = " --bootstrap-server " + address(broker, "kafka");
+        List<String> lines = List.of(
+                "topic create sample" + kafka,
+                "produce sample record" + kafka,
+                "consume sample --group readers" + kafka,
+                "topic describe sample" + kafka,
+                "group history readers --http " + address(broker, "http"));
+        for (String line : lines) {
+            if (commands.applyAsInt(line.split(" ", -1)) != ExitCode.OK) {
+                return;
+            }
+        }
+    }
+
+    private static String address(RunningNode broker, String protocol) {
+        return broker.addresses().stream()
+                .map(line -> line.split(" ", -1))
+                .filter(words -> words[0].equals(protocol))
+                .findFirst()
+                .orElseThrow()[1];
     }
 
     private CompletableFuture<RunningNode> start(int index, List<String> addresses) {
