@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,6 +15,10 @@ import java.util.function.Predicate;
 
 /** A program started by a test: its output is kept, and it never outlives the test run. Owned by one test thread. */
 public final class ChildProcess implements AutoCloseable {
+    /** JVM options that skip bytecode verification, which is a large part of loading a class. */
+    static final List<String> NO_VERIFICATION =
+            List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote");
+
     private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
     private static final Duration REAP_PATIENCE = Await.PATIENCE;
 
@@ -67,6 +72,15 @@ public final class ChildProcess implements AutoCloseable {
     /** The command line prefix of a Java program that runs on the JDK of the tests. */
     public static String java() {
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    }
+
+    /** The command line of a short-lived Java program, with options that minimize the CPU time of its startup. */
+    public static List<String> smallJvm(String heapOption, String... arguments) {
+        List<String> command =
+                new ArrayList<>(List.of(java(), heapOption, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+        command.addAll(NO_VERIFICATION);
+        command.addAll(List.of(arguments));
+        return command;
     }
 
     public long pid() {

@@ -47,11 +47,8 @@ public record Orders(String bootstrap, Topics topics) {
 
     /** Starts an instance of the application. Its state is kept in a directory of its own. */
     public ChildProcess start(Path home, int number, String... settings) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                ChildProcess.java(),
+        List<String> command = new ArrayList<>(ChildProcess.smallJvm(
                 "-Xmx160m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
                 "-cp",
                 PeerClasspath.of("streams").withTestClasses(),
                 OrdersProgram.class.getName(),

@@ -47,7 +47,7 @@ public final class ReferenceKafka implements TestBroker {
 
     @Override
     public void start() throws IOException, InterruptedException {
-        launch(smallJvm("-Xmx512m"));
+        launch(ChildProcess.smallJvm("-Xmx512m"));
         awaitBrokers(bootstrap(), 1);
     }
 
@@ -62,7 +62,7 @@ public final class ReferenceKafka implements TestBroker {
                             .collect(Collectors.joining("\n")));
             ChildProcess format = run(
                     "kafka storage format",
-                    smallJvm("-Xmx256m"),
+                    ChildProcess.smallJvm("-Xmx256m"),
                     List.of("kafka.tools.StorageTool", "format", "-t", CLUSTER_ID, "-c", properties.toString()));
             if (format.awaitExit(START_PATIENCE) != 0) {
                 throw new AssertionError(format.story());
@@ -78,10 +78,6 @@ public final class ReferenceKafka implements TestBroker {
                 return admin.describeCluster().nodes().get().size() >= count;
             }
         });
-    }
-
-    private static List<String> smallJvm(String heap) {
-        return List.of(ChildProcess.java(), heap, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
     }
 
     private static ChildProcess run(String name, List<String> jvm, List<String> mainAndArguments) throws IOException {

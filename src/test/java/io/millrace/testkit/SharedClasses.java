@@ -15,7 +15,8 @@ import java.util.zip.CheckedInputStream;
 
 /**
  * A CDS archive of the classes that a broker loads, used with {@code -Dmillrace.it.share=true}. The first test process that needs it
- * creates it, and the others wait for it. Thread-safe because a class is initialized once.
+ * creates it, and the others wait for it. Classes that it lacks are not verified, which the unit tests and the tests of the packages do.
+ * Thread-safe because a class is initialized once.
  */
 final class SharedClasses {
     private static final String PREFIX = "integration-test-";
@@ -33,9 +34,12 @@ final class SharedClasses {
         try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             channel.lock(); // Released with the channel.
             Path archive = FatJarNode.JAR.resolveSibling(PREFIX + jarIdentity() + ".jsa");
-            return Files.exists(archive) || create(archive)
-                    ? List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:cds=off", "-Xlog:cds+dynamic=off")
-                    : List.of();
+            if (!Files.exists(archive) && !create(archive)) {
+                return List.of();
+            }
+            List<String> options = new ArrayList<>(ChildProcess.NO_VERIFICATION);
+            options.addAll(List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:cds=off", "-Xlog:cds+dynamic=off"));
+            return List.copyOf(options);
         } catch (IOException failure) {
             throw new AssertionError("cannot create a CDS archive for " + FatJarNode.JAR, failure);
         } catch (InterruptedException interrupted) {

@@ -72,11 +72,8 @@ public final class StoreServer implements AutoCloseable {
                         .map(setting -> setting.getKey() + "=" + setting.getValue())
                         .collect(Collectors.joining("\n")));
         Path logging = Files.writeString(home.resolve("logback.xml"), LOGGING);
-        List<String> command = List.of(
-                ChildProcess.java(),
+        List<String> command = ChildProcess.smallJvm(
                 "-Xmx160m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
                 "-Dlogback.configurationFile=" + logging,
                 "-cp",
                 PeerClasspath.of("s3proxy").toString(),

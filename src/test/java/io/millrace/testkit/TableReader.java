@@ -20,11 +20,8 @@ public final class TableReader implements AutoCloseable {
 
     /** A reader of the tables of the node whose HTTP is at an address. */
     public static TableReader start(String http, String... settings) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                ChildProcess.java(),
+        List<String> command = new ArrayList<>(ChildProcess.smallJvm(
                 "-Xmx256m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
                 "-Dorg.slf4j.simpleLogger.defaultLogLevel=error",
                 "-cp",
                 PeerClasspath.of("iceberg").toString(),

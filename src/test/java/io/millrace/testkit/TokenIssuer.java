@@ -34,11 +34,8 @@ public final class TokenIssuer implements AutoCloseable {
 
     /** Starts it, and waits until it answers. */
     public void start() throws IOException {
-        List<String> command = List.of(
-                ChildProcess.java(),
+        List<String> command = ChildProcess.smallJvm(
                 "-Xmx128m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
                 "-cp",
                 PeerClasspath.of("issuer").toString(),
                 "no.nav.security.mock.oauth2.StandaloneMockOAuth2ServerKt");
