@@ -20,6 +20,11 @@
     <skipTests>false</skipTests>
     <!-- bin/test runs the checks in another directory, beside the tests. -->
     <millrace.build.directory>${project.basedir}/target</millrace.build.directory>
+    <!-- Three test processes keep two cores busy, because tests often wait. FreePorts has ranges for up to four. -->
+    <millrace.test.forks>3</millrace.test.forks>
+    <!-- Where tests create their files. bin/test points unit tests to a tmpfs. -->
+    <millrace.test.tmpdir>${java.io.tmpdir}</millrace.test.tmpdir>
+    <millrace.it.tmpdir>${java.io.tmpdir}</millrace.it.tmpdir>
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -545,13 +550,14 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
-          <runOrder>random</runOrder>
+          <runOrder>alphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>
-          <forkCount>3</forkCount>
+          <forkCount>${millrace.test.forks}</forkCount>
           <forkedProcessTimeoutInSeconds>1500</forkedProcessTimeoutInSeconds>
           <!-- Without the 0, Maven replaces the placeholder with nothing, and all forks share one port range. -->
           <systemPropertyVariables><millrace.test.process>0${surefire.forkNumber}</millrace.test.process></systemPropertyVariables>
-          <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dio.netty.leakDetection.level=paranoid</argLine>
+          <!-- Netty tracks every buffer and reports where a leaked one was allocated. It does not record a stack trace for each access. -->
+          <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "-Djava.io.tmpdir=${millrace.test.tmpdir}" -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=0</argLine>
           <!-- A test that waits for what never comes fails, and prints what each thread does; without this it would hold up the build for ever. -->
           <properties>
             <configurationParameters>
@@ -670,12 +676,13 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
-          <runOrder>random</runOrder>
+          <!-- The long tests (console, crowd, fault) come first, so that no core is idle while the last one ends. -->
+          <runOrder>alphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests> <!-- A named test is in only one execution. -->
           <!-- Without the 0, Maven replaces the placeholder with nothing, and all forks share one port range. -->
           <systemPropertyVariables><millrace.test.process>0${surefire.forkNumber}</millrace.test.process></systemPropertyVariables>
-          <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+          <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "-Djava.io.tmpdir=${millrace.it.tmpdir}"</argLine>
           <properties>
             <configurationParameters>
               junit.jupiter.execution.timeout.default = 10 m
@@ -685,12 +692,11 @@
           </properties>
         </configuration>
         <executions>
-          <!-- Three processes keep two cores busy, because these tests often wait. FreePorts has a range for each. -->
           <execution>
             <id>together</id>
             <goals><goal>integration-test</goal></goals>
             <configuration>
-              <forkCount>3</forkCount>
+              <forkCount>${millrace.test.forks}</forkCount>
               <excludedGroups>alone</excludedGroups>
             </configuration>
           </execution>

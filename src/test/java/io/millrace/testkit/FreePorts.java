@@ -12,10 +12,10 @@ import java.util.stream.IntStream;
  * a free one of those may be somebody's local end a moment later.
  */
 public final class FreePorts {
-    private static final int COUNT = Integer.getInteger("millrace.test.ports", 4_000);
-    /** Each of Maven's three test processes has its own range. Runs that share a machine set {@code millrace.test.port}. */
+    private static final int COUNT = Integer.getInteger("millrace.test.ports", 3_000);
+    /** Each of up to four test processes has its own range. Runs that share a machine set {@code millrace.test.port}. */
     private static final int LOWEST = Integer.getInteger(
-            "millrace.test.port", 20_000 + Integer.getInteger("millrace.test.process", 1) % 3 * COUNT);
+            "millrace.test.port", 20_000 + Integer.getInteger("millrace.test.process", 1) % 4 * COUNT);
 
     private static final int HIGHEST_EXCLUSIVE = LOWEST + COUNT;
     private static final int ATTEMPTS = 1_000;
