@@ -17,6 +17,8 @@ public final class SocketMemory {
         // over 40 MB.
         setDefault("io.netty.allocator.smallCacheSize", "16");
         setDefault("io.netty.allocator.normalCacheSize", "16");
+        // Netty also recycles the small objects that describe buffers and writes. Allocating them is cheaper.
+        setDefault("io.netty.recycler.maxCapacityPerThread", "0");
     }
 
     private static void setDefault(String property, String value) {
