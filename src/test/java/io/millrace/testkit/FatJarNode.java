@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Our broker, as users run it: {@code java -jar target/millrace.jar start}. Owned by one test thread. */
 public final class FatJarNode implements TestBroker {
-    /** Those of {@code bin/millrace}: what users run is what is tested. */
+    /** The options of {@code bin/millrace start --dev}. A test is too short to recover the compilation cost of C2. */
     static final List<String> JVM_OPTIONS =
             List.of("-Xmx256m", "-XX:MaxDirectMemorySize=128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
