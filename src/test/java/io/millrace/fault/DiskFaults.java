@@ -133,7 +133,7 @@ final class DiskFaults {
             int leader = cluster.leaderOf(partition);
             List<Integer> others = cluster.othersThan(leader);
             int holed = others.get(random.nextInt(others.size()));
-            Path directory = cluster.node(holed).logDir().resolve(name);
+            Path directory = cluster.replica(holed, name);
             Await.until(
                     "there is an older segment",
                     PATIENCE,
@@ -171,7 +171,7 @@ final class DiskFaults {
         return new Fault(name, Duration.ZERO, Duration.ofSeconds(10), (cluster, random) -> {
             int node = anyNode(cluster, random);
             String partition = FaultCluster.TOPIC + "-" + random.nextInt(cluster.partitions());
-            Path directory = cluster.node(node).logDir().resolve(partition);
+            Path directory = cluster.replica(node, partition);
             Await.until(
                     "there is an older segment",
                     PATIENCE,

@@ -14,7 +14,6 @@ import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -75,7 +74,7 @@ final class EndingOnDisk implements AutoCloseable {
         EndingOnDisk ending = new EndingOnDisk(load.transactionalId());
         try {
             for (int node = 1; node <= load.cluster().size(); node++) {
-                ending.open(load, load.cluster().node(node).logDir());
+                ending.open(load, node);
             }
             return ending;
         } catch (IOException | AssertionError failed) {
@@ -84,19 +83,19 @@ final class EndingOnDisk implements AutoCloseable {
         }
     }
 
-    private void open(WatchedTransactions load, Path logDir) throws IOException {
+    private void open(WatchedTransactions load, int node) throws IOException {
         int shard = ShardHash.partitionOf(transactionalId, FaultCluster.TRANSACTION_SHARDS);
-        disks.add(new Disk(open(logDir, new TopicPartition(TRANSACTION_STATE_TOPIC_NAME, shard))));
+        disks.add(new Disk(open(load.cluster(), node, new TopicPartition(TRANSACTION_STATE_TOPIC_NAME, shard))));
         List<TopicPartition> all = new ArrayList<>(WatchedTransactions.partitions(WatchedTransactions.OUTPUT));
         all.add(new TopicPartition(
                 GROUP_METADATA_TOPIC_NAME, ShardHash.partitionOf(load.groupId(), FaultCluster.GROUP_SHARDS)));
         for (TopicPartition partition : all) {
-            partitions.computeIfAbsent(partition, none -> new ArrayList<>()).add(open(logDir, partition));
+            partitions.computeIfAbsent(partition, none -> new ArrayList<>()).add(open(load.cluster(), node, partition));
         }
     }
 
-    private SegmentTail open(Path logDir, TopicPartition partition) throws IOException {
-        SegmentTail tail = SegmentTail.open(logDir.resolve(partition.toString()));
+    private SegmentTail open(FaultCluster cluster, int node, TopicPartition partition) throws IOException {
+        SegmentTail tail = SegmentTail.open(cluster.replica(node, partition.toString()));
         tails.add(tail);
         return tail;
     }

@@ -3,6 +3,7 @@ package io.millrace.fault;
 import io.millrace.fault.clock.ClockShift;
 import io.millrace.fault.history.ReplicaComparison;
 import io.millrace.fault.history.Violation;
+import io.millrace.fault.power.BrokerLog;
 import io.millrace.fault.power.VolatileDisk;
 import io.millrace.security.keys.CertificateAuthority;
 import io.millrace.security.keys.ClusterCaFile;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,6 +41,9 @@ public final class FaultCluster implements AutoCloseable {
 
     /** The {@code replication.transport} of all brokers. */
     static final String TRANSPORT = System.getProperty("millrace.fault.transport", "auto");
+
+    /** The number of log directories of each broker, which share its disk. */
+    private static final int LOG_DIRS = Integer.getInteger("millrace.fault.log.dirs", 1);
 
     static final int GROUP_SHARDS = 3;
     static final int TRANSACTION_SHARDS = 3;
@@ -73,6 +78,7 @@ public final class FaultCluster implements AutoCloseable {
     private final FatJarCluster nodes;
     private final List<VolatileDisk> disks = new ArrayList<>();
     private final List<ClockShift> clocks = new ArrayList<>();
+    private final Set<Long> replayedPids = new HashSet<>();
 
     /** What can be broken of each node beside its process and its network; it costs time to have it. */
     enum Gear {
@@ -103,7 +109,12 @@ public final class FaultCluster implements AutoCloseable {
             settings.put("cluster.ca", authority().toString());
             settings.put("replication.transport", TRANSPORT);
         }
+        settings.putAll(ConfigOverrides.fromSystemProperties());
         this.nodes = new FatJarCluster(home, places, settings);
+        for (int node = 1; node <= size; node++) {
+            node(node)
+                    .set("log.dirs", logDirs(node).stream().map(Path::toString).collect(Collectors.joining(",")));
+        }
     }
 
     /** Starts nodes that can be killed, frozen and cut off, and creates the topic. */
@@ -181,6 +192,36 @@ public final class FaultCluster implements AutoCloseable {
 
     FatJarNode node(int nodeId) {
         return nodes.node(nodeId);
+    }
+
+    /** The first one holds the metadata log. */
+    List<Path> logDirs(int nodeId) {
+        Path first = node(nodeId).logDir();
+        return IntStream.rangeClosed(1, LOG_DIRS)
+                .mapToObj(number -> number == 1 ? first : first.resolveSibling("data-" + number))
+                .toList();
+    }
+
+    /** Returns the directory of a broker's replica of a partition. */
+    Path replica(int nodeId, String partition) {
+        return logDirs(nodeId).stream()
+                .map(logDir -> logDir.resolve(partition))
+                .filter(Files::isDirectory)
+                .findFirst()
+                .orElse(node(nodeId).logDir().resolve(partition));
+    }
+
+    /** Remembers the running brokers that replayed a write-ahead log at startup. */
+    void noteReplays() {
+        for (int node : nodeIds()) {
+            if (node(node).story().lines().anyMatch(BrokerLog::isReplay)) {
+                replayedPids.add(node(node).process().pid());
+            }
+        }
+    }
+
+    int replays() {
+        return replayedPids.size();
     }
 
     public String bootstrap() {
@@ -309,7 +350,7 @@ public final class FaultCluster implements AutoCloseable {
     private List<Violation> compareReplicas(String partition) throws IOException {
         Map<Integer, Path> replicas = new TreeMap<>();
         for (int node = 1; node <= size; node++) {
-            replicas.put(node, node(node).logDir().resolve(partition));
+            replicas.put(node, replica(node, partition));
         }
         try {
             return Await.until(

@@ -73,6 +73,8 @@ public final class FaultSuite {
             Map.entry("disk-slow", () -> DiskFaults.slowDisk(SHORT_CUT)),
             Map.entry("power-one", PowerFaults::ofOne),
             Map.entry("power-all", PowerFaults::ofAll),
+            Map.entry("power-truncated", () -> PowerFaults.afterTruncation(false)),
+            Map.entry("power-truncated-all", () -> PowerFaults.afterTruncation(true)),
             Map.entry("lost-segment", DiskFaults::lostSegment),
             Map.entry("lost-segment-kill", DiskFaults::lostSegmentOfNextLeader),
             Map.entry("lagging", () -> LaggingFollower.behindBy(BEHIND_MEGABYTES)),
@@ -140,6 +142,7 @@ public final class FaultSuite {
                 FaultReport report =
                         strike(cluster, load, names, duration, random, () -> Files.exists(home.resolve(ENOUGH)));
                 System.out.println(report.table());
+                System.out.println(cluster.replays() + " startups replayed a write-ahead log");
                 report.complaints().forEach(System.out::println);
                 return report.complaints().isEmpty();
             } catch (Exception | AssertionError failed) {
@@ -175,6 +178,7 @@ public final class FaultSuite {
             Fault fault = fault(name, load.transactions());
             try {
                 run.strike(fault);
+                cluster.noteReplays();
                 load.expectNothingForgotten(name);
             } catch (Exception | AssertionError failed) {
                 // It fails the run. What hours before it and after it did to the records is still worth a verdict.
@@ -184,6 +188,9 @@ public final class FaultSuite {
                 cluster.startMissing();
                 load.records().awaitFlow(1);
             }
+        }
+        if (cluster.replays() == 0 && names.stream().anyMatch(name -> name.startsWith("power-"))) {
+            complaints.add("no startup replayed a write-ahead log, so the power cuts did not test it");
         }
         complaints.addAll(new Vitals(cluster).watch(calm, enough));
         FaultReport report = run.finish(load.stopAndJudge());

@@ -120,8 +120,9 @@ final class MetadataStorm {
                     known -> known.stream().noneMatch(name -> name.startsWith(PREFIX)));
         }
         for (int node = 1; node <= cluster.size(); node++) {
-            Path logDir = cluster.node(node).logDir();
-            Await.until("nothing is orphaned in " + logDir, PATIENCE, () -> orphans(logDir), List::isEmpty);
+            for (Path logDir : cluster.logDirs(node)) {
+                Await.until("nothing is orphaned in " + logDir, PATIENCE, () -> orphans(logDir), List::isEmpty);
+            }
         }
     }
 

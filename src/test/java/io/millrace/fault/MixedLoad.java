@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /** Every kind of load at once, each with its record of what it was told. Owned by the thread that runs the faults. */
@@ -21,6 +22,7 @@ final class MixedLoad implements AutoCloseable {
     private final WatchedRegisters registers;
     private final List<FaultLoads.Load> featureLoads = new ArrayList<>();
     private final Bystanders bystanders;
+    private final WatchedChurn churn;
     private final @Nullable WatchedStreams streams;
 
     /**
@@ -38,6 +40,7 @@ final class MixedLoad implements AutoCloseable {
             featureLoads.add(feature.start(cluster));
         }
         this.bystanders = new Bystanders(cluster);
+        this.churn = new WatchedChurn(cluster, new Random(random.nextLong()));
         this.streams = streams == null ? null : new WatchedStreams(cluster, streams);
     }
 
@@ -50,8 +53,10 @@ final class MixedLoad implements AutoCloseable {
     }
 
     /** What was acknowledged before a fault has to be there behind it, while it is known which one it was. */
-    void expectNothingForgotten(String fault) {
-        List<Violation> forgotten = registers.check(cluster.bootstrap(), cluster.https(), WatchedLoad.nowMs());
+    void expectNothingForgotten(String fault) throws ExecutionException, InterruptedException {
+        List<Violation> forgotten =
+                new ArrayList<>(registers.check(cluster.bootstrap(), cluster.https(), WatchedLoad.nowMs()));
+        forgotten.addAll(churn.check());
         if (!forgotten.isEmpty()) {
             throw new AssertionError("after " + fault + ": " + forgotten);
         }
@@ -61,6 +66,7 @@ final class MixedLoad implements AutoCloseable {
     Verdict stopAndJudge() throws Exception {
         bystanders.expectService();
         Verdict verdict = transactions.stopAndJudge().and(registers.stopAndJudge(cluster.bootstrap(), cluster.https()));
+        verdict = verdict.and(churn.stopAndJudge());
         for (FaultLoads.Load load : featureLoads) {
             verdict = verdict.and(load.stopAndJudge());
         }
@@ -69,7 +75,7 @@ final class MixedLoad implements AutoCloseable {
 
     @Override
     public void close() {
-        List<AutoCloseable> loads = new ArrayList<>(List.of(bystanders, registers, transactions, records));
+        List<AutoCloseable> loads = new ArrayList<>(List.of(bystanders, churn, registers, transactions, records));
         loads.addAll(1, featureLoads);
         if (streams != null) {
             loads.add(0, streams);

@@ -13,13 +13,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A node starts without help on whatever a power cut leaves of its files, and knows all that was acknowledged: {@link PowerCuts}. More
- * cuts with {@code -Dmillrace.fault.cuts=N}.
+ * A broker starts on whatever a power cut leaves of its files, with everything that was acknowledged and nothing that was deleted. See
+ * {@link PowerCuts}. {@code -Dmillrace.fault.cuts=N} sets the number of cuts.
  */
 @Tag("fault")
 class PowerCutIT {
     private static final Duration PATIENCE_FOR_ONE = Duration.ofMinutes(1);
-    private static final int LIFE_SECONDS = 4;
     private static final int CUTS = Rounds.of("millrace.fault.cuts", 6, 10);
 
     @Test
@@ -35,7 +34,6 @@ class PowerCutIT {
                 System.getProperty("java.class.path"),
                 PowerCuts.class.getName(),
                 home.toString(),
-                Integer.toString(LIFE_SECONDS),
                 Integer.toString(CUTS),
                 Long.toString(seed));
 
@@ -43,6 +41,7 @@ class PowerCutIT {
             int exit = cuts.awaitExit(PATIENCE_FOR_ONE.multipliedBy(CUTS));
 
             assertThat(exit).as(cuts.story()).isZero();
+            System.out.println(cuts.stdout());
         }
     }
 }

@@ -87,7 +87,7 @@ final class PromisedRecords implements AutoCloseable {
     }
 
     private static void read(String bootstrap, TopicPartition partition, Sightings log) {
-        try (KafkaConsumer<String, String> consumer = Clients.consumer(bootstrap, Map.of())) {
+        try (KafkaConsumer<String, String> consumer = Clients.consumer(bootstrap, Map.of("fetch.max.wait.ms", 20))) {
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));
             long end = consumer.endOffsets(List.of(partition)).get(partition);

@@ -64,7 +64,7 @@ final class RecordRegisters {
     private static Map<String, String> read(String bootstrap, TopicPartition partition) {
         Map<String, String> found = new HashMap<>();
         try (KafkaConsumer<String, String> consumer =
-                Clients.consumer(bootstrap, Map.of("isolation.level", "read_committed"))) {
+                Clients.consumer(bootstrap, Map.of("isolation.level", "read_committed", "fetch.max.wait.ms", 20))) {
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));
             long end = consumer.endOffsets(List.of(partition)).get(partition);

@@ -1,7 +1,9 @@
 package io.millrace.fault;
 
+import io.millrace.fault.churn.ChurnTopic;
 import io.millrace.fault.power.AfterTheCut;
 import io.millrace.fault.power.DiskDiary;
+import io.millrace.fault.power.Loss;
 import io.millrace.log.directory.LogDirectory;
 import io.millrace.log.file.PartitionMetadataFile;
 import io.millrace.metadata.ClusterState;
@@ -19,20 +21,18 @@ import java.util.stream.Stream;
  * deleted ones. Reads names only, and needs no node for it.
  */
 final class UnknownLogs {
-    private static final int CUTS = 400;
     private static final String JOURNAL = "millrace-metadata.journal";
 
     private UnknownLogs() {}
 
     /** Returns after how many cuts there were some, and prints them. */
-    static int search(DiskDiary diary, int begun, Path home, Random random) throws IOException {
+    static int search(DiskDiary diary, int begun, int cuts, Path home, Random random) throws IOException {
         int found = 0;
-        AfterTheCut after = new AfterTheCut(diary);
-        for (int moment : random.ints(CUTS, begun, diary.size()).sorted().toArray()) {
+        AfterTheCut after = AfterTheCut.withDiskPerDirectory(diary);
+        for (int moment : random.ints(cuts, begun, diary.size()).sorted().toArray()) {
             after.moveTo(moment);
             Path left = Files.createTempDirectory(home, "cut");
-            after.writeTo(
-                    left, random, file -> file.endsWith(JOURNAL) || file.endsWith(PartitionMetadataFile.FILE_NAME));
+            after.writeTo(left, Loss.SOME, random, UnknownLogs::isNeeded);
             List<String> unknown = in(left);
             if (!unknown.isEmpty()) {
                 System.out.printf("UNKNOWN to the metadata after a cut at entry %d: %s%n", moment, unknown);
@@ -43,9 +43,25 @@ final class UnknownLogs {
         return found;
     }
 
+    /** The metadata log and the topic IDs, without the many partitions of the topic that is never deleted. */
+    private static boolean isNeeded(Path path) {
+        boolean isLogDirectory = PowerCuts.LOG_DIRECTORIES.stream().anyMatch(path::endsWith);
+        boolean isPartition =
+                LogDirectory.parse(String.valueOf(path.getFileName())).isPresent();
+        return !path.toString().contains("/" + ChurnTopic.SPREAD.topic() + "-")
+                && (isLogDirectory || isPartition || path.endsWith(JOURNAL) || isTopicId(path));
+    }
+
+    private static boolean isTopicId(Path path) {
+        return path.endsWith(PartitionMetadataFile.FILE_NAME)
+                && LogDirectory.parse(String.valueOf(path.getName(path.getNameCount() - 2)))
+                        .isPresent();
+    }
+
     private static List<String> in(Path left) throws IOException {
-        try (StandaloneClusterStore store = StandaloneClusterStore.open(left, 1);
-                Stream<Path> names = Files.list(left)) {
+        try (StandaloneClusterStore store = StandaloneClusterStore.open(
+                        PowerCuts.logDirectories(left).get(0), 1);
+                Stream<Path> names = Files.walk(left, 2)) {
             ClusterState state = store.state();
             return names.filter(Files::isDirectory)
                     .filter(directory -> LogDirectory.parse(

@@ -61,7 +61,11 @@ final class Vitals {
         note(id, "direct MB", 5, figure(figures, "jvm_buffer_pool_used_bytes\\{pool=\"direct\"\\}") / MEGABYTE);
         note(id, "journal KB", 500, Files.size(node.logDir().resolve("millrace-metadata.journal")) / 1024.0);
         for (String topic : INTERNAL) {
-            note(id, topic + " MB", 5, sizeOf(node.logDir(), topic) / MEGABYTE);
+            long sizeBytes = 0;
+            for (Path logDir : cluster.logDirs(id)) {
+                sizeBytes += sizeOf(logDir, topic);
+            }
+            note(id, topic + " MB", 5, sizeBytes / MEGABYTE);
         }
     }
 

@@ -14,6 +14,8 @@ public record Violation(Kind kind, String partition, String detail) {
         DUPLICATED,
         /** A record is in the log behind one that was sent after it. */
         REORDERED,
+        /** A record, a topic or a partition directory is back after it was deleted or truncated. */
+        RESURRECTED,
         /** The log has a record that nobody sent. */
         INVENTED,
         /** An offset is missing in the log. */

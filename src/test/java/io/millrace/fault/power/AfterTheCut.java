@@ -34,8 +34,10 @@ public final class AfterTheCut {
     private final List<Entry> entries;
     private final Map<Long, Content> contents = new HashMap<>();
     private final Map<Path, Long> names = new TreeMap<>();
-    /** Changes of names that no force has waited for, with their places in the diary. */
-    private final List<Placed> pendingNames = new ArrayList<>();
+    /** For each file system, the name changes that have not been fsynced, with their places in the diary. */
+    private final Map<String, List<Placed>> pendingNames = new TreeMap<>();
+
+    private final boolean diskPerDirectory;
 
     private int at;
 
@@ -83,9 +85,20 @@ public final class AfterTheCut {
         }
     }
 
+    /** For a diary whose directory is one file system. */
     public AfterTheCut(DiskDiary diary) {
+        this(diary, false);
+    }
+
+    private AfterTheCut(DiskDiary diary, boolean diskPerDirectory) {
         this.diary = diary;
         this.entries = diary.entries();
+        this.diskPerDirectory = diskPerDirectory;
+    }
+
+    /** For a diary in which each top-level directory is its own file system, so that an fsync in one does nothing for the others. */
+    public static AfterTheCut withDiskPerDirectory(DiskDiary diary) {
+        return new AfterTheCut(diary, true);
     }
 
     /** Goes on to a later moment. */
@@ -99,13 +112,24 @@ public final class AfterTheCut {
             } else if (entry instanceof Forced forced) {
                 content(forced.file()).settle(forced.upTo());
             } else if (entry instanceof ForcedNames forced) {
-                while (!pendingNames.isEmpty() && pendingNames.get(0).place < forced.upTo()) {
-                    rename(names, pendingNames.remove(0).entry);
+                List<Placed> pending = pendingNamesBeside(forced.directory());
+                while (!pending.isEmpty() && pending.get(0).place < forced.upTo()) {
+                    rename(names, pending.remove(0).entry);
                 }
-            } else {
-                pendingNames.add(new Placed(at, entry));
+            } else if (entry instanceof Made made) {
+                pendingNamesBeside(made.path()).add(new Placed(at, entry));
+            } else if (entry instanceof Deleted deleted) {
+                pendingNamesBeside(deleted.path()).add(new Placed(at, entry));
+            } else if (entry instanceof Renamed renamed) {
+                pendingNamesBeside(renamed.from()).add(new Placed(at, entry));
             }
         }
+    }
+
+    private List<Placed> pendingNamesBeside(Path path) {
+        String disk =
+                diskPerDirectory ? diary.root().relativize(path).getName(0).toString() : "";
+        return pendingNames.computeIfAbsent(disk, none -> new ArrayList<>());
     }
 
     private Content content(long file) {
@@ -118,7 +142,8 @@ public final class AfterTheCut {
         } else if (change instanceof Deleted deleted) {
             names.remove(deleted.path());
         } else if (change instanceof Renamed renamed) {
-            for (Path path : List.copyOf(names.keySet())) {
+            boolean isFile = names.getOrDefault(renamed.from(), DiskDiary.DIRECTORY) != DiskDiary.DIRECTORY;
+            for (Path path : isFile ? List.of(renamed.from()) : List.copyOf(names.keySet())) {
                 if (path.startsWith(renamed.from())) {
                     Path to =
                             renamed.to().resolve(renamed.from().relativize(path).toString());
@@ -130,30 +155,53 @@ public final class AfterTheCut {
 
     /** Writes what is there when the power goes at this moment into an empty directory. */
     public void writeTo(Path target, RandomGenerator random) throws IOException {
-        writeTo(target, random, everything -> true);
+        writeTo(target, Loss.SOME, random, everything -> true);
     }
 
-    /** As {@link #writeTo(Path, RandomGenerator)}, with the content of some files only; the others are empty. */
-    public void writeTo(Path target, RandomGenerator random, Predicate<Path> whole) throws IOException {
-        Map<Path, Long> left = new TreeMap<>(names);
-        int changes = random.nextInt(pendingNames.size() + 1);
-        pendingNames.subList(0, changes).forEach(change -> rename(left, change.entry));
-        for (Map.Entry<Path, Long> name : left.entrySet()) {
-            Path path = target.resolve(diary.root().relativize(name.getKey()).toString());
+    /** As {@link #writeTo(Path, RandomGenerator)}, with the given loss, and only the wanted files and directories. */
+    public void writeTo(Path target, Loss loss, RandomGenerator random, Predicate<Path> wanted) throws IOException {
+        for (Map.Entry<Path, Long> name : namesAfter(loss, random).entrySet()) {
+            if (!wanted.test(name.getKey())) {
+                continue;
+            }
+            Path path = target.resolve(relative(name.getKey()));
             if (name.getValue() == DiskDiary.DIRECTORY) {
                 Files.createDirectories(path);
-            } else if (whole.test(name.getKey())) {
-                Content content = cut(content(name.getValue()), random);
-                Files.write(path, Arrays.copyOf(content.bytes, content.length));
             } else {
-                Files.createFile(path);
+                Content content = cut(content(name.getValue()), loss.kept(PERMILLE, random), random);
+                Files.write(path, Arrays.copyOf(content.bytes, content.length));
             }
         }
     }
 
-    private static Content cut(Content content, RandomGenerator random) {
+    /** Returns the fsynced content of each file that has later changes at this moment, by its relative path after {@link Loss#NONE}. */
+    public Map<String, byte[]> durableContent() {
+        Map<Path, Long> all = new TreeMap<>(names);
+        pendingNames.values().forEach(pending -> pending.forEach(change -> rename(all, change.entry)));
+        Map<String, byte[]> durable = new HashMap<>();
+        all.forEach((path, file) -> {
+            Content content = contents.get(file);
+            if (content != null && !content.pending.isEmpty()) {
+                durable.put(relative(path), Arrays.copyOf(content.bytes, content.length));
+            }
+        });
+        return durable;
+    }
+
+    private String relative(Path path) {
+        return diary.root().relativize(path).toString();
+    }
+
+    private Map<Path, Long> namesAfter(Loss loss, RandomGenerator random) {
+        Map<Path, Long> left = new TreeMap<>(names);
+        for (List<Placed> pending : pendingNames.values()) {
+            pending.subList(0, loss.kept(pending.size(), random)).forEach(change -> rename(left, change.entry));
+        }
+        return left;
+    }
+
+    private static Content cut(Content content, int keptOfThousand, RandomGenerator random) {
         Content left = new Content(content);
-        int keptOfThousand = random.nextInt(PERMILLE + 1);
         for (Placed change : content.pending) {
             if (change.entry instanceof Resized resized && random.nextInt(PERMILLE) < keptOfThousand) {
                 left.resize((int) resized.sizeBytes());

@@ -7,18 +7,24 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.WritableByteChannel;
+import java.nio.file.Path;
 
-/** An open file, or a directory, whose changes and forces are noted. As thread-safe as what it is around. */
+/**
+ * An open file or directory whose writes and fsyncs are recorded. Only {@link #force} makes a write durable, whatever options the file
+ * was opened with: direct I/O bypasses the page cache, but not the disk's cache. As thread-safe as the channel that it wraps.
+ */
 final class DiaryChannel extends FileChannel {
     private final FileChannel channel;
     private final DiskDiary diary;
     private final long file;
+    private final Path path;
     private final boolean appends;
 
-    DiaryChannel(FileChannel channel, DiskDiary diary, long file, boolean appends) {
+    DiaryChannel(FileChannel channel, DiskDiary diary, long file, Path path, boolean appends) {
         this.channel = channel;
         this.diary = diary;
         this.file = file;
+        this.path = path;
         this.appends = appends;
     }
 
@@ -32,7 +38,10 @@ final class DiaryChannel extends FileChannel {
     public void force(boolean metaData) throws IOException {
         int begun = diary.size();
         channel.force(metaData);
-        diary.note(file == DiskDiary.DIRECTORY ? new DiskDiary.ForcedNames(begun) : new DiskDiary.Forced(file, begun));
+        diary.note(
+                file == DiskDiary.DIRECTORY
+                        ? new DiskDiary.ForcedNames(path, begun)
+                        : new DiskDiary.Forced(file, begun));
     }
 
     @Override

@@ -52,11 +52,24 @@ public final class DiaryProvider extends FileSystemProvider {
 
     /** Keeps a diary of an existing directory from now on, in a JVM that has this for every path. */
     public static DiskDiary watch(Path root) throws IOException {
-        return ((DiaryProvider) FileSystems.getDefault().provider()).keepDiary(root);
+        return watch(root, Map.of());
+    }
+
+    /**
+     * As {@link #watch(Path)}, for a directory that a killed process left, some of which is still only in the page cache.
+     *
+     * @param durable the result of {@link AfterTheCut#durableContent}
+     */
+    public static DiskDiary watch(Path root, Map<String, byte[]> durable) throws IOException {
+        return ((DiaryProvider) FileSystems.getDefault().provider()).keepDiary(root, durable);
     }
 
     /** What is there already is taken to be on the disk. */
     DiskDiary keepDiary(Path root) throws IOException {
+        return keepDiary(root, Map.of());
+    }
+
+    DiskDiary keepDiary(Path root, Map<String, byte[]> durable) throws IOException {
         Path own = absolute(root);
         DiskDiary begun = new DiskDiary(own);
         try (Stream<Path> found = Files.walk(own)) {
@@ -64,16 +77,30 @@ public final class DiaryProvider extends FileSystemProvider {
                 boolean isDirectory = Files.isDirectory(path);
                 long number = isDirectory ? DiskDiary.DIRECTORY : begun.newFile();
                 begun.note(new DiskDiary.Made(path, number));
+                begun.note(new DiskDiary.ForcedNames(path, begun.size()));
                 if (!isDirectory) {
                     numbers.put(key(path), number);
-                    begun.note(new DiskDiary.Written(number, 0, ByteBuffer.wrap(Files.readAllBytes(path))));
-                    begun.note(new DiskDiary.Forced(number, begun.size()));
+                    noteContent(
+                            begun,
+                            number,
+                            Files.readAllBytes(path),
+                            durable.get(own.relativize(path).toString()));
                 }
             }
         }
-        begun.note(new DiskDiary.ForcedNames(begun.size()));
         diary = begun;
         return begun;
+    }
+
+    private static void noteContent(DiskDiary diary, long file, byte[] cached, byte @Nullable [] durable) {
+        diary.note(new DiskDiary.Written(file, 0, ByteBuffer.wrap(durable == null ? cached : durable)));
+        diary.note(new DiskDiary.Forced(file, diary.size()));
+        if (durable != null) {
+            if (cached.length < durable.length) {
+                diary.note(new DiskDiary.Resized(file, cached.length));
+            }
+            diary.note(new DiskDiary.Written(file, 0, ByteBuffer.wrap(cached)));
+        }
     }
 
     /** A path of the system as one of this. */
@@ -98,7 +125,7 @@ public final class DiaryProvider extends FileSystemProvider {
         boolean writes = options.contains(StandardOpenOption.WRITE) || options.contains(StandardOpenOption.APPEND);
         if (kept == null || (!writes && Files.isDirectory(own))) {
             FileChannel channel = real.newFileChannel(own, options, attributes);
-            return kept == null ? channel : new DiaryChannel(channel, kept, DiskDiary.DIRECTORY, false);
+            return kept == null ? channel : new DiaryChannel(channel, kept, DiskDiary.DIRECTORY, own, false);
         }
         FileChannel[] opened = new FileChannel[1];
         if (writes && Files.notExists(own)) {
@@ -114,7 +141,7 @@ public final class DiaryProvider extends FileSystemProvider {
             opened[0] = real.newFileChannel(own, options, attributes);
         }
         return new DiaryChannel(
-                Objects.requireNonNull(opened[0]), kept, number(own), options.contains(StandardOpenOption.APPEND));
+                Objects.requireNonNull(opened[0]), kept, number(own), own, options.contains(StandardOpenOption.APPEND));
     }
 
     private long number(Path own) throws IOException {

@@ -35,8 +35,8 @@ public final class DiskDiary {
 
     record Deleted(Path path) implements Entry {}
 
-    /** All names that were made, changed or deleted before entry {@code upTo} are as they were then. */
-    record ForcedNames(int upTo) implements Entry {}
+    /** A directory was fsynced, which makes the name changes on its file system before entry {@code upTo} durable. */
+    record ForcedNames(Path directory, int upTo) implements Entry {}
 
     static final long DIRECTORY = -1;
 
