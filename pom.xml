@@ -556,8 +556,7 @@
           <forkedProcessTimeoutInSeconds>1500</forkedProcessTimeoutInSeconds>
           <!-- Without the 0, Maven replaces the placeholder with nothing, and all forks share one port range. -->
           <systemPropertyVariables><millrace.test.process>0${surefire.forkNumber}</millrace.test.process></systemPropertyVariables>
-          <!-- Netty tracks every buffer and reports where a leaked one was allocated. It does not record a stack trace for each access. -->
-          <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "-Djava.io.tmpdir=${millrace.test.tmpdir}" -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=0</argLine>
+          <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "-Djava.io.tmpdir=${millrace.test.tmpdir}" -Dio.netty.leakDetection.level=paranoid</argLine>
           <!-- A test that waits for what never comes fails, and prints what each thread does; without this it would hold up the build for ever. -->
           <properties>
             <configurationParameters>
