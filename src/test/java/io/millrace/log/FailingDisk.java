@@ -37,6 +37,9 @@ final class FailingDisk implements FileOpener {
     /** Ending of the files whose forces fail. */
     String forceFailsOf = "none";
 
+    /** Runs at the start of each force. */
+    Runnable beforeForce = () -> {};
+
     int forces;
     int writes;
 
@@ -172,6 +175,7 @@ final class FailingDisk implements FileOpener {
         @Override
         public void force(boolean metaData) throws IOException {
             forces++;
+            beforeForce.run();
             if (forceFails || path.toString().endsWith(forceFailsOf)) {
                 drop();
                 throw new IOException("Input/output error");

@@ -228,6 +228,15 @@ class WalRecoveryTest {
     }
 
     @Test
+    void maintenanceDuringAWriteKeepsTheWal() throws IOException {
+        fixture.disk.beforeForce = fixture::maintain;
+        assertThat(write(4)).isTrue();
+        fixture.disk.beforeForce = () -> {};
+
+        assertThat(write(5)).isTrue();
+    }
+
+    @Test
     void anIdleWalIsDeleted() throws IOException {
         fixture.clock.advanceMs(301_000);
         fixture.maintain();

@@ -120,17 +120,19 @@ final class WalWriter {
 
     private boolean writeFrame() {
         WalFile file = used.getLast();
-        stopped = true; // Unless the write succeeds. A frame after a missing one would look like corruption.
+        boolean written = false;
         try {
             file.write(frame(), sequence++);
-            stopped = false;
+            written = true;
         } catch (IOException failed) {
             LOG.warn(
                     "Cannot write to {}, so each partition will fsync its own log for a while: {}",
                     file.path(),
                     failed.toString());
+        } finally {
+            stopped = !written; // A frame after a missing one would look like corruption.
         }
-        return !stopped;
+        return written;
     }
 
     private ByteBuffer frame() {
