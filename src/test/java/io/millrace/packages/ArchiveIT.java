@@ -12,7 +12,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code millrace-VERSION.tar.gz}. */
 @Tag("programs")
-@Tag("alone")
 class ArchiveIT {
     @Test
     void unpackedItRunsFromAnyFolderThroughALinkInThePath(@TempDir Path home) throws Exception {

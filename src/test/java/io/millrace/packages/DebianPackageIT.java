@@ -14,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The Debian package, from {@code dpkg -i} to {@code dpkg --purge}. Its service runs as its unit says, without systemd. */
 @Tag("root")
 @Tag("programs")
-@Tag("alone")
 class DebianPackageIT {
     private static final String UNIT = "/usr/lib/systemd/system/millrace.service";
 
@@ -55,9 +54,9 @@ class DebianPackageIT {
             assertThat(debian.path(SETTINGS)).hasContent("log.dirs=/srv/millrace");
             assertThat(debian.path("/var/lib/millrace/orders-0")).isDirectory();
 
+            assertThat(debian.findChanged("*millrace*")).contains(SETTINGS, JAR, "/var/lib/millrace");
             assertThat(debian.run("dpkg", "--purge", "millrace")).doesNotContain("not empty");
-            assertThat(debian.run("find", "/etc", "/usr", "/var", "-name", "*millrace*"))
-                    .isEmpty();
+            assertThat(debian.findChanged("*millrace*")).isEmpty();
             assertThat(debian.path("/etc/passwd")).content().doesNotContain("millrace");
         }
     }

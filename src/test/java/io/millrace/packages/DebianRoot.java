@@ -14,23 +14,26 @@ import java.util.List;
  */
 final class DebianRoot implements AutoCloseable {
     private final Path root;
+    private final Path changes;
 
-    private DebianRoot(Path root) {
+    private DebianRoot(Path root, Path changes) {
         this.root = root;
+        this.changes = changes;
     }
 
     static DebianRoot mount(Path home) throws IOException, InterruptedException {
         Path changes = Files.createDirectory(home.resolve("changes"));
         Path work = Files.createDirectory(home.resolve("work"));
         Path root = Files.createDirectory(home.resolve("root"));
-        DebianRoot mounted = new DebianRoot(root);
+        DebianRoot mounted = new DebianRoot(root, changes);
+        // Without "volatile", unmounting waits until the whole underlying file system is synced.
         program(
                 "mount",
                 "-t",
                 "overlay",
                 "millrace",
                 "-o",
-                "lowerdir=/,upperdir=" + changes + ",workdir=" + work,
+                "volatile,lowerdir=/,upperdir=" + changes + ",workdir=" + work,
                 root + "");
         program("mount", "--bind", "/proc", root.resolve("proc").toString());
         program("mount", "--bind", "/dev", root.resolve("dev").toString());
@@ -40,6 +43,11 @@ final class DebianRoot implements AutoCloseable {
     /** A folder in here, as the machine outside sees it. */
     Path path(String path) {
         return root.resolve(path.substring(1));
+    }
+
+    /** The files and directories with a matching name that were added or changed in /etc, /usr and /var, one per line. */
+    String findChanged(String glob) throws IOException, InterruptedException {
+        return program("find", changes + "/etc", changes + "/usr", changes + "/var", "-name", glob);
     }
 
     /** The command that runs another one in here, as a user. */

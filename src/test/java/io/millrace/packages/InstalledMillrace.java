@@ -21,6 +21,12 @@ final class InstalledMillrace {
     /** A source tree builds the jar first. */
     private static final Duration START_PATIENCE = Duration.ofMinutes(5);
 
+    /**
+     * A Bash function that replaces {@code renice}, so that the CDS archive is created at the current priority. At the lowest priority it
+     * would get no CPU time beside other tests. {@link StartScriptIT} checks the priority.
+     */
+    private static final Map<String, String> KEEP_PRIORITY = Map.of("BASH_FUNC_renice%%", "() { type -P renice; }");
+
     private final List<String> command;
     private final Path directory;
     private final int port = FreePorts.next();
@@ -45,8 +51,7 @@ final class InstalledMillrace {
     }
 
     /**
-     * Starts a broker, writes to a topic, reads it, and does so again after a restart. Callers need the tag {@code alone}: the CDS archive
-     * is created at the lowest priority, and gets no CPU time beside other tests.
+     * Starts a broker, writes to a topic, reads it, and does so again after a restart.
      *
      * @param classes where the first start leaves the archive of classes for the second
      */
@@ -89,7 +94,7 @@ final class InstalledMillrace {
     private ChildProcess program(List<String> arguments) throws IOException {
         List<String> all = new ArrayList<>(command);
         all.addAll(arguments);
-        return ChildProcess.start("millrace " + String.join(" ", arguments), all, directory, Map.of());
+        return ChildProcess.start("millrace " + String.join(" ", arguments), all, directory, KEEP_PRIORITY);
     }
 
     private static Path archive(Path folder) throws IOException {

@@ -26,7 +26,7 @@ class StartScriptIT {
     private static final String JAVA = """
             #!/bin/sh
             for word; do
-              case $word in -XX:ArchiveClassesAtExit=*) echo "$@" >"${word#*=}" ;; esac
+              case $word in -XX:ArchiveClassesAtExit=*) echo "nice=$(nice)" "$@" >"${word#*=}" ;; esac
             done
             echo "$@"
             """;
@@ -39,6 +39,7 @@ class StartScriptIT {
         assertThat(run(home, "start")).doesNotContain("SharedArchiveFile").endsWith("-jar " + jar + " start");
         Await.until("the archive for the next start", () -> archives(lib).size() == 1);
         Path archive = archives(lib).get(0);
+        assertThat(archive).as("is written at the lowest priority").content().startsWith("nice=19 ");
         assertThat(run(home, "version")).contains("-XX:SharedArchiveFile=" + archive);
 
         // Built again from the same sources: the JVM would refuse the archive.
