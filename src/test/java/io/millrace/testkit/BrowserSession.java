@@ -19,32 +19,27 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.openqa.selenium.By;
 import org.openqa.selenium.ElementNotInteractableException;
+import org.openqa.selenium.JavascriptException;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
+import org.openqa.selenium.ScriptTimeoutException;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.TimeoutException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
-import org.openqa.selenium.chrome.ChromeDriverService;
-import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
-import org.openqa.selenium.logging.LoggingPreferences;
 import org.openqa.selenium.support.ui.WebDriverWait;
 
 /**
  * A headless Chromium that looks at the console of one node. What the page complains about in the browser's console is kept for
  * {@link #complaints}. Owned by one test thread.
- *
- * <p>Debian's packages {@code chromium} and {@code chromium-driver} must be there; other places are named by
- * {@code -Dmillrace.it.chromium} and {@code -Dmillrace.it.chromedriver}.
  */
 public final class BrowserSession implements AutoCloseable {
     private static final Duration PATIENCE = Await.PATIENCE;
     private static final Pattern REFUSED = Pattern.compile("with a status of (4|503)");
     private static final Path SCREENSHOTS = Path.of("target", "screenshots");
-    private static final Path CHROMIUM = Path.of(System.getProperty("millrace.it.chromium", "/usr/bin/chromium"));
-    private static final Path DRIVER = Path.of(System.getProperty("millrace.it.chromedriver", "/usr/bin/chromedriver"));
+    private static final boolean KEEP_SCREENSHOTS = Boolean.getBoolean("millrace.it.screenshots");
 
     private final String base;
     private final ChromeDriver driver;
@@ -57,41 +52,13 @@ public final class BrowserSession implements AutoCloseable {
      * @param profile a directory for what the browser keeps, new for each session
      */
     public BrowserSession(String base, Path profile) {
-        FastTier.checkMayRun("chromedriver");
         this.base = base;
-        for (Path program : List.of(CHROMIUM, DRIVER)) {
-            if (!Files.isExecutable(program)) {
-                throw new AssertionError(program + " is missing. Install it, for example with: "
-                        + "apt-get install chromium chromium-driver");
-            }
-        }
-        LoggingPreferences logging = new LoggingPreferences();
-        logging.enable(LogType.BROWSER, Level.ALL);
-        ChromeOptions options = new ChromeOptions();
-        options.setBinary(CHROMIUM.toFile());
-        options.setCapability("goog:loggingPrefs", logging);
-        options.setAcceptInsecureCerts(true); // Those of a node that signs its own.
-        options.addArguments(
-                "--headless=new",
-                "--no-sandbox",
-                "--disable-gpu",
-                "--disable-quic",
-                "--no-first-run",
-                "--disable-background-networking",
-                "--disable-component-update",
-                "--disable-sync",
-                "--disable-dev-shm-usage",
-                "--force-prefers-reduced-motion",
-                "--window-size=1280,900",
-                "--user-data-dir=" + profile);
-        ChromeDriverService service = new ChromeDriverService.Builder()
-                .usingDriverExecutable(DRIVER.toFile())
-                .usingAnyFreePort()
-                .build();
-        this.driver = new ChromeDriver(service, options);
+        this.driver = HeadlessChromium.start(profile);
         driver.manage().timeouts().scriptTimeout(PATIENCE);
         this.wait = new WebDriverWait(driver, PATIENCE, Duration.ofMillis(50));
         wait.ignoring(StaleElementReferenceException.class);
+        // A script fails with one of these if the page navigates meanwhile. A timeout reports the last one.
+        wait.ignoring(JavascriptException.class, ScriptTimeoutException.class);
         wait.ignoring(ElementNotInteractableException.class); // Also when another element is in its way for a moment.
     }
 
@@ -133,10 +100,7 @@ public final class BrowserSession implements AutoCloseable {
     public WebElement await(String css, String text) {
         return until(
                 "no " + css + " says '" + text + "'",
-                () -> all(css).stream()
-                        .filter(element -> element.getText().contains(text))
-                        .findFirst()
-                        .orElse(null));
+                () -> containing(css, text).findFirst().orElse(null));
     }
 
     /** Waits until nothing fits any more. */
@@ -148,13 +112,31 @@ public final class BrowserSession implements AutoCloseable {
         return driver.findElements(By.cssSelector(css));
     }
 
+    private Stream<WebElement> containing(String css, String text) {
+        return candidates(css, text).filter(element -> element.getText().contains(text));
+    }
+
+    /**
+     * The matching elements whose content or label has every word of a text, visible or not. The browser selects them in one call, because
+     * asking WebDriver for the visible text of each element is slow.
+     */
+    private Stream<WebElement> candidates(String css, String text) {
+        Object found = driver.executeScript("""
+                const words = arguments[1].toLowerCase().split(/\\s+/);
+                return [...document.querySelectorAll(arguments[0])].filter(element => {
+                  const content = `${element.textContent} ${element.getAttribute('aria-label')}`.toLowerCase();
+                  return words.every(word => content.includes(word));
+                });""", css, text);
+        return found instanceof List<?> elements ? elements.stream().map(WebElement.class::cast) : Stream.empty();
+    }
+
     /** Presses the button or link of this text, in the dialog if one is open, once it can be pressed. */
     public void press(String text) {
         until("no button or link '" + text + "' can be pressed", () -> {
             String scope = all("dialog[open]").isEmpty() ? "" : "dialog[open] ";
             return done(
                     WebElement::click,
-                    all(scope + "button, " + scope + "a").stream()
+                    candidates(scope + "button, " + scope + "a", text)
                             .filter(element -> element.getText().strip().equals(text)
                                     || text.equals(element.getAttribute("aria-label")))
                             .filter(element -> element.isDisplayed()
@@ -172,9 +154,7 @@ public final class BrowserSession implements AutoCloseable {
     public void click(String css, String text) {
         until(
                 "no " + css + " that says '" + text + "' can be clicked",
-                () -> done(
-                        WebElement::click,
-                        all(css).stream().filter(element -> element.getText().contains(text))));
+                () -> done(WebElement::click, containing(css, text)));
     }
 
     /** Part of the question that is asked again, because a page may be drawn anew between looking and acting. */
@@ -210,8 +190,14 @@ public final class BrowserSession implements AutoCloseable {
         return Objects.requireNonNull(driver.executeScript(script, arguments), script);
     }
 
-    /** Keeps what is seen now as {@code target/screenshots/<name>.png}. */
-    public Path screenshot(String name) {
+    /** With {@code -Dmillrace.it.screenshots=true}, saves the page as {@code target/screenshots/<name>.png}. */
+    public void screenshot(String name) {
+        if (KEEP_SCREENSHOTS) {
+            saveScreenshot(name);
+        }
+    }
+
+    private Path saveScreenshot(String name) {
         try {
             Files.createDirectories(SCREENSHOTS);
             return Files.write(SCREENSHOTS.resolve(name + ".png"), driver.getScreenshotAs(OutputType.BYTES));
@@ -243,10 +229,14 @@ public final class BrowserSession implements AutoCloseable {
         return axe("{resultTypes: ['violations'], runOnly: ['color-contrast']}");
     }
 
+    /** Runs after two frames, so that the page has been drawn in the current theme. */
     private List<String> axe(String options) {
-        driver.executeScript(axe());
+        if (script("return typeof axe").equals("undefined")) {
+            driver.executeScript(axe());
+        }
         Object found = driver.executeAsyncScript("const done = arguments[arguments.length - 1];"
-                + "axe.run(document, " + options + ").then("
+                + "const frame = () => new Promise(requestAnimationFrame);"
+                + "frame().then(frame).then(() => axe.run(document, " + options + ")).then("
                 + "result => done(result.violations.map(each => each.id + ': ' + each.help + ': ' + each.nodes[0].html"
                 + " + ' ' + (each.nodes[0].any[0]?.message ?? ''))), error => done(['axe failed: ' + error]));");
         List<String> obstacles = new ArrayList<>();
@@ -267,7 +257,7 @@ public final class BrowserSession implements AutoCloseable {
         try {
             return wait.until(ignored -> question.get());
         } catch (TimeoutException late) {
-            Path seen = screenshot("failed-" + System.nanoTime());
+            Path seen = saveScreenshot("failed-" + System.nanoTime());
             throw new AssertionError(
                     otherwise + " at " + address() + " after " + PATIENCE.toSeconds() + " s; see " + seen
                             + "; console: " + complaints(),
