@@ -16,16 +16,17 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A disk that fills up, tears writes, fails to force and loses power, as the test says. Single-threaded. */
+/** A disk that fills up, tears writes, fails to force and loses power, as the test says. Only the loading of logs may use several threads. */
 final class FailingDisk implements FileOpener {
     private static final int SECTOR_BYTES = 512;
 
@@ -44,15 +45,15 @@ final class FailingDisk implements FileOpener {
     int writes;
 
     /** What each file was like when it was forced last, by its key, because files are renamed. */
-    private final Map<Object, byte[]> forced = new HashMap<>();
+    private final Map<Object, byte[]> forced = new ConcurrentHashMap<>();
 
     /** Files of which the system has dropped what a failed force could not write; touched, they are dirty again. */
-    private final Set<Object> dropped = new HashSet<>();
+    private final Set<Object> dropped = ConcurrentHashMap.newKeySet();
 
     private static final FileTime UNTOUCHED = FileTime.fromMillis(0);
 
     private @Nullable Path links;
-    private int linkCount;
+    private final AtomicInteger linkCount = new AtomicInteger();
 
     /** Keeps a hard link to each file in {@code directory}, so that a file written in another way never gets a deleted file's key. */
     void preventKeyReuse(Path directory) {
@@ -61,7 +62,7 @@ final class FailingDisk implements FileOpener {
 
     private void keepKey(Path file) throws IOException {
         if (links != null) {
-            Files.createLink(links.resolve(Integer.toString(++linkCount)), file);
+            Files.createLink(links.resolve(Integer.toString(linkCount.incrementAndGet())), file);
         }
     }
 

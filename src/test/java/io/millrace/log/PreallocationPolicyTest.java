@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PreallocationPolicyTest {
     @Test
     void preparesForALogThatIsForcedOftenAndTakesBackWhatItDoesNotUse(@TempDir Path directory) throws IOException {
-        try (LogFixture fixture = new LogFixture(directory, TopicConfig.defaults())) {
+        try (LogFixture fixture = LogFixture.withoutWal(directory, TopicConfig.defaults())) {
             Path file = fixture.partitionDirectory().resolve("00000000000000000000.log");
             appendAndFlush(fixture, 20, 20, 100);
             fixture.log().preallocationTask().orElseThrow().run();
@@ -39,7 +39,7 @@ class PreallocationPolicyTest {
 
     @Test
     void preparesNothingForALogThatIsForcedRarelyOrWithMuch(@TempDir Path directory) throws IOException {
-        try (LogFixture fixture = new LogFixture(directory, TopicConfig.defaults())) {
+        try (LogFixture fixture = LogFixture.withoutWal(directory, TopicConfig.defaults())) {
             appendAndFlush(fixture, 5, 200, 100);
             assertThat(fixture.log().preallocationTask()).isEmpty();
 
@@ -50,7 +50,7 @@ class PreallocationPolicyTest {
 
     @Test
     void preallocatesNoMoreThanTheBrokersBudget(@TempDir Path directory) throws IOException {
-        try (LogFixture fixture = new LogFixture(directory, TopicConfig.defaults())) {
+        try (LogFixture fixture = LogFixture.withoutWal(directory, TopicConfig.defaults())) {
             PreallocationBudget budget =
                     fixture.log().components().state().environment().preallocation();
             assertThat(budget.tryReserve(PreallocationBudget.MAX_BYTES)).isTrue();
@@ -64,6 +64,15 @@ class PreallocationPolicyTest {
             fixture.clock.advanceMs(6_000);
             fixture.log().releaseIdleResources();
             assertThat(budget.tryReserve(PreallocationBudget.MAX_BYTES)).isTrue();
+        }
+    }
+
+    @Test
+    void preallocatesNothingForFlushesThatCouldUseTheWal(@TempDir Path directory) throws IOException {
+        try (LogFixture fixture = new LogFixture(directory, TopicConfig.defaults())) {
+            appendAndFlush(fixture, 20, 20, 100);
+
+            assertThat(fixture.log().preallocationTask()).isEmpty();
         }
     }
 
