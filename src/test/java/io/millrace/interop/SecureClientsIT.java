@@ -141,7 +141,7 @@ class SecureClientsIT {
         List<String> login = List.of("--cacert", path("ca.pem"), "-u", "ann:" + PASSWORD);
         Map<String, String> there = Map.of("topic", "asked", "partition", "0", "broker", "1");
 
-        assertThat(new EveryAnswer(address, login, there).all())
+        assertThat(new EveryAnswer(address, login, there).all(home))
                 .anyMatch(answer -> answer.contains("event: cluster"))
                 .anyMatch(answer -> answer.contains("ssl.key.password"))
                 .noneMatch(answer -> answer.contains(PASSWORD) || answer.contains(BASIC));

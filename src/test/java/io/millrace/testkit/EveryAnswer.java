@@ -3,12 +3,13 @@ package io.millrace.testkit;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /**
  * Asks a node everything that its description of itself names, once, with curl: reads of what is there, changes of what is not. Immutable.
@@ -20,7 +21,6 @@ import java.util.regex.Pattern;
 public record EveryAnswer(String base, List<String> options, Map<String, String> there) {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final String STREAM_SECONDS = "2";
-    private static final Pattern ANSWER = Pattern.compile("(?=HTTP/1\\.1 [1-5][0-9]{2} )");
     private static final List<String> METHODS = List.of("get", "post", "put", "patch", "delete");
 
     public EveryAnswer {
@@ -31,16 +31,11 @@ public record EveryAnswer(String base, List<String> options, Map<String, String>
     /** One request. */
     private record Question(String method, String target) {}
 
-    /** Heads and bodies of all answers, one after the other. */
-    public List<String> all() throws Exception {
-        List<Question> questions =
-                questions(new JsonObject(curl(List.of(new Question("get", "/openapi.json")), false)));
-        String said = curl(questions, true);
-        List<String> answers = List.of(ANSWER.split(said));
-        if (answers.size() < questions.size()) {
-            throw new AssertionError(questions.size() + " questions, " + answers.size() + " answers");
-        }
-        return answers;
+    /** Returns the headers and body of each response. They are saved in {@code directory}, because process output is cut short. */
+    public List<String> all(Path directory) throws Exception {
+        String description = curl(List.of(new Question("get", "/openapi.json")), false, directory)
+                .get(0);
+        return curl(questions(new JsonObject(description)), true, directory);
     }
 
     private List<Question> questions(JsonObject description) {
@@ -71,22 +66,33 @@ public record EveryAnswer(String base, List<String> options, Map<String, String>
         return filled.replaceAll("\\{(partition|offset|broker)}", "99").replaceAll("\\{[a-z_]+}", "nothing-there");
     }
 
-    private String curl(List<Question> questions, boolean heads) throws Exception {
+    private List<String> curl(List<Question> questions, boolean heads, Path directory) throws Exception {
         List<String> command = new ArrayList<>();
+        List<Path> files = new ArrayList<>();
         for (Question question : questions) {
+            Path file = Files.createTempFile(directory, "response", ".txt");
+            files.add(file);
             command.add(command.isEmpty() ? "curl" : "--next");
             command.addAll(
                     List.of("-sS", "-m", STREAM_SECONDS, "-X", question.method().toUpperCase(Locale.ROOT)));
             command.addAll(heads ? List.of("-i") : List.of());
             command.addAll(question.method().equals("get") ? List.of() : List.of("-d", "{}"));
             command.addAll(List.of("-H", "Content-Type: application/json"));
+            command.addAll(List.of("-o", file.toString()));
             command.addAll(options);
             command.add(base + question.target());
         }
         try (ChildProcess curl = ChildProcess.start("curl", command)) {
             curl.feed("".getBytes(StandardCharsets.UTF_8));
             curl.awaitExit(PATIENCE);
-            return curl.stdout();
+            List<String> responses = new ArrayList<>();
+            for (int i = 0; i < files.size(); i++) {
+                responses.add(new String(Files.readAllBytes(files.get(i)), StandardCharsets.UTF_8));
+                if (responses.get(i).isEmpty()) {
+                    throw new AssertionError("no response to " + questions.get(i) + ": " + curl.stderr());
+                }
+            }
+            return responses;
         }
     }
 }
