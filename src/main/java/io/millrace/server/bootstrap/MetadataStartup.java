@@ -11,6 +11,7 @@ import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterStore;
 import io.millrace.metadata.CommitOutcome;
 import io.millrace.metadata.EffectiveConfigs;
+import io.millrace.metadata.ImportedKafkaMetadata;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.LogAdoption;
@@ -18,7 +19,6 @@ import io.millrace.metadata.controller.LogAdoption.FoundLog;
 import io.millrace.metadata.controller.StandaloneStartup;
 import io.millrace.server.address.Endpoints;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
@@ -69,7 +69,7 @@ final class MetadataStartup {
         Decision<List<String>> decision = ((Outcome.Done<Decision<List<String>>>) outcome).value();
         commit(decision);
         if (!tookOver) {
-            logDeletedTopics(logs);
+            removeDeletedTopics(logs);
         }
         if (!decision.reply().isEmpty()) {
             log.warn(
@@ -81,19 +81,26 @@ final class MetadataStartup {
         }
     }
 
-    /** These logs may have been left behind by Kafka, so removing them is left to the operator. */
-    private void logDeletedTopics(LogManager logs) {
-        List<Path> left = logs.logs().stream()
+    /** Finishes the topic deletions that a crash interrupted. Logs that Kafka may have left behind are left to the operator. */
+    private void removeDeletedTopics(LogManager logs) throws IOException {
+        List<PartitionLog> left = logs.logs().stream()
                 .filter(found -> store.state().deletedTopics().containsKey(found.topicId()))
-                .map(PartitionLog::directory)
-                .sorted()
                 .toList();
-        if (!left.isEmpty()) {
+        if (left.isEmpty()) {
+            return;
+        }
+        if (!store.state().imported().equals(ImportedKafkaMetadata.NONE)) {
             log.warn(
                     "These logs of deleted topics still use disk space, and can be removed while this broker is"
                             + " stopped: {}",
-                    left);
+                    left.stream().map(PartitionLog::directory).sorted().toList());
+            return;
         }
+        for (PartitionLog deleted : left) {
+            logs.delete(deleted.topicPartition());
+            log.info("Removed {}, whose topic was deleted before this broker stopped", deleted.topicPartition());
+        }
+        logs.fsyncDeletions();
     }
 
     private void leaveStrays(List<FoundLog> found) throws StorageException, IOException {
