@@ -134,10 +134,12 @@ final class LogFlush implements FlushTicket {
             return; // The segment was deleted concurrently.
         }
         try {
+            int failures = records.fsyncFailures();
             if (again) {
                 rewriteUnflushed(segment);
             }
             records.fsync(false);
+            records.markRepaired(failures);
             segment.indexes().transactions().fsync(records.opener());
             if (segment.baseOffset() != end.segmentBaseOffset()) {
                 fsyncSealed(segment);

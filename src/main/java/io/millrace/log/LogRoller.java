@@ -45,12 +45,13 @@ final class LogRoller {
     }
 
     /** Recovery could not tell a lost end of this segment from a gap that compaction left. */
-    private static void fsyncUnflushed(LogSegment segment) throws IOException {
+    private void fsyncUnflushed(LogSegment segment) throws IOException {
         SegmentFile records = segment.records();
-        int failures = records.fsyncFailures();
         records.fsyncIfWritten();
-        if (records.fsyncFailures() != failures) {
-            throw new IOException("Cannot roll " + records.path() + ", because its fsync failed");
+        if (records.needsRepair()
+                && state.flushedEnd().offset() < state.logEnd().offset()) {
+            throw new IOException(
+                    "Cannot roll " + records.path() + " until a flush succeeds, because an fsync of it failed");
         }
     }
 

@@ -38,7 +38,10 @@ final class LogWalLink {
         boolean onlyRecords = from.segmentBaseOffset() == end.segmentBaseOffset()
                 && state.epochs().isSynced()
                 && active.indexes().transactions().isSynced();
-        return usable && onlyRecords ? target.entry(from.position(), end.position() - from.position()) : null;
+        boolean mayStayOpen = !state.environment().files().isNearUnsyncedLimit();
+        return usable && onlyRecords && mayStayOpen
+                ? target.entry(from.position(), end.position() - from.position())
+                : null;
     }
 
     /** Returns the target that the next fsync of the active segment makes usable. */

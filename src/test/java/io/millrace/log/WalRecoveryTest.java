@@ -15,6 +15,7 @@ import java.io.Reader;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.LongStream;
@@ -134,6 +135,87 @@ class WalRecoveryTest {
                 .hasMessageContaining(file + " is corrupt")
                 .hasMessageContaining("move all millrace-wal.* files");
         assertThat(file).exists();
+    }
+
+    @Test
+    void theLossOfACorruptWalIsRememberedUntilItIsCleared() throws IOException {
+        Path copy = fixture.fsyncedCopy();
+        Path file = walFiles(copy.resolve("a")).get(0);
+        flipBit(file, PAGE + 100);
+        assertThatThrownBy(() -> fixture.open(copy, "1048576")).isInstanceOf(StorageException.class);
+        Files.write(file, new byte[0]);
+
+        fixture.open(copy, "0").close();
+        fixture.restartOn(copy);
+
+        assertThat(fixture.manager().directoriesWithLostWal()).containsExactly(copy.resolve("a"));
+        fixture.manager().clearLostWals();
+        assertThat(fixture.manager().directoriesWithLostWal()).isEmpty();
+    }
+
+    @Test
+    void aWalThatWasRemovedByHandCountsAsLost() throws IOException {
+        Path copy = fixture.fsyncedCopy();
+        for (Path file : walFiles(copy.resolve("a"))) {
+            Files.delete(file);
+        }
+
+        fixture.restartOn(copy);
+
+        assertThat(fixture.manager().directoriesWithLostWal()).containsExactly(copy.resolve("a"));
+    }
+
+    @Test
+    void aReplayedWalDoesNotCountAsLost() throws IOException {
+        fixture.losePower();
+
+        assertThat(fixture.manager().directoriesWithLostWal()).isEmpty();
+    }
+
+    @Test
+    void theMarkIsRemovedEvenIfNoFileCanBeCreated() throws IOException {
+        Files.createDirectories(logDirectory(log).resolve("meta.properties.tmp/occupied"));
+
+        fixture.close();
+
+        assertThat(version(logDirectory(log))).isEqualTo("1");
+    }
+
+    @Test
+    void aFrameIsPaddedWithZeros() throws IOException {
+        append(log, 0, 3000, 4);
+        assertThat(flush(log)).isTrue();
+        assertThat(write(5)).isTrue();
+
+        byte[] wal = Files.readAllBytes(walFiles(logDirectory(log)).get(0));
+        int frameBytes = ByteBuffer.wrap(wal).getInt(4 * PAGE + 4);
+        assertThat(frameBytes).isBetween(100, 500);
+        assertThat(Arrays.copyOfRange(wal, 4 * PAGE + frameBytes, 5 * PAGE)).containsOnly(0);
+    }
+
+    @Test
+    void aCompactedLogDoesNotRollUntilAFailedFsyncIsRepaired() throws IOException {
+        log.updateConfig(log.config().with("cleanup.policy", "compact"));
+        append(log, 0, 100, 4);
+        fixture.disk.forceFailsOf = ".log";
+        assertThatThrownBy(() -> log.prepareFlush().fsync()).isInstanceOf(IOException.class);
+        fixture.disk.forceFailsOf = "none";
+
+        assertThatThrownBy(() -> log.components().roller().rollNow()).hasMessageContaining("until a flush succeeds");
+        flush(log);
+        append(log, 0, 100, 5);
+        log.components().roller().rollNow();
+
+        assertThat(recordsAfterPowerFailure()).containsExactly(1L, 2L, 3L, 4L, 5L);
+    }
+
+    @Test
+    void aMovedLogStillAllowsGaps() throws IOException {
+        log.components().state().gaps().allowGaps();
+
+        fixture.move(log);
+
+        assertThat(log.components().state().gaps().gapsAllowed()).isTrue();
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.millrace.log.LogPosition;
 import io.millrace.log.LogState;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.file.LogFiles;
+import io.millrace.log.file.OffsetGapMarker;
 import io.millrace.log.file.PartitionMetadataFile;
 import io.millrace.log.segment.LogSegment;
 import java.io.IOException;
@@ -256,13 +257,14 @@ public final class FutureReplica {
         copied.put(segment.baseOffset(), new CopiedSegment(segment, known.bytes(), true));
     }
 
-    /** Copies the producer snapshots, the leader epochs and the topic ID. */
+    /** Copies the producer snapshots, the leader epochs, the topic ID and the marker for offset gaps. */
     private void copyState(Path home) throws IOException {
         try (Stream<Path> files = Files.list(home)) {
             for (Path file : files.toList()) {
                 String name = file.getFileName().toString();
                 if (name.endsWith(LogFiles.SNAPSHOT)
                         || name.equals(PartitionMetadataFile.FILE_NAME)
+                        || name.equals(OffsetGapMarker.FILE_NAME)
                         || name.equals(LeaderEpochCache.FILE_NAME)) {
                     copyIfExists(file);
                 }

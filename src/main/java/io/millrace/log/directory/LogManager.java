@@ -127,7 +127,7 @@ public final class LogManager implements AutoCloseable {
             String settled = NodeIdentity.verifyOrFormat(directories.online(), config.nodeId(), clusterId);
             Map<TopicPartition, Path> interrupted = LogMoves.recoverMoves(directories.online());
             for (LogDirectory directory : directories.online()) {
-                WalStartup.open(directory.path(), config, environment);
+                WalStartup.open(directory, config, environment);
                 directory.removeIncomplete();
                 for (Path leftover : directory.leftovers()) {
                     environment.deletions().add(leftover, 0);
@@ -159,6 +159,21 @@ public final class LogManager implements AutoCloseable {
     /** Returns whether every directory was shut down cleanly, so that none needed recovery. */
     public boolean stoppedCleanly() {
         return online.stream().allMatch(LogDirectory::stoppedCleanly);
+    }
+
+    /** Returns the directories whose logs may lack acknowledged records, because their write-ahead log was corrupt or missing. */
+    public List<Path> directoriesWithLostWal() {
+        return online.stream()
+                .map(LogDirectory::path)
+                .filter(WalLossMarker::exists)
+                .toList();
+    }
+
+    /** Call once the replicas in {@link #directoriesWithLostWal} have left the ISRs that have other members. */
+    public void clearLostWals() throws IOException {
+        for (Path directory : directoriesWithLostWal()) {
+            WalLossMarker.delete(directory);
+        }
     }
 
     public Collection<PartitionLog> logs() {

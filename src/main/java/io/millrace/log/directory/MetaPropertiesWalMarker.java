@@ -4,9 +4,12 @@ import io.millrace.common.file.FileReplacement;
 import io.millrace.log.file.DiskSpaceReserve;
 import io.millrace.log.wal.WalMarker;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 
 /**
  * Overrides the version in {@code meta.properties} while a directory has a write-ahead log. Kafka and older versions of Millrace reject
@@ -33,6 +36,10 @@ final class MetaPropertiesWalMarker implements WalMarker {
         this.file = directory.resolve(MetaProperties.FILE_NAME);
     }
 
+    boolean isMarked() throws IOException {
+        return Files.readString(file).contains(OVERRIDE);
+    }
+
     @Override
     public void setWalInUse(boolean inUse) throws IOException {
         if (!inUse && !mayBeMarked) {
@@ -42,11 +49,28 @@ final class MetaPropertiesWalMarker implements WalMarker {
         String before = Files.readString(file);
         String after = before.replace(OVERRIDE, "") + (inUse ? OVERRIDE : "");
         if (!after.equals(before)) {
-            DiskSpaceReserve.runWithReserve(
-                    directory,
-                    () -> FileReplacement.write(
-                            file, StandardCharsets.UTF_8.encode(after), FileReplacement.Durability.FULL));
+            replace(before, after);
         }
         mayBeMarked = inUse;
+    }
+
+    /** On a full disk, removes the override by truncation, which needs no space but is not atomic on every file system. */
+    private void replace(String before, String after) throws IOException {
+        byte[] bytes = after.getBytes(StandardCharsets.UTF_8);
+        try {
+            DiskSpaceReserve.runWithReserve(
+                    directory,
+                    () -> FileReplacement.write(file, ByteBuffer.wrap(bytes), FileReplacement.Durability.FULL));
+        } catch (IOException failed) {
+            if (!before.startsWith(after)) {
+                throw failed;
+            }
+            try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+                channel.truncate(bytes.length).force(true);
+            } catch (IOException alsoFailed) {
+                failed.addSuppressed(alsoFailed);
+                throw failed;
+            }
+        }
     }
 }

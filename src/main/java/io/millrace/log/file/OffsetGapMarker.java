@@ -11,14 +11,14 @@ import java.nio.file.Path;
  * corruption. Owned by the partition's context, and before that by the loading worker.
  */
 public final class OffsetGapMarker {
-    private static final String FILE = "millrace.gaps";
+    public static final String FILE_NAME = "millrace.gaps";
 
     private final Path directory;
     private boolean gapsAllowed;
 
     public OffsetGapMarker(Path directory) {
         this.directory = directory;
-        this.gapsAllowed = Files.exists(directory.resolve(FILE));
+        this.gapsAllowed = Files.exists(directory.resolve(FILE_NAME));
     }
 
     public boolean gapsAllowed() {
@@ -28,7 +28,7 @@ public final class OffsetGapMarker {
     /** Durably sets the flag. Must be called before a gap is created. */
     public void allowGaps() throws IOException {
         if (!gapsAllowed) {
-            Path file = directory.resolve(FILE);
+            Path file = directory.resolve(FILE_NAME);
             Files.write(file, new byte[0]);
             FileReplacement.fsync(directory);
             gapsAllowed = true;

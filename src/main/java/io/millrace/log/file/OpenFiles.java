@@ -56,6 +56,11 @@ public final class OpenFiles {
         return sizeOf(open);
     }
 
+    /** Whether writers will soon have to fsync other files. A flush should then fsync its file, so that it can be closed. */
+    public boolean isNearUnsyncedLimit() {
+        return sizeOf(unsynced) > maxOpen / 2;
+    }
+
     /** Whether one more file may stay open for as long as a socket sends from it. */
     boolean mayHold() {
         return sizeOf(held) < maxOpen / 4;

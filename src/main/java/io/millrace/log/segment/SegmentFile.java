@@ -35,6 +35,9 @@ public final class SegmentFile {
     /** The number of truncations, including those of preallocated space and failed writes. Owner only. */
     private int truncations;
 
+    /** The value of {@link #fsyncFailures} before the last successful flush. */
+    private volatile int repairedFailures;
+
     public SegmentFile(OpenFiles files, Path path, int sizeBytes) {
         this(new CachedFile(files, path, true), sizeBytes);
     }
@@ -135,6 +138,16 @@ public final class SegmentFile {
     /** Any thread. */
     public int fsyncFailures() {
         return file.fsyncFailures();
+    }
+
+    /** Records that a flush succeeded which started when {@link #fsyncFailures} had this value. */
+    public void markRepaired(int failures) {
+        repairedFailures = failures;
+    }
+
+    /** Returns whether an fsync has failed since the last successful flush, so that unflushed bytes may never reach the disk. */
+    public boolean needsRepair() {
+        return fsyncFailures() != repairedFailures;
     }
 
     /** Owner only. */

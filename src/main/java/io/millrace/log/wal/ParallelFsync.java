@@ -14,18 +14,18 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /** Fsyncs many files on short-lived threads. Concurrent fsyncs share the file system's journal commits. Stateless. */
-final class ParallelFsync {
+public final class ParallelFsync {
     private static final int MAX_THREADS = 8;
     private static final int MIN_FILES_PER_THREAD = 16;
 
     private ParallelFsync() {}
 
-    interface Fsync<T> {
+    public interface Fsync<T> {
         void run(T file) throws IOException;
     }
 
     /** Returns when all threads have finished, also if one of them fails. */
-    static <T> void forEach(Collection<T> files, Fsync<T> fsync) throws IOException {
+    public static <T> void forEach(Collection<T> files, Fsync<T> fsync) throws IOException {
         int threads = Math.min(MAX_THREADS, files.size() / MIN_FILES_PER_THREAD);
         if (threads <= 1) {
             for (T file : files) {
@@ -43,8 +43,7 @@ final class ParallelFsync {
                 return true;
             });
         }
-        ExecutorService workers =
-                Executors.newFixedThreadPool(threads, task -> new Thread(task, "millrace-wal-checkpoint"));
+        ExecutorService workers = Executors.newFixedThreadPool(threads, task -> new Thread(task, "millrace-fsync"));
         try {
             for (Future<Boolean> task : workers.invokeAll(tasks)) {
                 task.get();

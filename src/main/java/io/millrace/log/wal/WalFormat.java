@@ -34,6 +34,8 @@ final class WalFormat {
 
     private static final int VERSION = 1;
     private static final int HEADER_BYTES = 24;
+    /** Overwrites the rest of a frame's last page, where the buffer still holds older records. */
+    private static final byte[] PADDING = new byte[PAGE_BYTES];
 
     private WalFormat() {}
 
@@ -73,7 +75,8 @@ final class WalFormat {
         int sizeBytes = frame.position();
         frame.putInt(FRAME_SIZE_AT, sizeBytes).putLong(FRAME_NONCE_AT, nonce).putLong(FRAME_SEQUENCE_AT, sequence);
         frame.putInt(0, checksum(frame, sizeBytes));
-        frame.limit(roundUpToPage(sizeBytes)).position(0);
+        int paddedBytes = roundUpToPage(sizeBytes);
+        frame.limit(paddedBytes).put(PADDING, 0, paddedBytes - sizeBytes).position(0);
     }
 
     static int checksum(ByteBuffer bytes, int sizeBytes) {

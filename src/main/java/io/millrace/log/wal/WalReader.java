@@ -39,6 +39,7 @@ final class WalReader {
     /** The sequence number of the frame in the buffer, or -1 before the first. */
     private long sequence;
 
+    /** @throws CorruptWalException if a frame other than the last is invalid */
     WalReader(List<Path> files) throws IOException {
         for (Path file : files) {
             try (FileChannel channel = FileChannel.open(file)) {
@@ -48,20 +49,16 @@ final class WalReader {
             }
         }
         sources.sort(Comparator.comparingLong(source -> source.header().generation()));
+        sources.retainAll(scan(append -> {}));
     }
 
-    /** Returns the files that have a header, oldest first. */
+    /** Returns the files that have frames, oldest first. */
     List<Path> files() {
         return sources.stream().map(Source::path).toList();
     }
 
-    /**
-     * Passes the appends to the consumer in the order in which they were written.
-     *
-     * @throws CorruptWalException before the first callback, if a frame other than the last is invalid
-     */
+    /** Passes the appends to the consumer in the order in which they were written. */
     void forEach(AppendConsumer consumer) throws IOException {
-        scan(append -> {});
         scan(append -> {
             if (sequence > revokedAt.getOrDefault(append.partition(), -1L)) {
                 consumer.accept(append);
@@ -69,13 +66,20 @@ final class WalReader {
         });
     }
 
-    private void scan(AppendConsumer consumer) throws IOException {
+    /** Returns the sources that have frames. */
+    private List<Source> scan(AppendConsumer consumer) throws IOException {
+        List<Source> withFrames = new ArrayList<>();
         sequence = -1;
         for (Source source : sources) {
+            long before = sequence;
             try (FileChannel channel = FileChannel.open(source.path())) {
                 scan(source, channel, consumer);
             }
+            if (sequence != before) {
+                withFrames.add(source);
+            }
         }
+        return withFrames;
     }
 
     /** Searches the pages after the last frame too, because another valid frame there proves that one is missing. */

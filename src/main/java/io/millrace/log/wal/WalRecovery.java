@@ -40,16 +40,19 @@ public final class WalRecovery {
         this.openFiles = openFiles;
     }
 
+    public static boolean hasFiles(Path directory) throws IOException {
+        return !WalFile.list(directory).isEmpty();
+    }
+
     /** Leaves the log directory without a WAL. If this fails, the WAL is kept. */
-    public static void recover(Path directory, OpenFiles openFiles, WalMarker marker) throws IOException {
+    public static void recover(Path directory, OpenFiles openFiles) throws IOException {
         List<Path> files = WalFile.list(directory);
-        if (!files.isEmpty()) {
-            WalReader reader = new WalReader(files);
-            new WalRecovery(directory, openFiles).replay(reader);
-            delete(reader.files()); // Oldest first, because an append must not outlive the entry that revokes it.
-            delete(WalFile.list(directory));
-        }
-        marker.setWalInUse(false);
+        WalReader reader = new WalReader(files);
+        List<Path> used = reader.files();
+        // The unused files go first, because the replay may need their space.
+        delete(files.stream().filter(file -> !used.contains(file)).toList());
+        new WalRecovery(directory, openFiles).replay(reader);
+        delete(used); // Oldest first, because an append must not outlive the entry that revokes it.
     }
 
     private static void delete(List<Path> files) throws IOException {

@@ -1,6 +1,7 @@
 package io.millrace.partition.flush;
 
 import io.millrace.log.FlushTicket;
+import io.millrace.log.wal.ParallelFsync;
 import io.millrace.log.wal.WalEntry;
 import io.millrace.log.wal.WriteAheadLog;
 import java.io.IOException;
@@ -150,12 +151,18 @@ final class FlushGroup<M extends FlushMember> {
     private void write(WalBatch batch) {
         List<WalEntry> entries = batch.entries();
         batch.wal().append(entries);
+        List<Integer> rejected = new ArrayList<>();
         for (int i = 0; i < entries.size(); i++) {
             if (entries.get(i).isDurable()) {
                 synced[batch.ticketIndex(i)] = true;
             } else {
-                fsync(batch.ticketIndex(i));
+                rejected.add(batch.ticketIndex(i));
             }
+        }
+        try {
+            ParallelFsync.forEach(rejected, this::fsync); // The group's other threads may have returned already.
+        } catch (IOException interrupted) {
+            rejected.forEach(index -> failures[index] = interrupted);
         }
     }
 

@@ -8,6 +8,8 @@ import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.IsrDecisions;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,10 +24,12 @@ final class IncompleteReplicas {
 
     private final int nodeId;
     private final LogManager logs;
+    private final List<Path> directoriesWithLostWal;
 
     IncompleteReplicas(int nodeId, LogManager logs) {
         this.nodeId = nodeId;
         this.logs = logs;
+        this.directoriesWithLostWal = logs.directoriesWithLostWal();
     }
 
     /** Removes this broker from the ISR of each partition whose local log is incomplete. */
@@ -37,7 +41,8 @@ final class IncompleteReplicas {
         Optional<PartitionLog> found = logs.log(new TopicPartition(topic.name(), partition));
         return found.isEmpty()
                 || !found.get().topicId().equals(topic.id())
-                || found.get().firstMissing().isPresent();
+                || found.get().firstMissing().isPresent()
+                || directoriesWithLostWal.contains(found.get().directory().getParent());
     }
 
     /**
@@ -49,6 +54,7 @@ final class IncompleteReplicas {
                 truncate(state, damaged, damaged.firstMissing().getAsLong());
             }
         }
+        logs.clearLostWals();
     }
 
     private void truncate(ClusterState state, PartitionLog damaged, long firstMissing) throws IOException {

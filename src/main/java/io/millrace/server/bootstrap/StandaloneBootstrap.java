@@ -33,6 +33,7 @@ public final class StandaloneBootstrap {
         MetadataStartup metadata = new MetadataStartup(config, store);
         LogManager logs = LogManager.open(config, metadata::topicConfig, clock, heap, Optional.empty());
         steps.done("the logs", logs::close);
+        logs.clearLostWals(); // There is no other replica to fetch from.
         ClusterImage before = store.state().image();
         metadata.reconcile(logs, random, tookOver);
         kafka.writeLeaderEpochs(store, before);
