@@ -218,6 +218,7 @@ final class LogAppender {
             throw failed;
         }
         active.records().commitWrite(sizeBytes);
+        state.wal().onAppended(active, bytes, from, sizeBytes, position);
         state.hotTail()
                 .onAppend(
                         state.logEnd().offset(),

@@ -5,6 +5,7 @@ import io.millrace.log.segment.LogSegment;
 import io.millrace.log.wal.WalEntry;
 import io.millrace.log.wal.WalTarget;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -39,9 +40,18 @@ final class LogWalLink {
                 && state.epochs().isSynced()
                 && active.indexes().transactions().isSynced();
         boolean mayStayOpen = !state.environment().files().isNearUnsyncedLimit();
-        return usable && onlyRecords && mayStayOpen
+        WalEntry entry = usable && onlyRecords && mayStayOpen
                 ? target.entry(from.position(), end.position() - from.position())
                 : null;
+        target.clearCopy();
+        return entry;
+    }
+
+    /** Called after batches were written to the active segment at {@code position}. */
+    void onAppended(LogSegment active, ByteBuffer source, int sourceIndex, int sizeBytes, int position) {
+        if (usable && target != null && target.covers(active)) {
+            target.onAppended(source, sourceIndex, sizeBytes, position);
+        }
     }
 
     /** Returns the target that the next fsync of the active segment makes usable. */
@@ -64,6 +74,7 @@ final class LogWalLink {
     void close() {
         if (target != null) {
             target.close();
+            target.clearCopy();
         }
         target = null;
         usable = false;

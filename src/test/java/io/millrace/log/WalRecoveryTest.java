@@ -372,10 +372,24 @@ class WalRecoveryTest {
 
     @Test
     void recordsThatChangedInThePageCacheAreNotLogged() throws IOException {
-        append(log, 0, 100, 4);
+        append(log, 0, 10_000, 4); // Too large for a copy on the heap.
         flipBit(log.directory().resolve("00000000000000000000.log"), (int) log.sizeBytes() - 5);
 
         assertThat(flush(log)).isFalse();
+    }
+
+    @Test
+    void severalAppendsShareAnEntryWhetherOrNotTheyAreCopied() throws IOException {
+        append(log, 0, 100, 4);
+        append(log, 0, 300, 5);
+        FlushTicket inFlight = log.prepareFlush();
+        append(log, 0, 100, 6);
+        append(log, 0, 9_000, 7);
+        append(log, 0, 100, 8);
+        assertThat(WalFixture.complete(log, inFlight)).isTrue();
+        assertThat(flush(log)).isTrue();
+
+        assertThat(recordsAfterPowerFailure()).containsExactly(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L);
     }
 
     @Test

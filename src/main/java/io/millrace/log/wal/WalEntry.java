@@ -4,11 +4,12 @@ import io.millrace.log.record.RecordBatch;
 import io.millrace.log.segment.SegmentFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The unflushed batches of one segment, to be copied to the WAL. They are read back from the page cache, so an append retains no buffer.
+ * The unflushed batches of one segment, to be copied to the WAL. Unless there is an {@link UnflushedCopy}, they are read back from the page cache.
  * Modified under the lock of the {@link WalWriter}, and read after {@link WriteAheadLog#append} has returned.
  */
 public final class WalEntry {
@@ -20,12 +21,14 @@ public final class WalEntry {
     private final WalTarget target;
     private final int position;
     private final int batchBytes;
+    private final byte @Nullable [] copy;
     private boolean durable;
 
-    WalEntry(WalTarget target, int position, int batchBytes) {
+    WalEntry(WalTarget target, int position, int batchBytes, byte @Nullable [] copy) {
         this.target = target;
         this.position = position;
         this.batchBytes = batchBytes;
+        this.copy = copy;
     }
 
     public WriteAheadLog wal() {
@@ -62,9 +65,7 @@ public final class WalEntry {
         try {
             try {
                 frame.put(target.entryPrefix()).putInt(position).putInt(batchBytes);
-                int from = frame.position();
-                file.readFully(frame.limit(from + batchBytes), position);
-                intact = !frame.hasRemaining() && holdsValidBatches(frame, from);
+                intact = putBatches(frame, file);
             } finally {
                 file.release();
             }
@@ -73,6 +74,16 @@ public final class WalEntry {
         }
         frame.limit(limit).position(intact ? frame.position() : start);
         return intact;
+    }
+
+    private boolean putBatches(ByteBuffer frame, SegmentFile file) throws IOException {
+        if (copy != null) {
+            frame.put(copy, 0, batchBytes);
+            return true;
+        }
+        int from = frame.position();
+        file.readFully(frame.limit(from + batchBytes), position);
+        return !frame.hasRemaining() && holdsValidBatches(frame, from);
     }
 
     /** After a failed background write, the kernel may have evicted the pages. The read then returns stale data. */

@@ -4,6 +4,7 @@ import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.log.segment.LogSegment;
 import io.millrace.log.segment.SegmentFile;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ public final class WalTarget {
     private final TopicPartition partition;
     private final LogSegment segment;
     private final byte[] entryPrefix;
+    private final UnflushedCopy unflushed;
     private final int truncations;
     private final int fsyncFailures;
     private volatile boolean closed;
@@ -30,6 +32,7 @@ public final class WalTarget {
         this.partition = partition;
         this.segment = segment;
         this.entryPrefix = WalFormat.appendPrefix(partition, topicId, segment.baseOffset());
+        this.unflushed = wal.newUnflushedCopy();
         this.truncations = segment.records().truncations();
         this.fsyncFailures = segment.records().fsyncFailures();
     }
@@ -41,7 +44,19 @@ public final class WalTarget {
 
     /** Returns an entry for a range of whole batches, or null if it is large enough to justify its own fsync. */
     public @Nullable WalEntry entry(int position, int sizeBytes) {
-        return sizeBytes > WalEntry.MAX_BYTES ? null : new WalEntry(this, position, sizeBytes);
+        return sizeBytes > WalEntry.MAX_BYTES
+                ? null
+                : new WalEntry(this, position, sizeBytes, unflushed.of(position, sizeBytes));
+    }
+
+    /** Keeps a copy of batches that were just written at {@code position}, if they are small. Owner only. */
+    public void onAppended(ByteBuffer source, int sourceIndex, int sizeBytes, int position) {
+        unflushed.add(source, sourceIndex, sizeBytes, position);
+    }
+
+    /** Discards that copy. Owner only. */
+    public void clearCopy() {
+        unflushed.clear();
     }
 
     /** Rejects all entries that are not written yet, including those of a flush in progress. */

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
@@ -39,6 +40,8 @@ public final class WriteAheadLog {
 
     private static final long RETRY_BACKOFF_MS = 10_000;
 
+    private static final int MAX_COPY_BYTES = 2 << 20;
+
     private final Path directory;
     private final int fileBytes;
     private final Clock clock;
@@ -48,6 +51,7 @@ public final class WriteAheadLog {
     private final AtomicBoolean maintenanceScheduled = new AtomicBoolean();
     private final AtomicBoolean checkpointRequested = new AtomicBoolean();
     private final AtomicInteger missedFlushes = new AtomicInteger();
+    private final Semaphore copyBudget = new Semaphore(MAX_COPY_BYTES);
     private volatile long pausedUntilMs;
     private volatile boolean closed;
     /** Whether the last maintenance failed. Guarded by {@link #maintenanceLock}. */
@@ -103,6 +107,10 @@ public final class WriteAheadLog {
         }
     }
 
+    UnflushedCopy newUnflushedCopy() {
+        return new UnflushedCopy(copyBudget);
+    }
+
     void requestCheckpoint() {
         checkpointRequested.set(true);
     }
@@ -127,7 +135,7 @@ public final class WriteAheadLog {
     }
 
     private boolean needsCheckpoint() {
-        return checkpointRequested.get() || writer.usedBytes() >= (long) fileBytes * FILES / 2;
+        return checkpointRequested.get() || writer.usedBytes() >= (long) fileBytes * FILES * 3 / 4;
     }
 
     private boolean isPaused() {

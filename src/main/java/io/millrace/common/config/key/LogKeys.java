@@ -89,7 +89,7 @@ final class LogKeys {
                 broker(
                         "log.wal.bytes",
                         LONG,
-                        "134217728",
+                        "268435456",
                         betweenOr(1 << 20, 4L << 30, 0),
                         "The maximum size of the write-ahead log in each log directory, which makes small writes to many"
                                 + " partitions durable with one fsync. It uses at most 2 % of the disk. With 0, each"
