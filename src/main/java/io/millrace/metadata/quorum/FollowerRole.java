@@ -138,6 +138,10 @@ final class FollowerRole {
 
     private void install(int from, Snapshot history) throws IOException {
         if (quorumLog.installSnapshot(history)) {
+            if (quorumState.isLeader() || quorumState.role().pending().isPresent()) {
+                // The log now ends in another leader's term, to which this node must not append.
+                quorumState.becomeFollower();
+            }
             fetchTarget = NO_NODE;
             peers.send(from, new AppendResponse(quorumLog.tail().last()));
         }
