@@ -70,6 +70,16 @@ final class LogAppender {
     }
 
     AppendOutcome append(ByteBuffer batches, int leaderEpoch, AppendOrigin origin) throws IOException {
+        try {
+            return validateAndWrite(batches, leaderEpoch, origin);
+        } finally {
+            validator.clear();
+            batch.clear();
+        }
+    }
+
+    private AppendOutcome validateAndWrite(ByteBuffer batches, int leaderEpoch, AppendOrigin origin)
+            throws IOException {
         state.failIfClosed();
         ProducerStateManager producers = state.producers();
         if (aheadOfLog

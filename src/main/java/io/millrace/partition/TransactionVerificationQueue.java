@@ -28,7 +28,6 @@ final class TransactionVerificationQueue {
 
     private final HostedPartition partition;
     private final PartitionLog log;
-    private final RecordBatch batch = new RecordBatch();
     private final Map<Producer, Queue> waiting = new LinkedHashMap<>();
     private final Map<Producer, Integer> firstSequences = new LinkedHashMap<>();
     private long attempts;
@@ -64,7 +63,12 @@ final class TransactionVerificationQueue {
 
     /** Decides whether an append may proceed, given the log's producer state. */
     Admission admit(QueuedAppend append, ProduceTransaction transaction) {
-        if (!isTransactional(append)) {
+        if (append.records().remaining() < RecordBatch.HEADER_BYTES) {
+            return Admission.OPEN;
+        }
+        RecordBatch batch =
+                new RecordBatch().wrap(append.records(), append.records().position());
+        if (!batch.isTransactional()) {
             return Admission.OPEN;
         }
         Producer producer = new Producer(batch.producerId(), batch.producerEpoch());
@@ -82,11 +86,6 @@ final class TransactionVerificationQueue {
         }
         queue.appends.add(append);
         return Admission.WAITS;
-    }
-
-    private boolean isTransactional(QueuedAppend append) {
-        return append.records().remaining() >= RecordBatch.HEADER_BYTES
-                && batch.wrap(append.records(), append.records().position()).isTransactional();
     }
 
     /**
@@ -154,7 +153,8 @@ final class TransactionVerificationQueue {
         if (waiting.isEmpty() || append.origin().isFromProducer()) {
             return;
         }
-        long producerId = batch.wrap(append.records(), append.start()).producerId();
+        RecordBatch batch = new RecordBatch().wrap(append.records(), append.start());
+        long producerId = batch.producerId();
         if (batch.isControl()) {
             waiting.forEach((producer, queue) -> queue.outdated |= producer.id() == producerId);
         }

@@ -9,7 +9,9 @@ import io.millrace.common.config.TopicConfig;
 import io.millrace.log.producer.AppendOrigin;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordSlice;
+import io.millrace.testkit.Await;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -190,6 +192,25 @@ class PartitionLogTest {
         assertThat(((AppendOutcome.Rejected) refused).error().reason())
                 .isEqualTo(OperationError.Reason.CORRUPT_MESSAGE);
         assertThat(taken).isInstanceOf(AppendOutcome.Appended.class);
+    }
+
+    @Test
+    void doesNotKeepTheBufferOfTheLastAppendOnTheHeap() throws IOException {
+        WeakReference<byte[]> bytes = appendFromHeap();
+
+        Await.until("the buffer is collected", () -> {
+            System.gc();
+            return bytes.get() == null;
+        });
+
+        assertThat(fixture.log().logEnd().offset()).isEqualTo(2);
+    }
+
+    private WeakReference<byte[]> appendFromHeap() throws IOException {
+        ByteBuffer batch = fixture.batch(2, 20);
+        ByteBuffer onHeap = ByteBuffer.allocate(batch.remaining()).put(batch).flip();
+        fixture.log().append(onHeap, 0, AppendOrigin.CLIENT);
+        return new WeakReference<>(onHeap.array());
     }
 
     @Test

@@ -74,6 +74,13 @@ public final class RecordBatch {
         return this;
     }
 
+    /** Drops the references to the buffer, which a long-lived view would otherwise keep on the heap. */
+    public void clear() {
+        buffer = EMPTY_BUFFER;
+        window = EMPTY_BUFFER;
+        windowOf = null;
+    }
+
     /** Returns the underlying buffer. */
     ByteBuffer buffer() {
         return buffer;

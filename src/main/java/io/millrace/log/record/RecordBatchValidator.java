@@ -112,6 +112,11 @@ public final class RecordBatchValidator {
         return Outcome.done(batches);
     }
 
+    /** Drops the references to the buffer that was validated last. */
+    public void clear() {
+        batch.clear();
+    }
+
     /** Points {@link #batch} at {@code position} if a valid batch is there. */
     private @Nullable OperationError checkBytes(ByteBuffer batches, int position) {
         int available = batches.limit() - position;

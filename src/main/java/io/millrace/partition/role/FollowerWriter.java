@@ -52,6 +52,8 @@ public final class FollowerWriter {
             return Outcome.done(true);
         } catch (IOException failure) {
             return new Outcome.Refused<>(health.writeFailed(failure));
+        } finally {
+            batch.clear();
         }
     }
 
