@@ -9,7 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The unflushed batches of one segment, to be copied to the WAL. Unless there is an {@link UnflushedCopy}, they are read back from the page cache.
+ * The unflushed batches of one segment, to be copied to the WAL. Unless there is an {@link UnflushedCopy}, they are read
+ * back from the page cache.
  * Modified under the lock of the {@link WalWriter}, and read after {@link WriteAheadLog#append} has returned.
  */
 public final class WalEntry {
