@@ -1,5 +1,6 @@
 package io.millrace.monitoring;
 
+import io.millrace.cluster.isrmap.IsrMap;
 import java.util.function.Supplier;
 
 /** The diagnostic views of this broker, other than its exported metrics. Immutable; its parts are thread-safe. */
@@ -10,4 +11,5 @@ public record BrokerDiagnostics(
         LogTimes times,
         KeyRanking keys,
         PartitionInstances instances,
-        Supplier<QuorumStatus> quorum) {}
+        Supplier<QuorumStatus> quorum,
+        IsrMap isrMap) {}

@@ -1,5 +1,6 @@
 package io.millrace.server;
 
+import io.millrace.cluster.isrmap.IsrMap;
 import io.millrace.common.metrics.Exposition;
 import io.millrace.common.metrics.LatencyHistogram;
 import io.millrace.common.metrics.MetricsSource;
@@ -150,6 +151,7 @@ final class MetricsWiring {
                 new LogTimes(directory, coldReads),
                 new KeyRanking(directory, coldReads),
                 new PartitionInstances(partitions),
-                this::quorum);
+                this::quorum,
+                IsrMap.EMPTY);
     }
 }
