@@ -1,5 +1,6 @@
 package io.millrace.metadata;
 
+import io.millrace.common.PersistentList;
 import io.millrace.common.TopicId;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,7 @@ public record TopicRegistration(
         TopicId id, String name, Map<String, String> overrides, List<PartitionRegistration> partitions) {
     public TopicRegistration {
         overrides = Map.copyOf(overrides);
-        partitions = List.copyOf(partitions);
+        partitions = PersistentList.copyOf(partitions);
     }
 
     /** Returns the partition with this index; empty if the index is out of range or negative. */
@@ -44,8 +45,10 @@ public record TopicRegistration(
 
     /** Returns a copy with the given partitions replaced. If an index occurs more than once, the last one wins. */
     TopicRegistration withReplaced(List<PartitionRegistration> changed) {
-        List<PartitionRegistration> all = new ArrayList<>(partitions);
-        changed.forEach(partition -> all.set(partition.partition(), partition));
+        List<PartitionRegistration> all = partitions;
+        for (PartitionRegistration partition : changed) {
+            all = PersistentList.with(all, partition.partition(), partition);
+        }
         return new TopicRegistration(id, name, overrides, all);
     }
 

@@ -4,14 +4,15 @@ import io.millrace.common.metrics.Exposition;
 import io.millrace.common.metrics.MetricsSource;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicDelta;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.role.FollowerPosition;
 import io.vertx.core.Future;
-import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -45,32 +46,25 @@ public final class ReplicaMetrics implements MetricsSource, ImageListener {
     }
 
     @Override
-    public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
-        if (previous.topicsById() != current.topicsById()) {
-            current.topicsById().forEach((id, topic) -> {
-                Optional<TopicRegistration> before = previous.topic(id);
-                if (before.isPresent() && !before.get().equals(topic)) {
-                    compare(before.get(), topic, current.controllerId() == nodeId);
-                }
-            });
+    public Future<Void> onImage(MetadataDelta delta) {
+        boolean controller = delta.current().controllerId() == nodeId;
+        for (TopicDelta topic : delta.changedTopics()) {
+            for (PartitionRegistration now : topic.changedPartitions()) {
+                topic.previousPartition(now.partition()).ifPresent(old -> count(old, now, controller));
+            }
         }
         return Future.succeededFuture();
     }
 
-    private void compare(TopicRegistration before, TopicRegistration after, boolean controller) {
-        int common = Math.min(before.partitions().size(), after.partitions().size());
-        for (int index = 0; index < common; index++) {
-            PartitionRegistration old = before.partitions().get(index);
-            PartitionRegistration now = after.partitions().get(index);
-            if (now.leader() == nodeId && !now.isr().equals(old.isr())) {
-                (now.isr().size() < old.isr().size() ? shrinks : expands).increment();
-            }
-            if (now.leaderEpoch() != old.leaderEpoch()) {
-                elections.increment();
-            }
-            if (controller && now.hasLeader() && !old.isr().contains(now.leader())) {
-                uncleanElections.increment(); // Only an explicit admin request elects such a leader.
-            }
+    private void count(PartitionRegistration old, PartitionRegistration now, boolean controller) {
+        if (now.leader() == nodeId && !now.isr().equals(old.isr())) {
+            (now.isr().size() < old.isr().size() ? shrinks : expands).increment();
+        }
+        if (now.leaderEpoch() != old.leaderEpoch()) {
+            elections.increment();
+        }
+        if (controller && now.hasLeader() && !old.isr().contains(now.leader())) {
+            uncleanElections.increment(); // Only an explicit admin request elects such a leader.
         }
     }
 

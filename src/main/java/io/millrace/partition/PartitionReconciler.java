@@ -8,6 +8,7 @@ import io.millrace.common.config.TopicConfig;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.directory.LogManager;
 import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.metadata.TopicRegistration;
@@ -95,8 +96,8 @@ public final class PartitionReconciler implements ImageListener {
     }
 
     @Override
-    public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
-        return onControl(() -> reconcile(previous, current));
+    public Future<Void> onImage(MetadataDelta delta) {
+        return onControl(() -> reconcile(delta.previous(), delta.current()));
     }
 
     /** Completes once no image is being applied and no file is being opened or deleted. Later images fail. */

@@ -11,6 +11,7 @@ import io.millrace.log.file.FileOpener;
 import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.DynamicConfigs;
+import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.HostedPartitions;
@@ -169,7 +170,7 @@ public final class HostedNode implements AutoCloseable {
     private void publish() {
         ClusterImage previous = image;
         image = image();
-        await(hosting.onImage(previous, image));
+        await(hosting.onImage(MetadataDelta.between(previous, image)));
     }
 
     private ClusterImage image() {

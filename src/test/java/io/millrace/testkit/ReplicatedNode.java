@@ -11,6 +11,7 @@ import io.millrace.kafka.net.replica.RoutingReplicaTransport;
 import io.millrace.log.directory.LogManager;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.runtime.IsrChanges;
 import io.millrace.metadata.runtime.IsrWithdrawals;
 import io.millrace.partition.HostedPartition;
@@ -155,7 +156,7 @@ public final class ReplicatedNode {
     Future<Void> take(ClusterImage next) {
         ClusterImage previous = image;
         image = next;
-        return hosting.onImage(previous, next);
+        return hosting.onImage(MetadataDelta.between(previous, next));
     }
 
     /** From now on this node knows that it is cut off from the others, or, with an empty value, that it is not. */

@@ -2,7 +2,7 @@ package io.millrace.coordinator.runtime;
 
 import io.millrace.common.Clock;
 import io.millrace.coordinator.CoordinatorHeap;
-import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.runtime.ImageListener;
@@ -91,9 +91,9 @@ public final class CoordinatorHosting<E> implements ImageListener {
     }
 
     @Override
-    public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
-        Optional<TopicRegistration> topic = current.topic(kind.topic());
-        if (topic.equals(previous.topic(kind.topic()))) {
+    public Future<Void> onImage(MetadataDelta delta) {
+        Optional<TopicRegistration> topic = delta.current().topic(kind.topic());
+        if (topic.equals(delta.previous().topic(kind.topic()))) {
             return Future.succeededFuture();
         }
         Map<Integer, Leadership> led = new HashMap<>();

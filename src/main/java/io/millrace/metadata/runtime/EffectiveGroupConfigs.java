@@ -7,6 +7,7 @@ import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.GroupOverrides;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.EffectiveConfigs;
+import io.millrace.metadata.MetadataDelta;
 import io.vertx.core.Future;
 import java.util.Map;
 import java.util.function.Function;
@@ -35,14 +36,13 @@ public final class EffectiveGroupConfigs<T> implements ImageListener {
     }
 
     @Override
-    public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
+    public Future<Void> onImage(MetadataDelta delta) {
+        ClusterImage current = delta.current();
         var groups = current.dynamicConfigs().groups();
         Snapshot<T> before = snapshot;
-        snapshot = previous.dynamicConfigs()
-                        .brokers()
-                        .equals(current.dynamicConfigs().brokers())
-                ? new Snapshot<>(groups, before.byDefault(), before.converted())
-                : snapshot(EffectiveConfigs.ofBroker(startup, current), groups);
+        snapshot = delta.brokerConfigsChanged()
+                ? snapshot(EffectiveConfigs.ofBroker(startup, current), groups)
+                : new Snapshot<>(groups, before.byDefault(), before.converted());
         return Future.succeededFuture();
     }
 

@@ -5,6 +5,7 @@ import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.DeletedTopicCleared;
+import io.millrace.metadata.MetadataDelta;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
@@ -68,12 +69,11 @@ final class ImagePublisher {
 
     /** Completes on the worker once this broker has applied the state. Listener failures are logged. */
     Future<Void> publish(ContextInternal worker, ClusterState state) {
-        ClusterImage previous = image;
+        MetadataDelta delta = MetadataDelta.between(image, state.image());
         Future<Void> told = Future.succeededFuture();
         for (ImageListener listener : listeners) {
             told = told.transform(before -> {
-                Future<Void> own =
-                        listener.onImage(previous, state.image()); // Runs even if an earlier listener failed.
+                Future<Void> own = listener.onImage(delta); // Runs even if an earlier listener failed.
                 return before.failed() ? own.transform(done -> Future.failedFuture(before.cause())) : own;
             });
         }

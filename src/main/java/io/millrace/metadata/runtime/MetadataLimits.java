@@ -6,6 +6,7 @@ import io.millrace.common.memory.HeapAccount;
 import io.millrace.common.text.WireStrings;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.MetadataDelta;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -23,8 +24,8 @@ public final class MetadataLimits implements ImageListener {
     }
 
     @Override
-    public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
-        account.add(MetadataFootprint.growthBytes(previous, current));
+    public Future<Void> onImage(MetadataDelta delta) {
+        account.add(MetadataFootprint.growthBytes(delta.previous(), delta.current()));
         return Future.succeededFuture();
     }
 

@@ -2,7 +2,7 @@ package io.millrace.partition.housekeeping;
 
 import io.millrace.common.TopicId;
 import io.millrace.common.memory.HeapAccount;
-import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.placement.PartitionFootprint;
 import io.millrace.metadata.runtime.ImageListener;
@@ -24,8 +24,8 @@ public final class PartitionAccounting implements ImageListener {
     }
 
     @Override
-    public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
-        ImageDiff diff = ImageDiff.between(previous, current);
+    public Future<Void> onImage(MetadataDelta delta) {
+        ImageDiff diff = ImageDiff.between(delta.previous(), delta.current());
         for (TopicId removed : diff.removed()) {
             account.add(-Objects.requireNonNullElse(bytesByTopic.remove(removed), 0L));
         }

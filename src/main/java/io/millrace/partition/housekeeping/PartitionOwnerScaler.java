@@ -1,6 +1,7 @@
 package io.millrace.partition.housekeeping;
 
 import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.partition.PartitionVerticles;
 import io.vertx.core.Future;
@@ -30,8 +31,8 @@ public final class PartitionOwnerScaler implements ImageListener {
 
     /** Does not wait for the partitions to move, so that a stalled disk cannot block metadata updates. */
     @Override
-    public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
-        int count = targetCount.applyAsInt(current);
+    public Future<Void> onImage(MetadataDelta delta) {
+        int count = targetCount.applyAsInt(delta.current());
         if (count != verticles.count()) {
             verticles
                     .resize(count)

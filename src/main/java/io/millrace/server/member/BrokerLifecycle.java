@@ -2,7 +2,7 @@ package io.millrace.server.member;
 
 import io.millrace.common.Outcome;
 import io.millrace.metadata.BrokerRegistration;
-import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.controller.BrokerDecisions;
 import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.metadata.runtime.MetadataCommands;
@@ -34,8 +34,8 @@ public final class BrokerLifecycle implements ImageListener {
     }
 
     @Override
-    public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
-        BrokerRegistration now = current.brokers().get(registration.nodeId());
+    public Future<Void> onImage(MetadataDelta delta) {
+        BrokerRegistration now = delta.current().brokers().get(registration.nodeId());
         if (now != null && now.active() && now.incarnation().equals(registration.incarnation())) {
             active.tryComplete();
         }

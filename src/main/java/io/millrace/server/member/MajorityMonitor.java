@@ -4,6 +4,7 @@ import io.millrace.common.OperationError;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.Membership;
+import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.runtime.ImageListener;
 import io.vertx.core.Future;
 import java.util.Optional;
@@ -61,8 +62,8 @@ public final class MajorityMonitor implements ImageListener, Supplier<Optional<O
     }
 
     @Override
-    public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
-        check(current);
+    public Future<Void> onImage(MetadataDelta delta) {
+        check(delta.current());
         return Future.succeededFuture();
     }
 

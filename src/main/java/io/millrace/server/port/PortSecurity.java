@@ -12,6 +12,7 @@ import io.millrace.kafka.net.ListenerSecurity;
 import io.millrace.kafka.net.SaslPolicy;
 import io.millrace.kafka.net.TlsPort;
 import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.MetadataDelta;
 import io.millrace.security.delegation.ClusterTokenDirectory;
 import io.millrace.security.delegation.DelegationTokens;
 import io.millrace.security.issuer.IdentityProvider;
@@ -141,7 +142,8 @@ public final class PortSecurity {
      * Immediately closes the connections of users that were deleted, whose password changed, or whose delegation token
      * ended.
      */
-    public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
+    public Future<Void> onImage(MetadataDelta delta) {
+        ClusterImage current = delta.current();
         Users now = current.security().users();
         DelegationTokens tokensNow = current.security().tokens();
         if (!now.equals(users) || !tokensNow.equals(tokens)) {

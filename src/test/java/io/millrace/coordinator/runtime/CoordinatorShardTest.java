@@ -27,6 +27,7 @@ import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.log.record.RecordSlice;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.MetadataDelta;
 import io.millrace.partition.HostedPartition;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.GatedDisk;
@@ -94,7 +95,7 @@ class CoordinatorShardTest {
                 new CoordinatorKind<>(TOPIC, Counters::new, new Counters.Codec(), this::announce, 10_000, SLICE_BYTES);
         hosting = new CoordinatorHosting<>(node.vertx, SystemClock.INSTANCE, 1, node.directory, this::checkTerm, kind);
         await(hosting.start(2));
-        await(hosting.onImage(EMPTY, node.publishedImage()));
+        await(hosting.onImage(MetadataDelta.between(EMPTY, node.publishedImage())));
     }
 
     @AfterEach
@@ -286,7 +287,7 @@ class CoordinatorShardTest {
         Future<Outcome<Long>> parked = submit(new ReadLater("a", 60_000));
         value(await(submit(new Read("a"))));
 
-        await(hosting.onImage(node.publishedImage(), EMPTY));
+        await(hosting.onImage(MetadataDelta.between(node.publishedImage(), EMPTY)));
 
         assertThat(reason(await(parked))).isEqualTo(Reason.NOT_COORDINATOR);
         assertThat(reason(await(submit(new Read("a"))))).isEqualTo(Reason.NOT_COORDINATOR);
@@ -299,7 +300,7 @@ class CoordinatorShardTest {
         node.register(TOPIC, topicId, 2, 1, Map.of());
 
         Outcome<Long> stale = await(submit(new Add("a", 100)));
-        await(hosting.onImage(before, node.publishedImage()));
+        await(hosting.onImage(MetadataDelta.between(before, node.publishedImage())));
         awaitServing();
 
         assertThat(reason(stale)).isEqualTo(Reason.NOT_COORDINATOR);

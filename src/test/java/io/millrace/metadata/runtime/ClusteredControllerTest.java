@@ -9,6 +9,7 @@ import io.millrace.common.SystemClock;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.BrokerDecisions;
@@ -72,7 +73,7 @@ class ClusteredControllerTest {
         }
 
         @Override
-        public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
+        public Future<Void> onImage(MetadataDelta delta) {
             return held ? released.future() : Future.succeededFuture();
         }
     }

@@ -18,6 +18,7 @@ import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
 import io.millrace.metadata.MetadataChange.DeletedTopicCleared;
 import io.millrace.metadata.MetadataChange.TopicDeleted;
+import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.Controller;
 import io.millrace.metadata.controller.CreateTopic;
@@ -75,7 +76,7 @@ class ControllerVerticleTest {
 
     @Test
     void aListenerThatFailsAtStartPreventsNeitherTheDeploymentNorLaterListeners(VertxTestContext test) {
-        ImageListener failing = (previous, current) -> Future.failedFuture(new IOException("no space"));
+        ImageListener failing = delta -> Future.failedFuture(new IOException("no space"));
         ControllerVerticle verticle = new ControllerVerticle(store, List.of(failing, this::record));
 
         vertx.deployVerticle(verticle, new DeploymentOptions().setThreadingModel(ThreadingModel.WORKER))
@@ -242,8 +243,9 @@ class ControllerVerticleTest {
 
     @Test
     void remembersADeletedTopicWhosePartitionsCouldNotBeRemovedAndTellsTheOthers() throws Exception {
-        ControllerVerticle verticle = deploy((previous, current) ->
-                previous.topic("a").isPresent() && current.topic("a").isEmpty()
+        ControllerVerticle verticle =
+                deploy(delta -> delta.previous().topic("a").isPresent()
+                                && delta.current().topic("a").isEmpty()
                         ? Future.failedFuture("the disk fails")
                         : Future.succeededFuture());
         verticle.subscribe(this::record);
@@ -274,8 +276,8 @@ class ControllerVerticleTest {
         }
     }
 
-    private Future<Void> record(ClusterImage previous, ClusterImage current) {
-        seen.add(current);
+    private Future<Void> record(MetadataDelta delta) {
+        seen.add(delta.current());
         return Future.succeededFuture();
     }
 
@@ -285,8 +287,8 @@ class ControllerVerticleTest {
         private final Promise<Void> opened = Promise.promise();
 
         @Override
-        public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
-            if (current.topicsByName().isEmpty()) {
+        public Future<Void> onImage(MetadataDelta delta) {
+            if (delta.current().topicsByName().isEmpty()) {
                 return Future.succeededFuture();
             }
             told.tryComplete();

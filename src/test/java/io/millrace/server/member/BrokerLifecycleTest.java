@@ -7,6 +7,7 @@ import io.millrace.common.Outcome;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
+import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.runtime.MetadataCommands;
 import io.millrace.testkit.FakeCluster;
@@ -76,7 +77,7 @@ class BrokerLifecycleTest {
         metadata.refusals.set(2);
         metadata.meanwhile = () -> {
             if (metadata.refusals.get() == 0) {
-                lifecycle.onImage(state.image(), state.image());
+                lifecycle.onImage(MetadataDelta.between(state.image(), state.image()));
                 answer.complete(true);
             }
         };

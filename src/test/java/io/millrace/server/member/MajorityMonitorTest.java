@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
+import io.millrace.metadata.MetadataDelta;
 import io.millrace.testkit.FakeCluster;
 import io.millrace.testkit.ManualClock;
 import java.util.List;
@@ -67,6 +68,6 @@ class MajorityMonitorTest {
                     List.of(new BrokerRegistered(new BrokerRegistration(node, List.of(), Optional.empty()))));
             members.join(node, new UUID(node, node));
         }
-        var unused = majority.onImage(state.image(), state.image());
+        var unused = majority.onImage(MetadataDelta.between(state.image(), state.image()));
     }
 }

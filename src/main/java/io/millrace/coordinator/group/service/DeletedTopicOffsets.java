@@ -7,11 +7,10 @@ import io.millrace.coordinator.group.command.DeletePartitionOffsets.Deleted;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.runtime.CoordinatorDirectory;
 import io.millrace.coordinator.runtime.CoordinatorShard;
-import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.runtime.ImageListener;
 import io.vertx.core.Future;
-import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,13 +30,10 @@ public final class DeletedTopicOffsets implements ImageListener {
     }
 
     @Override
-    public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
-        List<Deleted> deleted = new ArrayList<>();
-        previous.topicsById().forEach((id, topic) -> {
-            if (current.topic(id).isEmpty()) {
-                deleted.addAll(partitions(topic));
-            }
-        });
+    public Future<Void> onImage(MetadataDelta delta) {
+        List<Deleted> deleted = delta.deletedTopics().stream()
+                .flatMap(topic -> partitions(topic).stream())
+                .toList();
         if (!deleted.isEmpty()) {
             shards.all().forEach(shard -> deleteOffsets(shard, deleted));
         }

@@ -3,7 +3,7 @@ package io.millrace.coordinator.group.service;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.GroupOverrides;
 import io.millrace.coordinator.group.common.ConsumerTimings;
-import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.runtime.EffectiveGroupConfigs;
 import io.millrace.metadata.runtime.ImageListener;
 import io.vertx.core.Future;
@@ -23,8 +23,8 @@ public final class ImageGroupTimings implements ConsumerTimings, ImageListener {
     }
 
     @Override
-    public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
-        return timings.onImage(previous, current);
+    public Future<Void> onImage(MetadataDelta delta) {
+        return timings.onImage(delta);
     }
 
     @Override

@@ -5,7 +5,7 @@ import io.millrace.common.config.GroupOverrides;
 import io.millrace.common.config.group.StreamsConfig;
 import io.millrace.coordinator.group.common.StreamsGroupConfig;
 import io.millrace.coordinator.group.common.StreamsSettings;
-import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.runtime.EffectiveGroupConfigs;
 import io.millrace.metadata.runtime.ImageListener;
 import io.vertx.core.Future;
@@ -24,8 +24,8 @@ public final class ImageStreamsSettings implements StreamsSettings, ImageListene
     }
 
     @Override
-    public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
-        return settings.onImage(previous, current);
+    public Future<Void> onImage(MetadataDelta delta) {
+        return settings.onImage(delta);
     }
 
     private static StreamsGroupConfig toConfig(GroupOverrides overrides) {

@@ -4,6 +4,7 @@ import io.millrace.common.TopicId;
 import io.millrace.coordinator.group.common.TopicCatalog;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.runtime.ImageListener;
 import io.vertx.core.Future;
@@ -27,7 +28,8 @@ public final class ImageTopicCatalog implements TopicCatalog, ImageListener {
             Map<Integer, BrokerRegistration> brokers) {}
 
     @Override
-    public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
+    public Future<Void> onImage(MetadataDelta delta) {
+        ClusterImage current = delta.current();
         Topics before = topics;
         topics = new Topics(before.version() + 1, current.topicsByName(), current.topicsById(), current.brokers());
         return Future.succeededFuture();

@@ -2,7 +2,7 @@ package io.millrace.feature.iceberg.runtime;
 
 import io.millrace.common.TopicId;
 import io.millrace.common.config.topic.TableSettings;
-import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.runtime.ImageListener;
@@ -49,10 +49,9 @@ public final class DeletedTopics implements ImageListener {
     }
 
     @Override
-    public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
-        for (TopicRegistration topic : previous.topicsById().values()) {
-            if (TableSettings.isEnabled(topic.overrides())
-                    && !current.topicsById().containsKey(topic.id())) {
+    public Future<Void> onImage(MetadataDelta delta) {
+        for (TopicRegistration topic : delta.deletedTopics()) {
+            if (TableSettings.isEnabled(topic.overrides())) {
                 List<HostedPartition> led = topic.partitions().stream()
                         .filter(partition -> partition.leader() == nodeId)
                         .map(PartitionRegistration::partition)

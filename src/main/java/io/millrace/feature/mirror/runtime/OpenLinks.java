@@ -4,8 +4,10 @@ import io.millrace.common.Clock;
 import io.millrace.common.PartitionId;
 import io.millrace.feature.mirror.controller.MirrorDecisions;
 import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.MirrorOptions;
+import io.millrace.metadata.TopicDelta;
 import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.metadata.runtime.MetadataCommands;
 import io.millrace.partition.HostedPartition;
@@ -17,6 +19,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -113,9 +116,10 @@ public final class OpenLinks implements ImageListener {
     @Override
     @SuppressWarnings(
             "ReferenceEquality") // Images share unchanged parts; a deep comparison would cost more than it saves.
-    public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
+    public Future<Void> onImage(MetadataDelta delta) {
+        ClusterImage current = delta.current();
         announced = current;
-        boolean same = previous.mirrors() == current.mirrors() && previous.topicsById() == current.topicsById();
+        boolean same = delta.previous().mirrors() == current.mirrors() && !affectsMirrorTopics(delta);
         boolean none = links.isEmpty() && current.mirrors().links().isEmpty();
         if (same || none) {
             return Future.succeededFuture();
@@ -128,6 +132,13 @@ public final class OpenLinks implements ImageListener {
             }
         });
         return Future.succeededFuture();
+    }
+
+    private static boolean affectsMirrorTopics(MetadataDelta delta) {
+        return Stream.concat(
+                        delta.deletedTopics().stream(),
+                        delta.changedTopics().stream().map(TopicDelta::current))
+                .anyMatch(topic -> delta.current().mirrors().topics().containsKey(topic.id()));
     }
 
     /** Applies an image again, because a partition whose log failed to open may be available by now. */

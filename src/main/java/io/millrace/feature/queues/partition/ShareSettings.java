@@ -4,7 +4,7 @@ import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.GroupOverrides;
 import io.millrace.common.config.group.ShareConfig;
 import io.millrace.coordinator.group.common.ShareTimings;
-import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.runtime.EffectiveGroupConfigs;
 import io.millrace.metadata.runtime.ImageListener;
 import io.vertx.core.Future;
@@ -23,8 +23,8 @@ public final class ShareSettings implements ShareTimings, ImageListener {
     }
 
     @Override
-    public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
-        return settings.onImage(previous, current);
+    public Future<Void> onImage(MetadataDelta delta) {
+        return settings.onImage(delta);
     }
 
     /** Returns the group's effective config. */

@@ -28,6 +28,7 @@ import io.millrace.coordinator.transaction.service.OffsetTransactionEffects;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.MetadataDelta;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.transaction.TransactionMarker;
 import io.millrace.partition.transaction.TransactionMarkers;
@@ -91,7 +92,7 @@ class TransactionalOffsetsTest {
                 (caller, partition, epoch, deadline) -> Future.succeededFuture(Optional.empty()),
                 kind);
         await(hosting.start(1));
-        await(hosting.onImage(EMPTY, node.publishedImage()));
+        await(hosting.onImage(MetadataDelta.between(EMPTY, node.publishedImage())));
         markers = new GroupTransactionMarkers(node.markers(), hosting.directory());
         Await.until("the shard serves", () -> await(submit(fetch(false))) instanceof Outcome.Done);
     }

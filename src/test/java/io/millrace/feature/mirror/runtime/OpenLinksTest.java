@@ -6,6 +6,7 @@ import io.millrace.common.Outcome;
 import io.millrace.log.file.FileOpener;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange.MirrorLinked;
+import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.NameFilter;
 import io.millrace.metadata.runtime.MetadataCommands;
@@ -42,7 +43,8 @@ class OpenLinksTest {
         try (HostedNode node = new HostedNode(dir, 1, FileOpener.SYSTEM)) {
             Context context = node.vertx.getOrCreateContext();
             OpenLinks links = new OpenLinks(node.vertx, 1, node.directory, UNUSABLE, READ_ONLY, new ManualClock(0));
-            links.onImage(running.image(), paused.image()).await();
+            links.onImage(MetadataDelta.between(running.image(), paused.image()))
+                    .await();
 
             links.reapply(running.image());
 
