@@ -34,7 +34,8 @@ public enum ChangeKind {
     /** A mirror link together with its {@link MirrorOptions}. */
     MIRROR_LINK_OPTIONS(60, "The pause, throttle and ACL sync of a mirror link"),
     /** Has no metadata change. Brokers at this level can restore from backup bundles. */
-    BACKUP_BUNDLES(65, "Backup bundles");
+    BACKUP_BUNDLES(65, "Backup bundles"),
+    BALANCER_MOVE(70, "The balancer's moves");
 
     /** The highest feature level that this version supports. */
     public static final int HIGHEST = values()[values().length - 1].number;

@@ -3,6 +3,7 @@ package io.millrace.metadata;
 import io.millrace.common.PartitionId;
 import io.millrace.common.PersistentMap;
 import io.millrace.common.TopicId;
+import io.millrace.metadata.move.MoveImage;
 import io.millrace.security.access.Access;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param security credentials, ACLs, quotas and delegation tokens
  * @param mirrors the links to other clusters and their mirror topics
  * @param tiers what each partition has in remote storage; includes deleted topics until their objects are deleted
+ * @param moves the balancer's moves in flight, and its history
  */
 public record ClusterImage(
         String clusterId,
@@ -28,7 +30,8 @@ public record ClusterImage(
         DynamicConfigs dynamicConfigs,
         SecurityImage security,
         MirrorImage mirrors,
-        Map<PartitionId, RemoteLogRange> tiers) {
+        Map<PartitionId, RemoteLogRange> tiers,
+        MoveImage moves) {
     /** Key of the cluster-wide dynamic default in {@link DynamicConfigs#brokers}. */
     public static final int CLUSTER_DEFAULT = -1;
 
@@ -52,7 +55,8 @@ public record ClusterImage(
                 dynamicConfigs,
                 security,
                 MirrorImage.NONE,
-                PersistentMap.empty());
+                PersistentMap.empty(),
+                MoveImage.NONE);
     }
 
     /** Creates an image without users. */
@@ -81,7 +85,8 @@ public record ClusterImage(
                         dynamicConfigs,
                         security,
                         MirrorImage.NONE,
-                        tiers);
+                        tiers,
+                        MoveImage.NONE);
     }
 
     /**

@@ -14,6 +14,7 @@ import io.millrace.metadata.MetadataChange.GroupConfigChanged;
 import io.millrace.metadata.MetadataChange.KafkaImported;
 import io.millrace.metadata.MetadataChange.MirrorLinked;
 import io.millrace.metadata.MetadataChange.MirrorTopicChanged;
+import io.millrace.metadata.MetadataChange.MoveChanged;
 import io.millrace.metadata.MetadataChange.ProducerIdsAllocated;
 import io.millrace.metadata.MetadataChange.QuorumElectionsEnabled;
 import io.millrace.metadata.MetadataChange.QuotaChanged;
@@ -172,6 +173,8 @@ public record ClusterState(
                 .forEach(
                         (key, mark) -> changes.add(new TierChanged(key.topicId(), key.partition(), Optional.of(mark))));
         softDeleted.forEach((id, topic) -> changes.add(new TopicSoftDeleted(id, Optional.of(topic))));
+        image.moves().history().forEach(move -> changes.add(new MoveChanged(move)));
+        image.moves().inFlight().values().forEach(move -> changes.add(new MoveChanged(move)));
         if (controllerEpoch > 0) {
             changes.add(new ControllerElected(image.controllerId(), controllerEpoch));
         }

@@ -18,6 +18,7 @@ import io.millrace.metadata.MetadataChange.KafkaImported;
 import io.millrace.metadata.MetadataChange.MirrorLinked;
 import io.millrace.metadata.MetadataChange.MirrorTopicChanged;
 import io.millrace.metadata.MetadataChange.MirrorUnlinked;
+import io.millrace.metadata.MetadataChange.MoveChanged;
 import io.millrace.metadata.MetadataChange.PartitionChanged;
 import io.millrace.metadata.MetadataChange.PartitionsAdded;
 import io.millrace.metadata.MetadataChange.ProducerIdsAllocated;
@@ -33,6 +34,7 @@ import io.millrace.metadata.MetadataChange.TopicCreated;
 import io.millrace.metadata.MetadataChange.TopicDeleted;
 import io.millrace.metadata.MetadataChange.TopicSoftDeleted;
 import io.millrace.metadata.MetadataChange.UserChanged;
+import io.millrace.metadata.move.MoveImage;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.AclSet;
 import io.millrace.security.access.ResourcePattern;
@@ -58,6 +60,7 @@ final class ClusterStateBuilder {
     private DynamicConfigs dynamicConfigs;
     private SecurityImage security;
     private MirrorImage mirrors;
+    private MoveImage moves;
     private PersistentMap<PartitionId, RemoteLogRange> remoteLogRanges;
     private final Map<TopicId, Set<Integer>> deleted;
     private long nextProducerId;
@@ -84,6 +87,7 @@ final class ClusterStateBuilder {
         dynamicConfigs = image.dynamicConfigs();
         security = image.security();
         mirrors = image.mirrors();
+        moves = image.moves();
         remoteLogRanges = PersistentMap.copyOf(image.tiers());
         deleted = new HashMap<>(state.deletedTopics());
         nextProducerId = state.nextProducerId();
@@ -165,6 +169,8 @@ final class ClusterStateBuilder {
                     .ifPresentOrElse(
                             topic -> softDeleted.put(shelf.topicId(), topic),
                             () -> softDeleted.remove(shelf.topicId()));
+        } else if (change instanceof MoveChanged changed) {
+            moves = moves.with(changed.move());
         } else if (change instanceof QuorumElectionsEnabled) {
             quorumElections = true;
         } else {
@@ -243,7 +249,8 @@ final class ClusterStateBuilder {
                 dynamicConfigs,
                 security,
                 mirrors,
-                remoteLogRanges);
+                remoteLogRanges,
+                moves);
         return new ClusterState(
                 image, controllerEpoch, deleted, nextProducerId, imported, featureLevel, quorumElections, softDeleted);
     }

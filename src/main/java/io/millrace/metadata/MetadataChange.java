@@ -2,6 +2,7 @@ package io.millrace.metadata;
 
 import io.millrace.common.Secret;
 import io.millrace.common.TopicId;
+import io.millrace.metadata.move.MoveRegistration;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.ResourcePattern;
 import io.millrace.security.delegation.DelegationToken;
@@ -223,6 +224,14 @@ public sealed interface MetadataChange {
         @Override
         public ChangeKind kind() {
             return ChangeKind.SHELVED_TOPIC;
+        }
+    }
+
+    /** The balancer has started a move, or the move has ended. */
+    record MoveChanged(MoveRegistration move) implements MetadataChange {
+        @Override
+        public ChangeKind kind() {
+            return ChangeKind.BALANCER_MOVE;
         }
     }
 

@@ -48,10 +48,11 @@ public record PartitionRegistration(
 
     /**
      * Returns the ISR size required for acks=all: {@code min.insync.replicas}, capped at the replication factor. As in
-     * Kafka, a topic with fewer replicas than that config remains writable.
+     * Kafka, a topic with fewer replicas than that config remains writable. It also does while it is moved: a
+     * replica and its replacement count as one.
      */
     public int effectiveMinIsr(int minInsyncReplicas) {
-        return Math.min(minInsyncReplicas, replicas.size());
+        return Math.min(minInsyncReplicas, replicas.size() - Math.min(adding.size(), removing.size()));
     }
 
     /** Returns the error for a partition without a leader; empty if it has one. */

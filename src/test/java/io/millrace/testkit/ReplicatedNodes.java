@@ -21,6 +21,7 @@ import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.IsrMember;
 import io.millrace.metadata.controller.IsrOutcome;
 import io.millrace.metadata.controller.IsrProposal;
+import io.millrace.metadata.move.MoveImage;
 import io.millrace.metadata.runtime.MetadataCommands;
 import io.millrace.partition.retention.PartitionHold;
 import io.millrace.partition.service.AppendCommand;
@@ -318,7 +319,8 @@ public final class ReplicatedNodes implements AutoCloseable {
                 DynamicConfigs.NONE,
                 SecurityImage.NONE,
                 MirrorImage.NONE,
-                tiers);
+                tiers,
+                MoveImage.NONE);
     }
 
     // ---- records

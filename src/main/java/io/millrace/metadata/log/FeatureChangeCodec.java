@@ -11,6 +11,7 @@ import io.millrace.metadata.MetadataChange.KafkaImported;
 import io.millrace.metadata.MetadataChange.MirrorLinked;
 import io.millrace.metadata.MetadataChange.MirrorTopicChanged;
 import io.millrace.metadata.MetadataChange.MirrorUnlinked;
+import io.millrace.metadata.MetadataChange.MoveChanged;
 import io.millrace.metadata.MetadataChange.QuorumElectionsEnabled;
 import io.millrace.metadata.MetadataChange.QuotaChanged;
 import io.millrace.metadata.MetadataChange.RoleChanged;
@@ -66,6 +67,8 @@ final class FeatureChangeCodec {
             TierFields.write(out, tier);
         } else if (change instanceof TopicSoftDeleted shelved) {
             TierFields.write(out, shelved);
+        } else if (change instanceof MoveChanged changed) {
+            MoveFields.write(out, changed.move());
         } else if (!(change instanceof QuorumElectionsEnabled)) { // This one has no fields.
             throw new IllegalArgumentException(
                     "no encoding for " + change.getClass().getSimpleName());
@@ -94,6 +97,7 @@ final class FeatureChangeCodec {
             case MIRROR_LINK_OPTIONS ->
                 new MirrorLinked(MirrorFields.readLink(in).with(MirrorFields.readOptions(in)));
             case MIRROR_LINK_END -> new MirrorUnlinked(in.readUTF());
+            case BALANCER_MOVE -> new MoveChanged(MoveFields.read(in));
             case TIER -> TierFields.read(in);
             case SHELVED_TOPIC -> TierFields.readSoftDeleted(in);
             case MIRROR_TOPIC -> new MirrorTopicChanged(Fields.readTopicId(in), MirrorFields.readTopic(in));

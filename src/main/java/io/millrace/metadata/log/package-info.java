@@ -1,6 +1,6 @@
 /**
  * The on-disk metadata log, the serialization of entries and quorum messages, and the metadata store of a standalone
- * broker. Pure. May use common, metadata, metadata.quorum, security.access, security.delegation, security.login and
+ * broker. Pure. May use common, metadata, metadata.move, metadata.quorum, security.access, security.delegation, security.login and
  * security.quota.
  */
 @NullMarked

@@ -2,6 +2,7 @@ package io.millrace.metadata.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.PartitionId;
 import io.millrace.common.Secret;
 import io.millrace.common.TopicId;
 import io.millrace.metadata.BrokerRegistration;
@@ -16,6 +17,7 @@ import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.metadata.SoftDeletedTopic;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.move.MoveRegistration;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
@@ -45,6 +47,8 @@ class MetadataChangeCoverageTest {
     private static final TopicRegistration ORDERS =
             new TopicRegistration(TOPIC, "orders", Map.of(), List.of(partition(0, 0)));
     private static final ResourcePattern PATTERN = new ResourcePattern(ResourceKind.TOPIC, "orders", false);
+    private static final MoveRegistration MOVE = new MoveRegistration(
+            new PartitionId(TOPIC, 0), "orders", List.of(1, 2), List.of(1, 3), "disk", "Why.", 5, 7, Optional.empty());
 
     /** A record of each type, in an order in which each one changes the state. */
     private static final List<MetadataChange> HISTORY = List.of(
@@ -77,6 +81,9 @@ class MetadataChangeCoverageTest {
             new MetadataChange.MirrorTopicChanged(TOPIC, new MirrorTopic("east", true)),
             new MetadataChange.MirrorUnlinked("east"),
             new MetadataChange.TierChanged(TOPIC, 0, Optional.of(new RemoteLogRange(1, 10, 7, 5, 10, 1, 100, 2))),
+            new MetadataChange.MoveChanged(MOVE),
+            new MetadataChange.MoveChanged(MOVE.ended(MoveRegistration.Result.CANCELLED, 9, "Broker 3 is down.")),
+            new MetadataChange.MoveChanged(MOVE),
             new MetadataChange.TopicDeleted(TOPIC, List.of(1, 2)),
             new MetadataChange.TopicSoftDeleted(TOPIC, Optional.of(new SoftDeletedTopic(ORDERS, 1))),
             new MetadataChange.DeletedTopicCleared(TOPIC, 1),
