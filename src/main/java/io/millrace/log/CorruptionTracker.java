@@ -27,6 +27,8 @@ public final class CorruptionTracker {
     /** Whether a read has failed since the owner last checked the files. */
     private volatile boolean fileCheckRequested;
 
+    private volatile Runnable listener = () -> {};
+
     record Finding(LogSegment segment, LogCorruption corruption) {
         boolean isBefore(LogPosition end) {
             return segment.baseOffset() < end.segmentBaseOffset()
@@ -36,6 +38,18 @@ public final class CorruptionTracker {
 
     CorruptionTracker(LogState state) {
         this.state = state;
+    }
+
+    /**
+     * Sets the listener that is called, on any thread, after corruption was found or a file check was requested. It stays in place when
+     * the log moves to another directory.
+     */
+    public void onSuspected(Runnable listener) {
+        this.listener = listener;
+    }
+
+    void inheritListener(CorruptionTracker former) {
+        listener = former.listener;
     }
 
     /** Returns the first known corruption in the log, until it is truncated or deleted. Any thread. */
@@ -83,7 +97,10 @@ public final class CorruptionTracker {
 
     /** Records a failed read, so that the owner checks whether the files still exist. */
     void requestFileCheck() {
-        fileCheckRequested = true;
+        if (!fileCheckRequested) {
+            fileCheckRequested = true;
+            listener.run();
+        }
     }
 
     /** Returns whether a read has failed since the files were last checked. */
@@ -154,5 +171,6 @@ public final class CorruptionTracker {
             first.compareAndSet(
                     firstFinding, null); // Raced with a truncation. If the corruption remains, it will be found again.
         }
+        listener.run();
     }
 }

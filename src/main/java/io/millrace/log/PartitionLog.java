@@ -225,6 +225,16 @@ public final class PartitionLog {
         return components.flusher().preallocation().dueTask();
     }
 
+    /** Returns whether space is preallocated or reserved, which {@link #releaseIdleResources} releases later. */
+    public boolean hasPreallocation() {
+        return components.flusher().preallocation().holdsSpace();
+    }
+
+    /** Returns whether the producers of all logs take so much heap that {@link #releaseIdleResources} may evict some. */
+    public boolean isProducerHeapLow() {
+        return components.state().environment().producerMemory().isLow();
+    }
+
     /** Releases unused preallocation, and producer state if the broker needs the heap. Called periodically. */
     public void releaseIdleResources() throws IOException {
         if (!components.state().isClosed()) {
@@ -480,6 +490,7 @@ public final class PartitionLog {
                 logEnd());
         copy.components.state().producers().copyFrom(old.state().producers());
         copy.components.state().refreshFirstUnstable(copy.components.reader());
+        copy.corruption().inheritListener(old.state().corruption());
         old.state().directory(former);
         components = copy.components;
         old.closeWithoutFlush();

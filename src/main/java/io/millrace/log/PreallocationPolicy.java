@@ -146,13 +146,15 @@ final class PreallocationPolicy {
      * Releases the preallocated space of a log that is no longer fsynced frequently. Called periodically by the owner.
      */
     void releaseIfIdle() throws IOException {
-        SegmentFile records = state.segments().active().records();
-        if (!inProgress
-                && (reservedBytes > 0 || records.preallocatedBytes() > 0)
-                && (stepBytes == 0 || nowNanos() - lastFsyncNanos > IDLE_NANOS)) {
+        if (!inProgress && holdsSpace() && (stepBytes == 0 || nowNanos() - lastFsyncNanos > IDLE_NANOS)) {
             stepBytes = 0;
-            records.trim();
+            state.segments().active().records().trim();
             release();
         }
+    }
+
+    /** A task that is in progress has a reservation. */
+    boolean holdsSpace() {
+        return reservedBytes > 0 || state.segments().active().records().preallocatedBytes() > 0;
     }
 }

@@ -20,14 +20,13 @@ import org.slf4j.LoggerFactory;
 final class CorruptReplicaRepair {
     private static final Logger log = LoggerFactory.getLogger(CorruptReplicaRepair.class);
 
-    private static final long CHECK_INTERVAL_MS = 10_000;
-
     private final PartitionLog partitionLog;
     private final ReplicaState state;
     private final IsrWithdrawal withdrawal;
     private final FollowerWriter followerWriter;
 
-    private long nextCheckMs = Long.MIN_VALUE;
+    /** Whether the files must be checked without waiting for the owner's periodic check. */
+    private boolean checkDue = true;
 
     /** Unrepairable corruption that has already been logged. */
     private Optional<LogCorruption> loggedCorruption = Optional.empty();
@@ -42,7 +41,16 @@ final class CorruptReplicaRepair {
 
     /** Checks the log's files when this replica becomes leader, because the followers will rely on them. */
     void onBecomeLeader() {
-        nextCheckMs = Long.MIN_VALUE;
+        checkDue = true;
+    }
+
+    /** Returns whether there is neither a pending file check nor known corruption. */
+    boolean isIdle() {
+        return !needsFileCheck() && partitionLog.corruption().first().isEmpty();
+    }
+
+    private boolean needsFileCheck() {
+        return checkDue || partitionLog.corruption().needsFileCheck();
     }
 
     /**
@@ -51,10 +59,8 @@ final class CorruptReplicaRepair {
      * @return whether there was corruption, in which case the replica's acknowledged offset must be published again
      */
     boolean onTick(PartitionOwner owner) {
-        if ((partitionLog.corruption().needsFileCheck() || owner.nowMs() >= nextCheckMs)
-                && owner.tryAcquireFileChecks(partitionLog.segmentCount())) {
-            nextCheckMs = owner.nowMs() + CHECK_INTERVAL_MS;
-            checkFiles();
+        if (needsFileCheck()) {
+            checkFiles(owner);
         }
         Optional<LogCorruption> damage = partitionLog.corruption().first();
         if (damage.isEmpty()) {
@@ -72,7 +78,12 @@ final class CorruptReplicaRepair {
         return true;
     }
 
-    private void checkFiles() {
+    /** Checks the log's files, unless the owner has checked too many in this tick. Returns whether it did. */
+    boolean checkFiles(PartitionOwner owner) {
+        if (!owner.tryAcquireFileChecks(partitionLog.segmentCount())) {
+            return false;
+        }
+        checkDue = false;
         try {
             partitionLog.corruption().checkFiles();
         } catch (IOException failed) {
@@ -82,6 +93,7 @@ final class CorruptReplicaRepair {
                     partitionLog.directory(),
                     failed.toString());
         }
+        return true;
     }
 
     private void logUnrepairable(LogCorruption logCorruption) {

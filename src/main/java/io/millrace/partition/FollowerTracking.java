@@ -71,6 +71,11 @@ final class FollowerTracking {
         }
     }
 
+    /** Returns whether time alone can change neither the high watermark nor the ISR. */
+    boolean isIdle() {
+        return !isTracking() || state.leader().isSettled();
+    }
+
     private boolean isTracking() {
         return state.isServing() && state.leader().registration().replicas().size() > 1;
     }

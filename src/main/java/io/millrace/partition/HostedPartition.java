@@ -307,6 +307,11 @@ public final class HostedPartition {
         return call.future();
     }
 
+    /** Makes the owner include this partition in its next replica tick. */
+    void activate() {
+        command(writer -> {});
+    }
+
     /** Queues a command and wakes the owner. */
     void command(PartitionCommand command) {
         enqueue(command);

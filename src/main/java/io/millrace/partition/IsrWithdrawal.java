@@ -51,6 +51,11 @@ final class IsrWithdrawal {
         requestRemoval(owner, failing.get());
     }
 
+    /** Returns whether the disk is healthy, and has been for long enough that earlier failures no longer count. */
+    boolean isIdle() {
+        return failingSinceMs == Long.MAX_VALUE && health.diskError().isEmpty();
+    }
+
     /** Leaves the ISR immediately, for a permanent failure. */
     void leaveIsr(PartitionOwner owner, String why) {
         if (!inFlight && owner.nowMs() >= backoffUntilMs) {

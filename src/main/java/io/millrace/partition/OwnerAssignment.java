@@ -1,5 +1,6 @@
 package io.millrace.partition;
 
+import io.millrace.partition.waiting.PartitionSchedule;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -11,14 +12,21 @@ final class OwnerAssignment {
     /** Null while the partition is between two owners. */
     private @Nullable PartitionOwner owner;
 
+    private PartitionSchedule.@Nullable Entry<PartitionWriter> scheduleEntry;
     private @Nullable PartitionOwner movingTo;
 
     boolean isOwnedBy(PartitionOwner candidate) {
         return owner == candidate;
     }
 
-    void attach(PartitionOwner newOwner) {
+    void attach(PartitionOwner newOwner, PartitionSchedule.Entry<PartitionWriter> entry) {
         owner = newOwner;
+        scheduleEntry = entry;
+    }
+
+    /** Returns the partition's entry in the schedule of its current owner. */
+    PartitionSchedule.Entry<PartitionWriter> scheduleEntry() {
+        return Objects.requireNonNull(scheduleEntry, "no owner");
     }
 
     PartitionOwner owner() {
@@ -38,6 +46,7 @@ final class OwnerAssignment {
         PartitionOwner target = Objects.requireNonNull(movingTo, "not moving");
         movingTo = null;
         owner = null;
+        scheduleEntry = null;
         return target;
     }
 }

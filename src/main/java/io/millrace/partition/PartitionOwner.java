@@ -7,14 +7,13 @@ import io.millrace.partition.flush.Flusher;
 import io.millrace.partition.flush.GroupCommit;
 import io.millrace.partition.waiting.Completions;
 import io.millrace.partition.waiting.ExpiryTimer;
+import io.millrace.partition.waiting.PartitionSchedule;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -30,6 +29,9 @@ import java.util.concurrent.atomic.AtomicLong;
  *               └────────────── next group: appends made meanwhile ◄── publish, complete acks=all, wake fetches
  * </pre>
  *
+ * <p>Timers visit only the active partitions. Every command, flush and retention check activates its partition, and a replica tick
+ * deactivates those that are {@link PartitionWriter#isIdle idle}.
+ *
  * <p>{@link #ready} and {@link #wake} are thread-safe because the ready queue is concurrent. Everything else is confined to the
  * context of this owner's verticle. At most one flush group is in flight.
  */
@@ -42,6 +44,8 @@ final class PartitionOwner implements PendingAppends.Completer {
     /** The most files to check per pass. With more partitions, it takes several passes to cover them all. */
     private static final int MAX_FILE_CHECKS = 2_000;
 
+    private static final long FILE_CHECK_INTERVAL_MS = 10_000;
+
     private final Context context;
     private final Clock clock;
     private final ReplicaPorts ports;
@@ -51,7 +55,7 @@ final class PartitionOwner implements PendingAppends.Completer {
     private final AtomicBoolean cycleScheduled = new AtomicBoolean();
     private final AtomicInteger ownedCount = new AtomicInteger();
 
-    private final Set<PartitionWriter> owned = new HashSet<>();
+    private final PartitionSchedule<PartitionWriter> owned = new PartitionSchedule<>(FILE_CHECK_INTERVAL_MS);
     private final List<HostedPartition> touched = new ArrayList<>();
     private final Completions completions = new Completions();
     private final ExpiryTimer expiry;
@@ -172,15 +176,20 @@ final class PartitionOwner implements PendingAppends.Completer {
         Invariants.check(partition.owner() == this, "a partition was queued on an instance that does not own it");
         PartitionWriter writer = partition.writer();
         if (!writer.assignment().isOwnedBy(this)) {
-            writer.assignment().attach(this);
-            owned.add(writer);
+            writer.assignment().attach(this, owned.add(writer, nowMs()));
             ownedCount.set(owned.size());
+            partition.log().corruption().onSuspected(partition::activate);
             if (writer.hasDeadlines()) {
                 expiry.arm(clock.nowNanos()); // Its deadlines are unknown here, so an early check finds the earliest.
             }
         }
+        activate(writer);
         touched.add(partition);
         return partition.drain(maxBytes);
+    }
+
+    private void activate(PartitionWriter writer) {
+        owned.activate(writer.assignment().scheduleEntry());
     }
 
     private void finish(HostedPartition partition, long nowNanos) {
@@ -208,7 +217,7 @@ final class PartitionOwner implements PendingAppends.Completer {
 
     private void forget(PartitionWriter writer) {
         commit.remove(writer);
-        owned.remove(writer);
+        owned.remove(writer.assignment().scheduleEntry());
         ownedCount.set(owned.size());
     }
 
@@ -217,6 +226,7 @@ final class PartitionOwner implements PendingAppends.Completer {
     private void onCommitted(List<PartitionWriter> members) {
         long nowNanos = clock.nowNanos();
         for (PartitionWriter writer : members) {
+            activate(writer);
             if (writer.assignment().isMoving()) {
                 handOver(writer);
             } else if (!writer.retired() && !writer.flushState().failed() && writer.flushDue(nowNanos)) {
@@ -233,35 +243,43 @@ final class PartitionOwner implements PendingAppends.Completer {
             return;
         }
         long nowNanos = clock.nowNanos();
-        for (PartitionWriter writer : owned) {
+        owned.forEachActive(writer -> {
             if (!writer.flushState().inFlight()
                     && writer.flushState().mayRetry(nowNanos)
                     && writer.flushDue(nowNanos)) {
                 commit.queue(writer);
             }
-        }
+        });
         commit.start();
     }
 
     // ---- time
 
     private void expirePending(long nowNanos) {
-        for (PartitionWriter writer : owned) {
-            writer.expire(nowNanos).ifPresent(expiry::arm);
-        }
+        owned.forEachActive(writer -> writer.expire(nowNanos).ifPresent(expiry::arm));
         completions.dispatch();
     }
 
-    /** Lets leaders check for lagging followers. */
+    /** Runs the periodic work of the active partitions, and the file checks that are due. */
     void onReplicaTick() {
         if (commit.isProgressing()) {
             progress.incrementAndGet();
         }
         if (!stopping) {
             fileChecksLeft = MAX_FILE_CHECKS;
-            owned.forEach(PartitionWriter::onReplicaTick);
+            owned.forEachActive(PartitionWriter::onReplicaTick);
+            owned.deactivateIf(PartitionWriter::isIdle);
+            owned.runDueChecks(nowMs(), PartitionWriter::checkFiles);
+            evictProducersIfNeeded();
             completions.dispatch();
             logStartCheckpointer.retry();
+        }
+    }
+
+    /** Idle logs hold producers too. All logs share one heap limit, so any of them can tell whether it is near. */
+    private void evictProducersIfNeeded() {
+        if (owned.any().filter(PartitionWriter::isProducerHeapLow).isPresent()) {
+            owned.all().forEach(PartitionWriter::releaseIdleResources);
         }
     }
 
@@ -276,7 +294,7 @@ final class PartitionOwner implements PendingAppends.Completer {
     void applyRetention() {
         if (!retentionInProgress && !stopping) {
             retentionInProgress = true;
-            applyRetention(new ArrayDeque<>(owned));
+            applyRetention(new ArrayDeque<>(owned.all()));
         }
     }
 
@@ -284,6 +302,7 @@ final class PartitionOwner implements PendingAppends.Completer {
         for (int i = 0; i < RETENTION_PARTITIONS_PER_TASK && !left.isEmpty(); i++) {
             PartitionWriter writer = left.removeFirst();
             if (writer.assignment().isOwnedBy(this)) {
+                activate(writer);
                 writer.applyRetention();
                 writer.publishProgress();
             }
@@ -299,7 +318,7 @@ final class PartitionOwner implements PendingAppends.Completer {
     /** Expires the idle producers of every partition. */
     void expireProducers() {
         if (!stopping) {
-            owned.forEach(PartitionWriter::expireProducers);
+            owned.all().forEach(PartitionWriter::expireProducers);
         }
     }
 
@@ -316,7 +335,7 @@ final class PartitionOwner implements PendingAppends.Completer {
             doWork();
         }
         return commit.stop().onComplete(ended -> {
-            owned.forEach(PartitionWriter::shutDown);
+            owned.all().forEach(PartitionWriter::shutDown);
             completions.dispatch();
             expiry.cancel();
         });

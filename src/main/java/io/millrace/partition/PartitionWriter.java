@@ -338,6 +338,31 @@ final class PartitionWriter implements FlushMember {
             publishProgress();
         }
         followers.maybeProposeIsr();
+        releaseIdleResources();
+    }
+
+    /**
+     * Returns whether {@link #onReplicaTick}, {@link #expire} and {@link #flushDue} have nothing to do until the next command, however
+     * much time passes. The owner then stops calling them, so all work that they do must have a condition here.
+     */
+    boolean isIdle() {
+        if (!flushState.isClean() || hasDeadlines()) {
+            return false;
+        }
+        return state.down()
+                || (withdrawal.isIdle() && repair.isIdle() && followers.isIdle() && !partitionLog.hasPreallocation());
+    }
+
+    /** Checks that the log's files still exist. Returns false if the owner has no time left for that in this tick. */
+    boolean checkFiles() {
+        return state.down() || repair.checkFiles(assignment.owner());
+    }
+
+    boolean isProducerHeapLow() {
+        return partitionLog.isProducerHeapLow();
+    }
+
+    void releaseIdleResources() {
         if (!state.down()) {
             cleanup.releasePreallocation();
         }

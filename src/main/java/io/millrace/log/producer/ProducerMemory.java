@@ -41,6 +41,11 @@ public final class ProducerMemory {
         return account.usedBytes() > account.limitBytes() || (evictableBytes >= shareBytes() && !hasSpaceFor(0));
     }
 
+    /** Returns whether any log may have to evict producers. */
+    public boolean isLow() {
+        return account.usedBytes() > account.limitBytes() || !hasSpaceFor(0);
+    }
+
     /** Whether this much more stays below the point at which logs start to evict. */
     boolean hasSpaceFor(long bytes) {
         return account.admits(bytes + account.limitBytes() / 4)

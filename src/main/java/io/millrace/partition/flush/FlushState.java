@@ -53,7 +53,8 @@ public final class FlushState {
         unflushedBytes += sizeBytes;
     }
 
-    boolean isClean() {
+    /** Returns whether everything in the log is flushed. */
+    public boolean isClean() {
         return log.flushedEnd().offset() >= log.logEnd().offset();
     }
 

@@ -48,7 +48,7 @@ final class InSyncReplicas {
     private boolean inFlight;
 
     /** The members of proposals that may have been committed, but whose retry was rejected. */
-    private final Set<Integer> possiblyInIsr = new HashSet<>();
+    private Set<Integer> possiblyInIsr = Set.of();
 
     private long backoffUntilMs = Long.MIN_VALUE;
 
@@ -204,11 +204,28 @@ final class InSyncReplicas {
                 if (!follower.isLagging(leaderEnd, nowMs, lagMaxMs)) {
                     wanted.add(new IsrMember(follower.nodeId(), IsrMember.ANY_EPOCH));
                 }
-            } else if (follower.hasReplicated(joinOffset) && follower.hasDeletedBefore(deletedBefore)) {
+            } else if (mayJoin(follower, joinOffset, deletedBefore)) {
                 wanted.add(new IsrMember(follower.nodeId(), follower.brokerEpoch()));
             }
         }
         return wanted;
+    }
+
+    private static boolean mayJoin(FollowerProgress follower, long joinOffset, long deletedBefore) {
+        return follower.hasReplicated(joinOffset) && follower.hasDeletedBefore(deletedBefore);
+    }
+
+    /** Returns whether no change is pending, no member can start to lag, and no other follower is ready to join. */
+    boolean isSettled(long leaderEnd, long joinOffset, long deletedBefore) {
+        for (FollowerProgress follower : followers) {
+            boolean mayChange = registration.isr().contains(follower.nodeId())
+                    ? follower.acknowledgedEnd() < leaderEnd
+                    : mayJoin(follower, joinOffset, deletedBefore);
+            if (mayChange) {
+                return false;
+            }
+        }
+        return proposed == null && possiblyInIsr.isEmpty();
     }
 
     private boolean sameMembers(List<IsrMember> wanted) {
@@ -226,6 +243,7 @@ final class InSyncReplicas {
             return; // A response to a superseded proposal; another may be in flight.
         }
         backoffUntilMs = nowMs + RETRY_MS;
+        possiblyInIsr = new HashSet<>(possiblyInIsr);
         for (IsrMember member : proposal.isr()) {
             if (outcomeUnknown) {
                 possiblyInIsr.add(member.nodeId());
@@ -267,7 +285,7 @@ final class InSyncReplicas {
         registration = next;
         proposed = null;
         outcomeUnknown = false;
-        possiblyInIsr.clear();
+        possiblyInIsr = Set.of();
         return true;
     }
 }

@@ -190,8 +190,16 @@ public final class LeaderState {
 
     /** Returns the ISR change to propose now, if any. Its outcome must be reported to {@link #onOutcome}. */
     public Optional<IsrProposal> propose(long nowMs, long lagMaxMs) {
-        long joinOffset = Math.max(highWatermark.offset(), epochStartOffset);
-        return isr.propose(logEnd, joinOffset, deletedBefore, nowMs, lagMaxMs);
+        return isr.propose(logEnd, joinOffset(), deletedBefore, nowMs, lagMaxMs);
+    }
+
+    private long joinOffset() {
+        return Math.max(highWatermark.offset(), epochStartOffset);
+    }
+
+    /** Returns whether {@link #onTick} and {@link #propose} have no effect at any later time, until another event is recorded. */
+    public boolean isSettled() {
+        return highWatermark.offset() == logEnd && isr.isSettled(logEnd, joinOffset(), deletedBefore);
     }
 
     /**

@@ -7,8 +7,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +24,7 @@ final class FollowedPartitions {
     /** The partitions whose position must be sent to the leader, in FIFO order. */
     private final Map<PartitionId, FollowedPartition> unsent = new LinkedHashMap<>();
 
-    private final List<PartitionId> removed = new ArrayList<>();
+    private final Set<PartitionId> removed = new LinkedHashSet<>();
 
     /** Adds a partition, or rechecks the position of one already in the session. */
     void update(PartitionId key, HostedPartition hosted) {
@@ -88,8 +90,10 @@ final class FollowedPartitions {
     /** Dequeues the next updates for the leader: all removed partitions and up to {@code max} positions. */
     List<PartitionFetch> drainUpdates(int max) {
         List<PartitionFetch> fetches = new ArrayList<>(Math.min(unsent.size() + removed.size(), max));
-        removed.forEach(key -> fetches.add(PartitionFetch.removal(key)));
-        removed.clear();
+        if (!removed.isEmpty()) { // Clearing a set takes as long as it was ever large.
+            removed.forEach(key -> fetches.add(PartitionFetch.removal(key)));
+            removed.clear();
+        }
         Iterator<FollowedPartition> next = unsent.values().iterator();
         while (next.hasNext() && fetches.size() < max) {
             fetches.add(next.next().nextFetch());

@@ -32,7 +32,7 @@ final class FollowerSession {
     /** One is enough for long polling. With two, an update from the follower does not force an empty response. */
     private static final int WAITING_MAX = 2;
 
-    /** How stale a follower's high watermark may get on an idle partition. Scanning all partitions has a cost. */
+    /** How stale a follower's high watermark may get on an idle partition. Updates are batched for this long. */
     private static final long OFFSET_UPDATE_NANOS = 50_000_000;
 
     private final ReplicaFetchRequest first;
@@ -52,6 +52,8 @@ final class FollowerSession {
 
     /** The fetches for partitions that this broker does not know. */
     private final List<PartitionFetch> unknownPartitions = new ArrayList<>();
+
+    private final OffsetUpdates offsetUpdates = new OffsetUpdates();
 
     /** The parked requests, oldest first. */
     private final Deque<ParkedRequest> waiting = new ArrayDeque<>();
@@ -165,6 +167,7 @@ final class FollowerSession {
      * the follower.
      */
     private void waitOrServe(ParkedReplicaFetch fetch, PartitionSnapshot seen) {
+        offsetUpdates.watch(fetch);
         offsetUpdateDue |= fetch.hasLogStartUpdate(seen);
         if (!fetch.await(seen)) {
             ready.put(fetch.fetch().key(), fetch);
@@ -206,10 +209,12 @@ final class FollowerSession {
             fetches.put(fetch.key(), known);
         }
         boolean standing = known.update(fetch);
+        offsetUpdates.watch(known);
         processFetch(known, fetch, standing);
     }
 
     private void removeFetch(ParkedReplicaFetch fetch) {
+        fetch.markCompleted();
         fetch.unpark();
         fetches.remove(fetch.fetch().key());
         ready.remove(fetch.fetch().key());
@@ -245,6 +250,7 @@ final class FollowerSession {
 
     private void onReady(ParkedReplicaFetch fetch) {
         if (fetches.get(fetch.fetch().key()) == fetch && fetch.awaitingResponse()) {
+            offsetUpdates.watch(fetch);
             ready.put(fetch.fetch().key(), fetch);
             serve();
         }
@@ -269,7 +275,7 @@ final class FollowerSession {
         if (offsetUpdateDue || nowNanos - lastOffsetUpdateNanos >= OFFSET_UPDATE_NANOS) {
             offsetUpdateDue = false;
             lastOffsetUpdateNanos = nowNanos;
-            addOffsetUpdates(reply);
+            offsetUpdates.addTo(reply);
         }
         Future<OutgoingMessage> written =
                 reply.isCold() ? coldReads.run(reply::encode) : Future.succeededFuture(reply.encode());
@@ -296,14 +302,9 @@ final class FollowerSession {
         return fits;
     }
 
-    private void addOffsetUpdates(ReplicaResponseBuilder reply) {
-        for (ParkedReplicaFetch fetch : fetches.values()) {
-            PartitionSnapshot snapshot = fetch.hosted().snapshot();
-            if (fetch.hasOffsetUpdate(snapshot)) {
-                reply.addOffsetUpdate(fetch.hosted(), fetch.fetch(), snapshot);
-                fetch.markSent(snapshot);
-            }
-        }
+    /** Returns how many partitions a response must check for offset updates. */
+    int watchedCount() {
+        return offsetUpdates.size();
     }
 
     /** Closes the session and completes parked requests with empty responses. */

@@ -40,6 +40,9 @@ final class ParkedReplicaFetch implements FetchWaiter {
     /** Whether the leader has recorded the follower's latest acknowledgement. */
     private boolean ackRecorded;
 
+    /** Whether this fetch is in its session's {@link OffsetUpdates}. */
+    private boolean watched;
+
     ParkedReplicaFetch(
             HostedPartition hosted, PartitionFetch fetch, Context context, Consumer<ParkedReplicaFetch> onReady) {
         this.hosted = hosted;
@@ -66,6 +69,14 @@ final class ParkedReplicaFetch implements FetchWaiter {
 
     void ackRecorded(boolean now) {
         ackRecorded = now;
+    }
+
+    boolean watched() {
+        return watched;
+    }
+
+    void watched(boolean now) {
+        watched = now;
     }
 
     /** Updates the follower's position, and returns whether it is waiting for a response. */
@@ -140,6 +151,17 @@ final class ParkedReplicaFetch implements FetchWaiter {
      */
     boolean hasLogStartUpdate(PartitionSnapshot snapshot) {
         return snapshot.logStartOffset() > sentLogStart && hasOffsetUpdate(snapshot);
+    }
+
+    /**
+     * Returns whether no offset update can become due before the follower updates this fetch or the partition wakes it. A new log
+     * start offset wakes a parked fetch, but a new high watermark does not.
+     */
+    boolean isSettled(PartitionSnapshot snapshot) {
+        return !awaitingResponse
+                || (waiting.get()
+                        && sentHighWatermark >= fetch.fetchOffset()
+                        && sentLogStart >= snapshot.logStartOffset());
     }
 
     void markSent(PartitionSnapshot snapshot) {

@@ -10,10 +10,11 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,11 @@ public final class ReplicaFetchers implements FollowerListener {
     private final ReplicationThrottle throttle;
     private final Context context;
 
-    private final Set<HostedPartition> onPositionChanged = ConcurrentHashMap.newKeySet();
+    private final Set<HostedPartition> dirty = ConcurrentHashMap.newKeySet();
+
+    /** The same partitions. Iterating over the set would take as long as it was ever large. */
+    private final Queue<HostedPartition> dirtyQueue = new ConcurrentLinkedQueue<>();
+
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final Map<Integer, ReplicaFetcher> fetchers = new HashMap<>();
     private final Map<PartitionId, Assignment> assignments = new HashMap<>();
@@ -71,7 +76,9 @@ public final class ReplicaFetchers implements FollowerListener {
 
     @Override
     public void onPositionChanged(HostedPartition partition) {
-        onPositionChanged.add(partition);
+        if (dirty.add(partition)) {
+            dirtyQueue.add(partition);
+        }
         if (scheduled.compareAndSet(false, true)) {
             context.runOnContext(ignored -> processChanges());
         }
@@ -83,8 +90,8 @@ public final class ReplicaFetchers implements FollowerListener {
             return;
         }
         Set<ReplicaFetcher> touched = new LinkedHashSet<>();
-        for (HostedPartition partition : List.copyOf(onPositionChanged)) {
-            onPositionChanged.remove(partition);
+        for (HostedPartition partition = dirtyQueue.poll(); partition != null; partition = dirtyQueue.poll()) {
+            dirty.remove(partition);
             assign(partition, touched);
         }
         touched.forEach(ReplicaFetcher::maybeSendRequests);

@@ -479,6 +479,38 @@ class LeaderStateTest {
         }
     }
 
+    /** The owner stops ticking a settled leader. */
+    @Test
+    void timeAloneNeverChangesASettledLeader() {
+        Random random = new Random(1);
+        LeaderState leader = leader(List.of(LEADER, 2, 3), 0, 0);
+        long logEnd = 0;
+        int settled = 0;
+        for (long nowMs = 0; nowMs < 2_000_000; nowMs += 100) {
+            switch (random.nextInt(12)) {
+                case 0 -> leader.onLocalProgress(logEnd, ++logEnd, nowMs);
+                case 1, 2, 3 -> leader.onLocalProgress(logEnd, logEnd, nowMs);
+                case 4 -> leader.onFollowerLost(2 + random.nextInt(3), nowMs);
+                default -> leader.onFollowerFetch(2 + random.nextInt(3), BROKER_EPOCH, logEnd, nowMs);
+            }
+            if (leader.isSettled()) {
+                settled++;
+                assertThat(leader.onTick(nowMs + 1_000_000)).isFalse();
+                assertThat(leader.propose(nowMs + 1_000_000, 300)).isEmpty();
+            }
+            Optional<IsrProposal> proposal = leader.propose(nowMs, 300);
+            if (proposal.isPresent()) {
+                List<Integer> isr =
+                        proposal.get().isr().stream().map(IsrMember::nodeId).toList();
+                List<Optional<IsrOutcome>> outcomes =
+                        List.of(accepted(leader.registration().partitionEpoch() + 1, isr), refused(), Optional.empty());
+                leader.onOutcome(proposal.get(), outcomes.get(random.nextInt(3)), nowMs);
+            }
+        }
+
+        assertThat(settled).isGreaterThan(1_000);
+    }
+
     private static LeaderState leader(List<Integer> isr, long highWatermark, long epochStartOffset) {
         return new LeaderState(new TopicId(1, 2), registration(0, isr), highWatermark, epochStartOffset, 0);
     }

@@ -18,12 +18,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class FollowerSessionTest {
     private static final int FOLLOWER = 2;
+    private static final int PARTITIONS = 20;
     private static final int IDLE = 0;
     private static final int BUSY = 1;
     private static final int TIMEOUT_MS = 15_000;
@@ -36,7 +38,7 @@ class FollowerSessionTest {
     private int sequence;
 
     FollowerSessionTest(@TempDir Path dir) throws IOException {
-        nodes = new ReplicatedNodes(dir, 1, 2, Map.of(), Map.of());
+        nodes = new ReplicatedNodes(dir, 1, PARTITIONS, Map.of(), Map.of());
         context = nodes.vertx.getOrCreateContext();
         coldReads = new BlockingPool(nodes.vertx, "test-cold-reads", 1);
         ReplicationThrottle unlimited = new ReplicationThrottle(
@@ -81,6 +83,32 @@ class FollowerSessionTest {
         OutgoingMessage reply = await(take(request(64_000)));
 
         assertThat(reply.sizeBytes()).isGreaterThan(ReplicaMessages.RESPONSE_HEADER_BYTES);
+    }
+
+    @Test
+    void aResponseChecksOnlyThePartitionsWhoseFollowerMayLackAnOffset() {
+        await(take(request(64_000, IntStream.range(0, 2).mapToObj(i -> at(i, 0)).toArray(PartitionFetch[]::new))));
+        int few = session.watchedCount();
+
+        await(take(request(
+                64_000, IntStream.range(2, PARTITIONS).mapToObj(i -> at(i, 0)).toArray(PartitionFetch[]::new))));
+
+        assertThat(session.watchedCount()).isEqualTo(few).isZero();
+    }
+
+    @Test
+    void anIdleFollowerLearnsOfAHighWatermarkThatAdvancesLater() {
+        nodes.node(1).disk.holdForces();
+        value(await(nodes.append(1, BUSY, 100, 1, TIMEOUT_MS)));
+        PartitionFetch atEnd =
+                new PartitionFetch(new PartitionId(nodes.topicId, BUSY), new FetchPoint(0, 1, 0), 1, 0, 0, true);
+        long beforeCommit = await(take(request(64_000, atEnd))).sizeBytes();
+
+        nodes.node(1).disk.letForcesThrough();
+        nodes.awaitCommitted(BUSY, 1);
+
+        assertThat(await(take(request(64_000))).sizeBytes()).isGreaterThan(beforeCommit);
+        assertThat(session.watchedCount()).isZero();
     }
 
     private Future<OutgoingMessage> take(ReplicaFetchRequest request) {
