@@ -135,6 +135,12 @@ public final class PersistentMap<K, V> extends AbstractMap<K, V> {
         compare(before.root, root, (key, value) -> removed.accept(value), (key, value) -> added.accept(value));
     }
 
+    /** As {@link #forEachChangeSince}, but reports the keys, some of them twice. */
+    public void forEachKeyChangedSince(PersistentMap<K, V> before, Consumer<K> changed) {
+        BiConsumer<K, V> report = (key, value) -> changed.accept(key);
+        compare(before.root, root, report, report);
+    }
+
     private void compare(
             @Nullable Object before, @Nullable Object after, BiConsumer<K, V> removed, BiConsumer<K, V> added) {
         if (before == after) {

@@ -2,6 +2,7 @@ package io.millrace.partition;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.PartitionId;
+import io.millrace.common.PersistentMap;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.config.TopicConfig;
@@ -11,6 +12,7 @@ import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RemoteLogRange;
+import io.millrace.metadata.TopicDelta;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.partition.retention.PartitionHold;
@@ -21,10 +23,12 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -32,7 +36,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reconciles this broker's partitions with the metadata image: opens and creates logs, hands them to their owners,
- * applies config and leadership changes, and removes deleted replicas.
+ * applies config and leadership changes, and removes deleted replicas. It touches only the partitions in a delta, and those
+ * whose config may have changed.
  *
  * <p>Owned by the context that created it; images are applied sequentially. Files are opened on a dedicated worker
  * before they are handed over, so that a thousand new partitions cost an owner one duty cycle.
@@ -67,6 +72,9 @@ public final class PartitionReconciler implements ImageListener {
     private record PendingOpen(
             TopicPartition topicPartition, TopicId topicId, TopicConfig config, PartitionLeadership leadership) {}
 
+    /** The work that one delta causes. */
+    private record Changes(List<Future<Boolean>> commands, List<PendingOpen> openings, List<HostedPartition> leaving) {}
+
     private record OpenResult(List<HostedPartition> hosted, List<PendingOpen> failed) {}
 
     /**
@@ -97,7 +105,7 @@ public final class PartitionReconciler implements ImageListener {
 
     @Override
     public Future<Void> onImage(MetadataDelta delta) {
-        return onControl(() -> reconcile(delta.previous(), delta.current()));
+        return onControl(() -> reconcile(delta));
     }
 
     /** Completes once no image is being applied and no file is being opened or deleted. Later images fail. */
@@ -114,59 +122,85 @@ public final class PartitionReconciler implements ImageListener {
         }));
     }
 
-    private Future<Void> reconcile(ClusterImage previous, ClusterImage current) {
-        applyRemoteRanges(current.tiers());
-        ImageDiff diff = ImageDiff.between(previous, current);
-        failed.values().removeIf(opening -> diff.removed().contains(opening.topicId()));
-        List<PendingOpen> openings = new ArrayList<>();
-        List<Future<Boolean>> changes = new ArrayList<>();
-        List<HostedPartition> leaving = new ArrayList<>();
-        for (TopicRegistration topic : diff.changed()) {
-            failed.keySet().removeIf(partition -> partition.topic().equals(topic.name()));
-            leaving.addAll(leaving(topic));
-            TopicConfig config = configs.apply(current, topic);
-            Optional<OperationError> readOnlyError = current.mirrors().readOnlyError(topic);
-            for (PartitionRegistration registration : ImageDiff.onNode(topic, nodeId)) {
-                Optional<HostedPartition> hosted = hostedPartitions.find(topic.id(), registration.partition());
-                PartitionLeadership partitionLeadership = new PartitionLeadership(nodeId, registration, readOnlyError);
-                if (hosted.isPresent()) {
-                    changes.add(hosted.get().call(control, writer -> writer.updateConfig(config)));
-                    changes.add(hosted.get().call(control, writer -> writer.applyLeadership(partitionLeadership)));
-                } else {
-                    openings.add(new PendingOpen(
-                            new TopicPartition(topic.name(), registration.partition()),
-                            topic.id(),
-                            config,
-                            partitionLeadership));
-                }
+    private Future<Void> reconcile(MetadataDelta delta) {
+        ClusterImage image = delta.current();
+        applyRemoteRanges(image.tiers());
+        List<TopicId> deleted =
+                delta.deletedTopics().stream().map(TopicRegistration::id).toList();
+        if (!deleted.isEmpty()) {
+            Set<TopicId> ids = new HashSet<>(deleted);
+            failed.values().removeIf(opening -> ids.contains(opening.topicId()));
+        }
+        Changes changes = new Changes(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        if (delta.brokerConfigsChanged()) {
+            image.topicsById().values().forEach(topic -> reconcile(image, topic, topic.partitions(), true, changes));
+        } else {
+            for (TopicDelta topic : delta.changedTopics()) {
+                List<PartitionRegistration> affected =
+                        topic.configChanged() ? topic.current().partitions() : topic.changedPartitions();
+                reconcile(image, topic.current(), affected, topic.configChanged(), changes);
             }
         }
-        Future<Void> removed = removeTopics(diff.removed());
-        return removed.transform(ignored -> removeReplicas(leaving))
-                .transform(ignored -> openAll(openings))
-                .compose(ignored -> Future.join(changes))
+        Future<Void> removed = removeTopics(deleted);
+        return removed.transform(ignored -> removeReplicas(changes.leaving()))
+                .transform(ignored -> openAll(changes.openings()))
+                .compose(ignored -> Future.join(changes.commands()))
                 .compose(ignored -> removed); // Fail while a log remains, so that its deletion is not forgotten.
     }
 
-    /** Applies the remote ranges. Must precede the leader epochs that depend on them. */
-    private void applyRemoteRanges(Map<PartitionId, RemoteLogRange> now) {
-        if (now != remoteRanges) {
-            remoteRanges = now;
-            hostedPartitions.all().forEach(hosted -> hosted.remoteRange(remoteRange(hosted)));
+    /** Sends one command to each of these partitions that stays on this broker, and lists those to open or remove. */
+    private void reconcile(
+            ClusterImage image,
+            TopicRegistration topic,
+            List<PartitionRegistration> partitions,
+            boolean configChanged,
+            Changes changes) {
+        Optional<OperationError> readOnlyError = image.mirrors().readOnlyError(topic);
+        TopicConfig config = null; // Most changes are to a leader or an ISR, and do not need it.
+        for (PartitionRegistration registration : partitions) {
+            TopicPartition name = new TopicPartition(topic.name(), registration.partition());
+            failed.remove(name);
+            Optional<HostedPartition> hosted = hostedPartitions.find(topic.id(), registration.partition());
+            if (!registration.replicas().contains(nodeId)) {
+                hosted.ifPresent(changes.leaving()::add);
+                continue;
+            }
+            PartitionLeadership leadership = new PartitionLeadership(nodeId, registration, readOnlyError);
+            if (hosted.isPresent() && !configChanged) {
+                changes.commands().add(hosted.get().call(control, writer -> writer.applyLeadership(leadership)));
+                continue;
+            }
+            config = config == null ? configs.apply(image, topic) : config;
+            if (hosted.isPresent()) {
+                changes.commands().add(reconfigure(hosted.get(), config, leadership));
+            } else {
+                changes.openings().add(new PendingOpen(name, topic.id(), config, leadership));
+            }
         }
+    }
+
+    private Future<Boolean> reconfigure(HostedPartition hosted, TopicConfig config, PartitionLeadership leadership) {
+        return hosted.call(control, writer -> {
+            writer.updateConfig(config);
+            return writer.applyLeadership(leadership);
+        });
+    }
+
+    /** Applies the remote ranges that have changed. Must precede the leader epochs that depend on them. */
+    private void applyRemoteRanges(Map<PartitionId, RemoteLogRange> now) {
+        Map<PartitionId, RemoteLogRange> before = remoteRanges;
+        remoteRanges = now;
+        PersistentMap.copyOf(now)
+                .forEachKeyChangedSince(
+                        PersistentMap.copyOf(before),
+                        key -> hostedPartitions
+                                .find(key.topicId(), key.partition())
+                                .ifPresent(hosted -> hosted.remoteRange(remoteRange(hosted))));
     }
 
     private Optional<RemoteLogRange> remoteRange(HostedPartition hosted) {
         return Optional.ofNullable(remoteRanges.get(
                 new PartitionId(hosted.topicId(), hosted.topicPartition().partition())));
-    }
-
-    /** Returns the hosted partitions of a topic that have been reassigned to other brokers. */
-    private List<HostedPartition> leaving(TopicRegistration topic) {
-        return hostedPartitions.ofTopic(topic.id()).stream()
-                .filter(hosted ->
-                        ImageDiff.leftNode(topic, hosted.topicPartition().partition(), nodeId))
-                .toList();
     }
 
     // ---- removing

@@ -60,6 +60,9 @@ final class PartitionWriter implements FlushMember {
     private final CorruptReplicaRepair repair;
     private final ProgressPublisher publisher;
 
+    /** A leader epoch that could not start because of a disk failure. It is retried once the disk has recovered. */
+    private @Nullable PartitionLeadership unappliedLeadership;
+
     PartitionWriter(HostedPartition partition, PartitionLeadership partitionLeadership, long nowMs) {
         this.partition = partition;
         this.partitionLog = partition.log();
@@ -188,9 +191,8 @@ final class PartitionWriter implements FlushMember {
         }
     }
 
-    boolean updateConfig(TopicConfig config) {
+    void updateConfig(TopicConfig config) {
         partitionLog.updateConfig(config);
-        return true;
     }
 
     // ---- leader epochs
@@ -203,6 +205,7 @@ final class PartitionWriter implements FlushMember {
         if (partitionLeadership.leaderEpoch() == state.leaderEpoch()) {
             return updateLeadership(partitionLeadership);
         }
+        unappliedLeadership = null;
         try {
             if (partitionLeadership.isLeader() && !partitionLeadership.followsSource()) {
                 RemoteLogAlignment.alignWithRemote(partitionLog, partition.remoteRange());
@@ -210,6 +213,7 @@ final class PartitionWriter implements FlushMember {
             }
         } catch (IOException failure) {
             health.writeFailed(failure);
+            unappliedLeadership = partitionLeadership;
             return false;
         }
         log.info(
@@ -326,6 +330,9 @@ final class PartitionWriter implements FlushMember {
         if (!state.down() && health.probeRecovery(assignment.owner().nowMs())) {
             publishProgress();
         }
+        if (unappliedLeadership != null && health.diskError().isEmpty() && applyLeadership(unappliedLeadership)) {
+            publishProgress();
+        }
         appends.failIfIsolated();
         if (state.isServing() || (!state.down() && state.leadership().inSync())) {
             withdrawal.check(assignment.owner());
@@ -350,7 +357,11 @@ final class PartitionWriter implements FlushMember {
             return false;
         }
         return state.down()
-                || (withdrawal.isIdle() && repair.isIdle() && followers.isIdle() && !partitionLog.hasPreallocation());
+                || (unappliedLeadership == null
+                        && withdrawal.isIdle()
+                        && repair.isIdle()
+                        && followers.isIdle()
+                        && !partitionLog.hasPreallocation());
     }
 
     /** Checks that the log's files still exist. Returns false if the owner has no time left for that in this tick. */

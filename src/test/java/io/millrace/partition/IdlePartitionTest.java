@@ -1,6 +1,5 @@
 package io.millrace.partition;
 
-import io.millrace.log.producer.AppendOrigin;
 import static io.millrace.partition.SteppedOwner.LAG_MAX_MS;
 import static io.millrace.partition.SteppedOwner.TICK_MS;
 import static io.millrace.partition.SteppedOwner.TIMEOUT_MS;
@@ -18,8 +17,10 @@ import io.millrace.common.memory.HeapAccount;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.memory.HeapUse;
 import io.millrace.log.AppendOutcome;
+import io.millrace.log.LeaderEpochCache;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.directory.LogManager;
+import io.millrace.log.producer.AppendOrigin;
 import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.partition.role.PartitionLeadership;
@@ -211,6 +212,24 @@ class IdlePartitionTest {
     }
 
     @Test
+    void startsALeaderEpochOnceItCanBeWritten() throws IOException {
+        HostedPartition hosted = host(2, BOTH, BOTH, Map.of());
+        Path obstacle = hosted.log().directory().resolve(LeaderEpochCache.FILE_NAME);
+        Files.deleteIfExists(obstacle);
+        Files.createDirectory(obstacle);
+        hosted.command(writer ->
+                writer.applyLeadership(new PartitionLeadership(1, new PartitionRegistration(0, 1, 1, 1, BOTH, BOTH))));
+        stepped.passMs(10 * TICK_MS);
+        assertThat(hosted.snapshot().leaderEpoch()).isZero();
+
+        Files.delete(obstacle);
+        stepped.passMs(5 * TICK_MS);
+
+        assertThat(hosted.snapshot().leaderEpoch()).isOne();
+        assertThat(hosted.snapshot().clientError()).isEmpty();
+    }
+
+    @Test
     void leavesTheIsrWhenAFileDisappears() throws IOException {
         HostedPartition hosted = idleFollowerAfterRestart();
         stepped.passMs(FILE_CHECK_MS);
@@ -226,7 +245,8 @@ class IdlePartitionTest {
         HostedPartition hosted = idleFollowerAfterRestart();
         Files.write(firstSegment(hosted), new byte[0]);
 
-        assertThatIOException().isThrownBy(() -> hosted.log().read(0, 10, hosted.log().logEnd(), true));
+        assertThatIOException()
+                .isThrownBy(() -> hosted.log().read(0, 10, hosted.log().logEnd(), true));
         stepped.run(stepped.owner::onReplicaTick);
 
         assertThat(stepped.withdrawnPartitions).contains(0);

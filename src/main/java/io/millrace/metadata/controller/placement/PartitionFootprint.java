@@ -27,8 +27,12 @@ public final class PartitionFootprint {
     public static long of(TopicRegistration topic, int nodeId) {
         long bytes = TOPIC_BYTES;
         for (PartitionRegistration partition : topic.partitions()) {
-            bytes += PARTITION_BYTES + (partition.replicas().contains(nodeId) ? REPLICA_BYTES : 0);
+            bytes += of(partition, nodeId);
         }
         return bytes;
+    }
+
+    public static long of(PartitionRegistration partition, int nodeId) {
+        return PARTITION_BYTES + (partition.replicas().contains(nodeId) ? REPLICA_BYTES : 0);
     }
 }
