@@ -1,5 +1,6 @@
 package io.millrace.feature;
 
+import io.millrace.cluster.isrmap.SharedMap;
 import io.millrace.cluster.tls.MemberSockets;
 import io.millrace.log.directory.LogManager;
 import io.millrace.metadata.BrokerRegistration;
@@ -19,6 +20,7 @@ public record BrokerResources(Vertx vertx, ClusterStore store, LogManager logs, 
      * The resources of a clustered broker.
      *
      * @param registration the broker registration of this process
+     * @param sharedMap holds the ISR map
      * @param host the address at which other brokers reach this one
      * @param sockets TLS for inter-broker sockets; empty if they use plaintext
      * @param leave makes this broker leave the cluster, for the given reason
@@ -26,6 +28,7 @@ public record BrokerResources(Vertx vertx, ClusterStore store, LogManager logs, 
     public record ClusterResources(
             BrokerRegistration registration,
             Membership membership,
+            SharedMap sharedMap,
             String host,
             Optional<MemberSockets> sockets,
             Consumer<String> leave) {}

@@ -2,6 +2,7 @@ package io.millrace.monitoring;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
@@ -27,6 +28,11 @@ public final class SampleRing {
         long number = written;
         slots.set((int) (number % slots.length()), sample);
         written = number + 1;
+    }
+
+    public Optional<NodeSample> latest() {
+        long end = written;
+        return end == 0 ? Optional.empty() : Optional.of(slots.get((int) ((end - 1) % slots.length())));
     }
 
     /** Returns all samples, oldest first. */

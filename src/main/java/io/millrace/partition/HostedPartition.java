@@ -122,6 +122,14 @@ public final class HostedPartition {
     }
 
     /**
+     * Returns the end offset that a follower has acknowledged in the current leader epoch; 0 if it has not fetched or
+     * this broker is not the leader. Any thread.
+     */
+    public long followerEnd(int followerId) {
+        return writer.followerEnd(followerId);
+    }
+
+    /**
      * Describes the disk failure of this partition as a sentence fragment, or returns empty if the disk is healthy. Any
      * thread.
      */

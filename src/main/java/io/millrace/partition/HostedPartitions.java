@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HostedPartitions {
     private final ConcurrentHashMap<TopicId, @Nullable HostedPartition[]> byTopic = new ConcurrentHashMap<>();
+
+    private final AtomicLong version = new AtomicLong();
+
+    /** Returns a number that changes after a partition has been added or removed. */
+    public long version() {
+        return version.get();
+    }
 
     public Optional<HostedPartition> find(TopicId topicId, int partition) {
         @Nullable HostedPartition[] slots = byTopic.get(topicId);
@@ -68,6 +76,7 @@ public final class HostedPartitions {
             }
             return copy;
         });
+        version.incrementAndGet();
     }
 
     /** Removes one partition of a topic. */
@@ -79,9 +88,11 @@ public final class HostedPartitions {
             }
             return copy;
         });
+        version.incrementAndGet();
     }
 
     void remove(TopicId topicId) {
         byTopic.remove(topicId);
+        version.incrementAndGet();
     }
 }

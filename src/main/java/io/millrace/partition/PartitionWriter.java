@@ -129,6 +129,13 @@ final class PartitionWriter implements FlushMember {
                 : Optional.empty();
     }
 
+    /** Any thread. */
+    long followerEnd(int followerId) {
+        return state.role() instanceof ReplicaRole.Leader leader
+                ? leader.state().followerEnd(followerId)
+                : 0;
+    }
+
     boolean deleteRecords(long beforeOffset, int timeoutMs, Promise<Outcome<Long>> answer) {
         Optional<OperationError> readOnly = state.leadership().readOnlyError();
         if (readOnly.isPresent()) {

@@ -107,8 +107,8 @@ final class AdminRouteWiring {
                 .addTo(routes, vertx);
         new ClusterHealthResource(
                         services.logDirs(),
-                        diagnostics.history(),
-                        services.disks().lowSpaceState(),
+                        IsrMapWiring.logDirReports(services, diagnostics.history()),
+                        diagnostics.isrMap(),
                         health,
                         allBrokers,
                         config.nodeId())

@@ -58,6 +58,7 @@ final class HttpServerWiring {
     private final List<HttpVerticle> servers = new ArrayList<>();
     private final Optional<HttpVerticle> registry;
     private List<Future<String>> listening = List.of();
+    private Supplier<List<HealthCheck>> health = List::of;
 
     HttpServerWiring(BrokerConfig config, PortSecurity security, HeapBudget heap, HeapReport heapReport, Clock clock)
             throws IOException {
@@ -137,7 +138,7 @@ final class HttpServerWiring {
         sources.add(heapReport);
         List<HealthCheck> openPorts =
                 UnauthenticatedPorts.healthChecks(config); // Computed once, because it may need DNS lookups.
-        Supplier<List<HealthCheck>> health = () -> health(resources, services, openPorts);
+        health = () -> health(resources, services, openPorts);
         RouteTable routes = httpRoutes.table(
                 resources.vertx(),
                 Peers.of(resources, config.nodeId()),
@@ -183,6 +184,11 @@ final class HttpServerWiring {
         all.add(new HealthMetrics(health));
         telemetry.startClock(vertx);
         return new MetricsResource(vertx, vertx.executeBlocking(() -> telemetry.bind(all), false));
+    }
+
+    /** Returns the broker's readiness checks. Call after {@link #open}. */
+    Supplier<List<HealthCheck>> health() {
+        return health;
     }
 
     private List<HealthCheck> health(BrokerResources resources, BrokerServices services, List<HealthCheck> openPorts) {

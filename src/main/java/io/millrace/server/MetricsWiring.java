@@ -134,7 +134,7 @@ final class MetricsWiring {
     }
 
     /** Creates the monitoring view of this broker and starts recording its history. */
-    BrokerDiagnostics startDiagnostics(KafkaEndpoint endpoint) {
+    BrokerDiagnostics startDiagnostics(KafkaEndpoint endpoint, IsrMap isrMap) {
         NodeHistory history = new NodeHistory(
                 broker.clock(),
                 directory,
@@ -152,6 +152,6 @@ final class MetricsWiring {
                 new KeyRanking(directory, coldReads),
                 new PartitionInstances(partitions),
                 this::quorum,
-                IsrMap.EMPTY);
+                isrMap);
     }
 }

@@ -4,6 +4,7 @@ import io.millrace.cli.start.InitialCredentials;
 import io.millrace.cli.start.RunningNode;
 import io.millrace.cli.terminal.BuildVersion;
 import io.millrace.cluster.hazelcast.HazelcastNode;
+import io.millrace.cluster.isrmap.IsrMap;
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.Clock;
 import io.millrace.common.config.BrokerConfig;
@@ -254,11 +255,15 @@ public final class MillraceBroker implements RunningNode {
         addresses.addAll(kafka.start());
         housekeeping.start();
         member.ifPresent(ClusterWiring::awaitActive);
-        BrokerDiagnostics diagnostics = metrics.startDiagnostics(kafka.endpoint());
+        Optional<IsrMapWiring> reports =
+                resources.cluster().map(part -> new IsrMapWiring(broker, part, open.directory()));
+        BrokerDiagnostics diagnostics = metrics.startDiagnostics(
+                kafka.endpoint(), reports.map(IsrMapWiring::isrMap).orElse(IsrMap.EMPTY));
         List<MetricsSource> sources = metrics.sources(kafka.endpoint(), services, diagnostics, features);
         RouteWiring routes = new RouteWiring(context, http.memory(), services, diagnostics, features);
         addresses.addAll(http.open(resources, services, routes, telemetry, sources));
         steps.done("HTTP request handling", http::close);
+        reports.ifPresent(wiring -> wiring.start(services, diagnostics.history(), http.health()));
         InitialUser.finish(config);
         AuditLogWiring.recordStart(auditLog, config.nodeId());
     }

@@ -8,6 +8,7 @@ import io.millrace.server.bootstrap.ClusterLink;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.CommittedReader;
 import io.millrace.testkit.FakeCluster;
+import io.millrace.testkit.FakeSharedMap;
 import io.millrace.testkit.FreePorts;
 import io.millrace.testkit.HostedNode;
 import io.vertx.core.Vertx;
@@ -55,6 +56,7 @@ class ClusterInOneProcessTest {
 
     private final Vertx vertx = Vertx.vertx();
     private final FakeCluster cluster = new FakeCluster();
+    private final FakeSharedMap sharedMap = new FakeSharedMap();
     private final Map<Integer, MillraceBroker> nodes = new HashMap<>();
     private final Map<Integer, Integer> ports = new HashMap<>();
     private final Path dir;
@@ -240,7 +242,8 @@ class ClusterInOneProcessTest {
                 .with("replica.lag.time.max.ms", "3000");
         UUID incarnation = UUID.randomUUID();
         cluster.join(node, incarnation);
-        ClusterLink link = new ClusterLink(vertx, cluster.store(), cluster, incarnation, Optional.empty(), why -> {});
+        ClusterLink link =
+                new ClusterLink(vertx, cluster.store(), cluster, sharedMap, incarnation, Optional.empty(), why -> {});
         nodes.put(node, MillraceBroker.start(config, SystemClock.INSTANCE, link));
     }
 

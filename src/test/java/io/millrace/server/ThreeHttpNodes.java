@@ -7,6 +7,7 @@ import io.millrace.http.RouteTable;
 import io.millrace.server.bootstrap.ClusterLink;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.FakeCluster;
+import io.millrace.testkit.FakeSharedMap;
 import io.millrace.testkit.FreePorts;
 import io.millrace.testkit.HttpProbe;
 import io.vertx.core.Vertx;
@@ -26,6 +27,7 @@ public final class ThreeHttpNodes implements AutoCloseable {
     public final List<Integer> kafkaPorts = new ArrayList<>();
     private final Vertx vertx = Vertx.vertx();
     private final FakeCluster cluster = new FakeCluster();
+    private final FakeSharedMap sharedMap = new FakeSharedMap();
     private final List<FakeCluster.Store> stores = new ArrayList<>();
     private final Map<Integer, MillraceBroker> nodes = new HashMap<>();
 
@@ -51,8 +53,8 @@ public final class ThreeHttpNodes implements AutoCloseable {
             UUID incarnation = UUID.randomUUID();
             cluster.join(node, incarnation);
             stores.add(cluster.store());
-            ClusterLink link =
-                    new ClusterLink(vertx, stores.get(node - 1), cluster, incarnation, Optional.empty(), why -> {});
+            ClusterLink link = new ClusterLink(
+                    vertx, stores.get(node - 1), cluster, sharedMap, incarnation, Optional.empty(), why -> {});
             nodes.put(node, MillraceBroker.start(config, SystemClock.INSTANCE, link));
             if (httpPort != HttpConfig.OFF) {
                 http.add(new HttpProbe("http://127.0.0.1:" + httpPort));

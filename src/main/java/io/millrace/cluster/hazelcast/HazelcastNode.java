@@ -8,6 +8,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.instance.impl.HazelcastInstanceFactory;
+import io.millrace.cluster.isrmap.SharedMap;
 import io.millrace.common.Clock;
 import io.millrace.metadata.quorum.InitialVoters;
 import io.vertx.core.Context;
@@ -265,6 +266,11 @@ public final class HazelcastNode implements AutoCloseable {
         if (restartRequested.tryComplete(why)) {
             log.error("This broker must restart: {}", why);
         }
+    }
+
+    /** Returns the replicated map that holds the ISR map. */
+    public SharedMap sharedMap() {
+        return new HazelcastSharedMap(instance);
     }
 
     public HazelcastMembership membership() {

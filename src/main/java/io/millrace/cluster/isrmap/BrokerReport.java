@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * What one broker has published. Immutable.
  *
- * @param ageMs the time since the report arrived, on the reader's monotonic clock; normally at most a second more than
+ * @param ageMs the time since the report arrived, on the reader's monotonic clock; normally at most two seconds more than
  *     {@link IsrMap#INTERVAL_MS}
  * @param replicas in no particular order; may include replicas that have since been moved or deleted
  */

@@ -26,6 +26,18 @@ public interface IsrMap {
         return report(nodeId, topic -> true);
     }
 
+    /** Returns a broker's report with only the replicas that had traffic in the last interval. */
+    default Optional<BrokerReport> withTraffic(int nodeId) {
+        return report(nodeId)
+                .map(all -> new BrokerReport(
+                        nodeId,
+                        all.ageMs(),
+                        all.status(),
+                        all.replicas().stream()
+                                .filter(ReplicaReport::hasTraffic)
+                                .toList()));
+    }
+
     /** Returns a broker's report without its replicas. */
     default Optional<BrokerReport> summary(int nodeId) {
         return report(nodeId, topic -> false);

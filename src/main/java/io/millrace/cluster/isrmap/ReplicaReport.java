@@ -23,13 +23,18 @@ public record ReplicaReport(
         Load totals,
         Optional<Leadership> leadership) {
 
+    /** Returns whether clients wrote to or read from the replica in the last interval. */
+    public boolean hasTraffic() {
+        return rates.bytesIn() > 0 || rates.bytesOut() > 0;
+    }
+
     /** The offsets of a replica. */
     public record Offsets(long logStart, long lastStable, long highWatermark, long logEnd) {
         public static final Offsets EMPTY = new Offsets(0, 0, 0, 0);
     }
 
     /** Client traffic. */
-    public record Load(long recordsIn, long bytesIn, long bytesOut) {
+    public record Load(double recordsIn, long bytesIn, long bytesOut) {
         public static final Load NONE = new Load(0, 0, 0);
     }
 

@@ -26,6 +26,10 @@ public final class Traffic {
         bytesOut.add(bytes);
     }
 
+    public long bytesOut() {
+        return bytesOut.sum();
+    }
+
     /** Returns the current counts. */
     public Counts counts() {
         return new Counts(

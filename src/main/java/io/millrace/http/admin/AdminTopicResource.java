@@ -21,6 +21,7 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
+import io.millrace.http.cluster.ReportedState;
 import io.millrace.http.proxy.TopicViews;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
@@ -101,7 +102,8 @@ public final class AdminTopicResource {
                         "search",
                         "internal",
                         "sort",
-                        "order")
+                        "order",
+                        ReportedState.MAX_AGE)
                 .get("/admin/topic-defaults", onCluster(DESCRIBE_CONFIGS), this::defaults)
                 .get("/admin/topics/{topic}", onTopic(DESCRIBE), this::describe)
                 .delete("/admin/topics/{topic}", onTopic(DELETE), this::delete, "dry_run")
@@ -132,12 +134,14 @@ public final class AdminTopicResource {
                 .filter(topic -> internal || !InternalTopics.contains(topic.name()))
                 .toList();
         if (order.needsMetrics()) {
-            return topicStats.ofAll().map(known -> reply(page, order.sorted(found, known), known));
+            return topicStats
+                    .ofAll(ReportedState.maxAgeMs(request))
+                    .map(known -> reply(page, order.sorted(found, known), known));
         }
         List<TopicRegistration> sorted = order.sorted(found, Map.of());
         List<String> shown =
                 page.of(sorted).stream().map(TopicRegistration::name).toList();
-        return topicStats.of(shown).map(known -> reply(page, sorted, known));
+        return topicStats.of(shown, ReportedState.maxAgeMs(request)).map(known -> reply(page, sorted, known));
     }
 
     private ApiReply reply(Page page, List<TopicRegistration> topics, Map<String, JsonObject> known) {

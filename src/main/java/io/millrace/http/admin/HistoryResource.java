@@ -3,6 +3,7 @@ package io.millrace.http.admin;
 import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
+import io.millrace.cluster.isrmap.BrokerReport;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
@@ -11,8 +12,10 @@ import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
+import io.millrace.http.cluster.ReportedState;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.monitoring.BrokerDiagnostics;
 import io.millrace.monitoring.NodeSample;
@@ -27,6 +30,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Serves the throughput of brokers, topics and partitions: history for charts and current rates for lists. Each broker
@@ -36,6 +40,7 @@ public final class HistoryResource {
     private static final String HOT_HERE = "hot-partitions";
     private static final String HISTORY = "history";
     private static final int TIMEOUT_MS = 5_000;
+    private static final int MAX_HOT_PARTITIONS = 100;
     private static final int MAX_TOPICS = 500;
 
     private final TopicStats topicStats;
@@ -83,8 +88,8 @@ public final class HistoryResource {
                                                 request))
                                 : told.handle(request),
                         "range")
-                .get("/admin/hot-partitions", onCluster(DESCRIBE), this::hot, "limit")
-                .get("/admin/topic-figures", HistoryResource::ofTopics, this::topics, "topics");
+                .get("/admin/hot-partitions", onCluster(DESCRIBE), this::hot, "limit", ReportedState.MAX_AGE)
+                .get("/admin/topic-figures", HistoryResource::ofTopics, this::topics, "topics", ReportedState.MAX_AGE);
     }
 
     // ---- broker history
@@ -154,23 +159,40 @@ public final class HistoryResource {
 
     private JsonArray hotHere() {
         JsonArray here = new JsonArray();
-        diagnostics.history().rates().hottest().forEach(rate -> here.add(toJson(rate)));
+        diagnostics.history().rates().hottest().forEach(rate -> here.add(toJson(nodeId, rate)));
         return here;
     }
 
-    private JsonObject toJson(Rate rate) {
+    private Stream<JsonObject> hotIn(BrokerReport report) {
+        ClusterImage image = cluster.image();
+        return report.replicas().stream()
+                .sorted(Comparator.comparingLong(
+                        replica -> -(replica.rates().bytesIn() + replica.rates().bytesOut())))
+                .limit(MAX_HOT_PARTITIONS)
+                .flatMap(replica -> image.topic(replica.id().topicId()).stream()
+                        .map(topic -> new Rate(
+                                topic.name(),
+                                replica.id().partition(),
+                                replica.rates().recordsIn(),
+                                (double) replica.rates().bytesIn(),
+                                (double) replica.rates().bytesOut())))
+                .map(rate -> toJson(report.nodeId(), rate));
+    }
+
+    private static JsonObject toJson(int broker, Rate rate) {
         return new JsonObject()
                 .put("topic", rate.topic())
                 .put("partition", rate.partition())
-                .put("broker", nodeId)
+                .put("broker", broker)
                 .put("records_in_per_s", rate.recordsIn())
                 .put("bytes_in_per_s", rate.bytesIn())
                 .put("bytes_out_per_s", rate.bytesOut());
     }
 
     private Future<ApiReply> hot(ApiRequest request) {
-        long limit = request.queryNumber("limit", 20, 1, 100);
-        return nodes.query(HOT_HERE, request).map(answers -> {
+        long limit = request.queryNumber("limit", 20, 1, MAX_HOT_PARTITIONS);
+        ReportedState rates = new ReportedState(HOT_HERE, diagnostics.isrMap()::withTraffic, this::hotIn);
+        return rates.query(nodes, request).map(answers -> {
             List<JsonObject> found = new ArrayList<>(answers.results());
             found.removeIf(rate -> !request.permissions().canSeeTopic(rate.getString("topic")));
             found.sort(Comparator.comparing(
@@ -197,7 +219,7 @@ public final class HistoryResource {
                     "topics must be a comma-separated list of 1 to " + MAX_TOPICS + " topics.");
         }
         return topicStats
-                .of(names)
+                .of(names, ReportedState.maxAgeMs(request))
                 .map(topics -> ApiReply.json(
                         new JsonObject().put("topics", new JsonArray(List.copyOf(new TreeMap<>(topics).values())))));
     }

@@ -11,16 +11,14 @@ import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
-import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
+import io.millrace.http.cluster.ReportedState;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.proxy.TopicViews;
 import io.millrace.metadata.PartitionRegistration;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.monitoring.BrokerDiagnostics;
 import io.millrace.monitoring.KeyRanking.Ranking;
-import io.millrace.monitoring.LocalReplicas.Replica;
 import io.millrace.monitoring.RecordKey;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -28,11 +26,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -41,7 +35,6 @@ import java.util.function.Supplier;
  * Thread-safe because it has no mutable state.
  */
 public final class ReplicaResource {
-    private static final String REPLICAS_HERE = "replicas";
     private static final int TIMEOUT_MS = 10_000;
     private static final int MAX_KEY_BYTES = 64 << 20;
 
@@ -69,8 +62,8 @@ public final class ReplicaResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        nodes.registerSync(REPLICAS_HERE, this::replicasHere);
-        routes.get("/admin/topics/{topic}/replicas", onTopic(DESCRIBE), this::replicas)
+        TopicReplicas replicas = new TopicReplicas(views, diagnostics, nodes, nodeId);
+        routes.get("/admin/topics/{topic}/replicas", onTopic(DESCRIBE), replicas::describe, ReportedState.MAX_AGE)
                 .get(
                         "/admin/topics/{topic}/partitions/{partition}/segments",
                         onTopic(DESCRIBE),
@@ -83,78 +76,6 @@ public final class ReplicaResource {
                         "limit",
                         "max_bytes");
     }
-
-    // ---- replicas
-
-    private JsonArray replicasHere(ApiRequest request) {
-        JsonArray here = new JsonArray();
-        for (Replica replica : diagnostics.replicas().of(views.topic(request))) {
-            here.add(new JsonObject()
-                    .put("partition", replica.partition())
-                    .put("broker", nodeId)
-                    .put("serves", replica.serves())
-                    .put("log_start_offset", replica.logStartOffset())
-                    .put("log_end_offset", replica.logEndOffset())
-                    .put("high_watermark", replica.highWatermark())
-                    .put("last_stable_offset", replica.lastStableOffset())
-                    .put("size_bytes", replica.sizeBytes())
-                    .put("directory", replica.directory().toString())
-                    .put("records_in", replica.traffic().recordsIn())
-                    .put("bytes_in", replica.traffic().bytesIn())
-                    .put("bytes_out", replica.traffic().bytesOut()));
-        }
-        return here;
-    }
-
-    private Future<ApiReply> replicas(ApiRequest request) {
-        TopicRegistration topic = views.topic(request);
-        List<Integer> homes = topic.partitions().stream()
-                .flatMap(partition -> partition.replicas().stream())
-                .distinct()
-                .sorted()
-                .toList();
-        return nodes.query(REPLICAS_HERE, request, homes).map(answers -> {
-            if (!request.permissions()
-                    .has(RoutePermission.onCluster(DESCRIBE))) { // Paths describe the host, not the topic.
-                answers.results().forEach(replica -> replica.remove("directory"));
-            }
-            Map<Integer, List<JsonObject>> byPartition = new HashMap<>();
-            answers.results()
-                    .forEach(replica -> byPartition
-                            .computeIfAbsent(replica.getInteger("partition"), first -> new ArrayList<>())
-                            .add(replica));
-            JsonArray partitions = new JsonArray();
-            topic.partitions()
-                    .forEach(partition -> partitions.add(
-                            toJson(partition, byPartition.getOrDefault(partition.partition(), List.of()))));
-            return ApiReply.json(new JsonObject()
-                    .put("topic", topic.name())
-                    .put("partitions", partitions)
-                    .put("unanswered", answers.unresponsive()));
-        });
-    }
-
-    /**
-     * Lag is measured in offsets behind the leader's log end offset from the same query. It is null if there is no
-     * leader.
-     */
-    private static JsonObject toJson(PartitionRegistration partition, List<JsonObject> replicas) {
-        Long leaderEnd = replicas.stream()
-                .filter(replica -> replica.getInteger("broker") == partition.leader())
-                .map(replica -> replica.getLong("log_end_offset"))
-                .findFirst()
-                .orElse(null);
-        for (JsonObject replica : replicas) {
-            replica.put("in_sync", partition.isr().contains(replica.getInteger("broker")))
-                    .put("lag", leaderEnd == null ? null : Math.max(0, leaderEnd - replica.getLong("log_end_offset")));
-        }
-        return new JsonObject()
-                .put("partition", partition.partition())
-                .put("leader", partition.leader())
-                .put("replicas", new JsonArray(replicas));
-    }
-
-    // ---- one partition
 
     private Future<Integer> leader(ApiRequest request) {
         PartitionRegistration partition = views.partition(request);

@@ -1,6 +1,11 @@
 package io.millrace.http.admin;
 
+import io.millrace.cluster.isrmap.BrokerReport;
+import io.millrace.cluster.isrmap.IsrMap;
+import io.millrace.cluster.isrmap.ReplicaReport.Load;
 import io.millrace.http.ApiRequest;
+import io.millrace.http.cluster.AssignedReplicas;
+import io.millrace.http.cluster.ReportedState;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
@@ -19,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Aggregates topic sizes and rates across brokers, each of which reports the partitions it leads. The values are null
@@ -32,12 +38,14 @@ public final class TopicStats {
     private final ClusterView cluster;
     private final LocalReplicas replicas;
     private final PartitionRates rates;
+    private final IsrMap isrMap;
     private final ScatterGather nodes;
 
     public TopicStats(ClusterView cluster, BrokerDiagnostics insight, ScatterGather nodes) {
         this.cluster = cluster;
         this.replicas = insight.replicas();
         this.rates = insight.history().rates();
+        this.isrMap = insight.isrMap();
         this.nodes = nodes;
         nodes.registerSync(HERE, this::here);
     }
@@ -51,20 +59,28 @@ public final class TopicStats {
     }
 
     /** Returns the metrics of all topics, by name. */
-    Future<Map<String, JsonObject>> ofAll() {
-        return gather(Map.of());
+    Future<Map<String, JsonObject>> ofAll(long maxAgeMs) {
+        return gather(Map.of(ReportedState.MAX_AGE, Long.toString(maxAgeMs)));
     }
 
     /** Returns the metrics of the given topics, by name. Unknown topics are omitted. */
-    Future<Map<String, JsonObject>> of(List<String> names) {
-        return names.isEmpty() ? Future.succeededFuture(Map.of()) : gather(Map.of("topics", String.join(",", names)));
+    Future<Map<String, JsonObject>> of(List<String> names, long maxAgeMs) {
+        return names.isEmpty()
+                ? Future.succeededFuture(Map.of())
+                : gather(Map.of("topics", String.join(",", names), ReportedState.MAX_AGE, Long.toString(maxAgeMs)));
     }
 
     private Future<Map<String, JsonObject>> gather(Map<String, String> query) {
         ApiRequest question =
                 new ApiRequest(HttpMethod.GET, "/admin/topic-figures", Map.of(), query, Map.of(), Buffer.buffer());
-        return nodes.query(HERE, question).map(answers -> {
+        Collection<TopicRegistration> chosen = chosen(question);
+        AssignedReplicas assigned = new AssignedReplicas(chosen);
+        ReportedState state = new ReportedState(
+                HERE, broker -> assigned.reportOf(isrMap, broker), report -> reported(assigned, report));
+        return state.query(nodes, question).map(answers -> {
             Map<String, JsonObject> topics = new HashMap<>();
+            chosen.forEach(
+                    topic -> topics.put(topic.name(), toJson(idle(topic), 0, 0).put(ReportedState.AGE, 0L)));
             answers.results().forEach(figures -> topics.merge(figures.getString("topic"), figures, TopicStats::sum));
             topics.forEach((name, sums) -> {
                 if (cluster.image()
@@ -82,7 +98,28 @@ public final class TopicStats {
     private static JsonObject sum(JsonObject one, JsonObject other) {
         RATES.forEach(field -> one.put(field, one.getDouble(field) + other.getDouble(field)));
         SIZES.forEach(field -> one.put(field, one.getLong(field) + other.getLong(field)));
-        return one;
+        return one.put(ReportedState.AGE, Math.max(one.getLong(ReportedState.AGE), other.getLong(ReportedState.AGE)));
+    }
+
+    private static Stream<JsonObject> reported(AssignedReplicas assigned, BrokerReport report) {
+        return report.replicas().stream()
+                .filter(replica -> replica.leadership().isPresent() || replica.hasTraffic())
+                .map(replica -> {
+                    Load load = replica.rates();
+                    Rate rate = new Rate(
+                            assigned.topicOf(replica).name(),
+                            Rate.ALL,
+                            load.recordsIn(),
+                            (double) load.bytesIn(),
+                            (double) load.bytesOut());
+                    return replica.leadership().isEmpty()
+                            ? toJson(rate, 0, 0) // Consumers can fetch from a follower.
+                            : toJson(
+                                    rate,
+                                    replica.sizeBytes(),
+                                    replica.offsets().highWatermark()
+                                            - replica.offsets().logStart());
+                });
     }
 
     private JsonArray here(ApiRequest request) {
@@ -110,9 +147,16 @@ public final class TopicStats {
                 records += replica.highWatermark() - replica.logStartOffset();
             }
         }
-        Rate rate = rates.topics().getOrDefault(topic.name(), new Rate(topic.name(), Rate.ALL, 0, 0, 0));
+        return toJson(rates.topics().getOrDefault(topic.name(), idle(topic)), sizeBytes, records);
+    }
+
+    private static Rate idle(TopicRegistration topic) {
+        return new Rate(topic.name(), Rate.ALL, 0, 0, 0);
+    }
+
+    private static JsonObject toJson(Rate rate, long sizeBytes, long records) {
         return new JsonObject()
-                .put("topic", topic.name())
+                .put("topic", rate.topic())
                 .put("records_in_per_s", rate.recordsIn())
                 .put("bytes_in_per_s", rate.bytesIn())
                 .put("bytes_out_per_s", rate.bytesOut())

@@ -14,6 +14,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -78,22 +79,27 @@ public final class ScatterGather {
 
     /** Queries every reachable broker. */
     public Future<Responses> query(String name, ApiRequest request) {
-        return query(
-                name,
-                request,
-                cluster.image().reachableBrokers().stream()
-                        .map(BrokerRegistration::nodeId)
-                        .sorted()
-                        .toList());
+        return query(name, request, reachable());
+    }
+
+    List<Integer> reachable() {
+        return cluster.image().reachableBrokers().stream()
+                .map(BrokerRegistration::nodeId)
+                .sorted()
+                .toList();
     }
 
     /** Queries every reachable node about itself. Registered nodes that are down count as unanswered. */
     public Future<Responses> queryAll(String name, ApiRequest request) {
+        return query(name, request).map(unreachableAsUnanswered());
+    }
+
+    /** Returns a function that adds the brokers that are down now to the unanswered ones. */
+    UnaryOperator<Responses> unreachableAsUnanswered() {
         ClusterImage image = cluster.image();
-        return query(name, request)
-                .map(answers -> answers.without(image.brokers().values().stream()
-                        .filter(broker -> !broker.reachable())
-                        .map(BrokerRegistration::nodeId)));
+        return answers -> answers.without(image.brokers().values().stream()
+                .filter(broker -> !broker.reachable())
+                .map(BrokerRegistration::nodeId));
     }
 
     /**

@@ -305,6 +305,11 @@ public final class LogManager implements AutoCloseable {
         return states;
     }
 
+    /** Returns the paths of all log directories, in the order of {@link #directories}, without disk access. */
+    public List<Path> configuredDirectories() {
+        return configured;
+    }
+
     private static LogDirState stateOf(LogDirectory directory) {
         File place = directory.path().toFile();
         long totalBytes = place.getTotalSpace();

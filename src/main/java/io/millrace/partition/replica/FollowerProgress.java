@@ -18,7 +18,7 @@ final class FollowerProgress {
     private long brokerEpoch = IsrMember.ANY_EPOCH;
 
     /** The follower's end offset (exclusive), flushed if the topic requires that; 0 until its first fetch. */
-    private long acknowledgedEnd;
+    private volatile long acknowledgedEnd;
 
     /**
      * The follower's durable log start offset, which it would have as leader even after a crash; {@link #NOT_REPORTED} if

@@ -38,7 +38,7 @@ final class InSyncReplicas {
 
     private final TopicId topicId;
     private PartitionRegistration registration;
-    private List<FollowerProgress> followers = List.of();
+    private volatile List<FollowerProgress> followers = List.of();
     private @Nullable IsrProposal proposed;
 
     /** Whether the proposal may have been committed without a confirmation. */
@@ -93,6 +93,16 @@ final class InSyncReplicas {
             }
         }
         return Optional.empty();
+    }
+
+    /** Any thread. */
+    long acknowledgedEndOf(int nodeId) {
+        for (FollowerProgress follower : followers) {
+            if (follower.nodeId() == nodeId) {
+                return follower.acknowledgedEnd();
+            }
+        }
+        return 0;
     }
 
     void onLeaderAppend(long leaderEndBefore, long nowMs) {

@@ -77,6 +77,11 @@ public final class LeaderState {
         return highWatermark.offset();
     }
 
+    /** Returns the end offset that a follower has acknowledged in this leader epoch, or 0. Any thread. */
+    public long followerEnd(int followerId) {
+        return isr.acknowledgedEndOf(followerId);
+    }
+
     /** Returns whether this is a valid {@code acks} value. */
     public static boolean validAcks(short acks) {
         return acks == ACKS_ALL || acks == ACKS_LEADER || acks == ACKS_NONE;

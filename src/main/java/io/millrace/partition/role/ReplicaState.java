@@ -18,7 +18,7 @@ public final class ReplicaState {
     private final PartitionLog log;
 
     private PartitionLeadership partitionLeadership;
-    private ReplicaRole role;
+    private volatile ReplicaRole role;
 
     /** Set while clients are not served: another broker leads, or the replica is removed, offline or shutting down. */
     private @Nullable OperationError clientError;

@@ -83,7 +83,7 @@ public final class ClusterBootstrap {
                 store,
                 logs,
                 Optional.of(new BrokerResources.ClusterResources(
-                        registration, link.membership(), own.host(), link.sockets(), link.leave())));
+                        registration, link.membership(), link.sharedMap(), own.host(), link.sockets(), link.leave())));
     }
 
     private BrokerRegistration register(String ownHost) throws IOException {

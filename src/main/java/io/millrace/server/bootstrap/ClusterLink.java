@@ -1,5 +1,6 @@
 package io.millrace.server.bootstrap;
 
+import io.millrace.cluster.isrmap.SharedMap;
 import io.millrace.cluster.tls.MemberSockets;
 import io.millrace.metadata.ClusterStore;
 import io.millrace.metadata.Membership;
@@ -14,6 +15,7 @@ import java.util.function.Consumer;
  *
  * @param vertx the instance whose event bus reaches the other brokers
  * @param store holds the cluster state
+ * @param sharedMap holds the ISR map
  * @param incarnation identifies this process to the other brokers
  * @param sockets TLS for inter-broker sockets; empty if they use plaintext
  * @param leave leaves the cluster immediately and restarts the broker; takes the reason as a sentence fragment
@@ -22,6 +24,7 @@ public record ClusterLink(
         Vertx vertx,
         ClusterStore store,
         Membership membership,
+        SharedMap sharedMap,
         UUID incarnation,
         Optional<MemberSockets> sockets,
         Consumer<String> leave) {}

@@ -118,7 +118,13 @@ public final class HazelcastLink {
         steps.done("the metadata store", store::close);
         node.persistKnownPeers(vertx, met, () -> store.state().image().brokers().keySet());
         return new ClusterLink(
-                vertx, store, node.membership(), incarnation, sockets, why -> node.terminateAndRestart(vertx, why));
+                vertx,
+                store,
+                node.membership(),
+                node.sharedMap(),
+                incarnation,
+                sockets,
+                why -> node.terminateAndRestart(vertx, why));
     }
 
     /** A broker that was dropped from its cluster cannot leave gracefully, but everything it runs must still stop. */
