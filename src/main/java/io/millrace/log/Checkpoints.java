@@ -3,12 +3,13 @@ package io.millrace.log;
 import java.io.IOException;
 
 /**
- * Lets a log write the checkpoint files immediately, when it cannot wait for the periodic checkpoint. Thread-safe
- * because the writers are volatile.
+ * Lets a log request the next periodic checkpoint, or write the checkpoint files immediately when it cannot wait. Thread-safe
+ * because its fields are volatile.
  */
 public final class Checkpoints {
     private volatile Writer all = () -> {}; // A no-op while logs load; a full checkpoint follows.
     private volatile Writer logStarts = () -> {};
+    private volatile boolean stale;
 
     /** Writes checkpoint files of all log directories. */
     public interface Writer {
@@ -19,6 +20,22 @@ public final class Checkpoints {
     public void writers(Writer all, Writer logStarts) {
         this.all = all;
         this.logStarts = logStarts;
+    }
+
+    /** Called after a change to the set of logs, or to an offset that is checkpointed. */
+    public void markStale() {
+        if (!stale) { // Every flush calls this, and a read does not contend with other owners.
+            stale = true;
+        }
+    }
+
+    /** Called by a checkpoint before it reads the logs. */
+    public void clearStale() {
+        stale = false;
+    }
+
+    public boolean isStale() {
+        return stale;
     }
 
     /** Blocks until all checkpoint files are up to date. */

@@ -39,6 +39,32 @@ public record LogComponents(
                 new SegmentSwap(state));
     }
 
+    void releaseIdleResources() throws IOException {
+        if (!state.isClosed()) {
+            state.accountForSegments();
+            state.producers().evictIfNeeded();
+            flusher.preallocation().releaseIfIdle();
+        }
+    }
+
+    /** Returns whether space is preallocated or reserved, which {@link PartitionLog#releaseIdleResources} releases later. */
+    public boolean hasPreallocation() {
+        return flusher.preallocation().holdsSpace();
+    }
+
+    /** Returns whether the producers of all logs take so much heap that {@link PartitionLog#releaseIdleResources} may evict some. */
+    public boolean isProducerHeapLow() {
+        return state.environment().producerMemory().isLow();
+    }
+
+    /** Releases the cache of the newest batches if they are no longer {@link PartitionLog#isHot hot}. */
+    public void releaseColdTail() {
+        if (!state.hotTail()
+                .contains(state.logEnd().offset(), state.environment().clock().monotonicMs())) {
+            state.segments().active().releaseRecentBatches();
+        }
+    }
+
     /** Persists everything that the next startup needs to skip recovery, and closes the files. */
     void close() throws IOException {
         if (state.isClosed()) {

@@ -139,6 +139,7 @@ public final class LogState {
         Invariants.check(
                 offset >= logStartOffset && offset <= logEnd.offset(), "offset=%d start=%d", offset, logStartOffset);
         logStartOffset = offset;
+        environment.checkpoints().markStale();
     }
 
     long checkpointedLogStart() {
@@ -171,6 +172,7 @@ public final class LogState {
         boolean rolled = end.segmentBaseOffset() > flushedEnd.segmentBaseOffset();
         if (end.offset() > flushedEnd.offset() || (end.offset() == flushedEnd.offset() && rolled)) {
             flushedEnd = end;
+            environment.checkpoints().markStale();
         }
     }
 
@@ -267,6 +269,7 @@ public final class LogState {
             flushedEnd = end;
         }
         logStartOffset = startOffset;
+        environment.checkpoints().markStale();
         corruption.discardFrom(end);
         return startMovesBack || recoveryPoint > end.offset();
     }

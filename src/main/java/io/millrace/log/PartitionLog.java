@@ -116,7 +116,10 @@ public final class PartitionLog {
 
     /** Records the value of {@link #highWatermark}. */
     public void setHighWatermark(long offset) {
-        highWatermark = offset;
+        if (offset != highWatermark) {
+            highWatermark = offset;
+            components.state().environment().checkpoints().markStale();
+        }
     }
 
     /**
@@ -225,23 +228,9 @@ public final class PartitionLog {
         return components.flusher().preallocation().dueTask();
     }
 
-    /** Returns whether space is preallocated or reserved, which {@link #releaseIdleResources} releases later. */
-    public boolean hasPreallocation() {
-        return components.flusher().preallocation().holdsSpace();
-    }
-
-    /** Returns whether the producers of all logs take so much heap that {@link #releaseIdleResources} may evict some. */
-    public boolean isProducerHeapLow() {
-        return components.state().environment().producerMemory().isLow();
-    }
-
     /** Releases unused preallocation, and producer state if the broker needs the heap. Called periodically. */
     public void releaseIdleResources() throws IOException {
-        if (!components.state().isClosed()) {
-            components.state().accountForSegments();
-            components.state().producers().evictIfNeeded();
-            components.flusher().preallocation().releaseIfIdle();
-        }
+        components.releaseIdleResources();
     }
 
     /**
@@ -493,6 +482,7 @@ public final class PartitionLog {
         copy.corruption().inheritListener(old.state().corruption());
         old.state().directory(former);
         components = copy.components;
+        components.state().environment().checkpoints().markStale();
         old.closeWithoutFlush();
     }
 

@@ -59,19 +59,21 @@ public final class LocalReplicas {
      * @param full whether the directory is full, so that partitions count even without a failed write
      */
     public List<String> unwritable(Path logDirectory, boolean full) {
-        return hostedPartitions.all().stream()
-                .filter(hosted -> logDirectory.equals(hosted.log().directory().getParent()))
-                .filter(hosted -> hosted.snapshot().clientError().isEmpty())
-                .filter(hosted -> full || hosted.diskError().isPresent())
-                .map(hosted -> hosted.topicPartition().toString())
-                .sorted()
-                .toList();
+        return (full ? hostedPartitions.all() : hostedPartitions.faulty())
+                .stream()
+                        .filter(hosted ->
+                                logDirectory.equals(hosted.log().directory().getParent()))
+                        .filter(hosted -> hosted.snapshot().clientError().isEmpty())
+                        .filter(hosted -> full || hosted.diskError().isPresent())
+                        .map(hosted -> hosted.topicPartition().toString())
+                        .sorted()
+                        .toList();
     }
 
     /** Returns a description and remedy for each known local corruption, by partition name. */
     public SortedMap<String, String> corruptPartitions() {
         SortedMap<String, String> found = new TreeMap<>();
-        for (HostedPartition hosted : hostedPartitions.all()) {
+        for (HostedPartition hosted : hostedPartitions.faulty()) {
             hosted.log()
                     .corruption()
                     .first()

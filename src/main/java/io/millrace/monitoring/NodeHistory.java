@@ -5,11 +5,9 @@ import io.millrace.common.metrics.FlushMeter;
 import io.millrace.common.metrics.LatencyWindow;
 import io.millrace.common.metrics.RequestMeters;
 import io.millrace.log.directory.LogManager;
-import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Vertx;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,18 +75,14 @@ public final class NodeHistory {
     }
 
     private NodeSample sample() {
-        List<HostedPartition> hosted = partitions.all();
-        long logBytes = 0;
-        for (HostedPartition partition : hosted) {
-            logBytes += partition.log().sizeBytes();
-        }
+        PartitionRates.Totals totals = rates.sample(partitions, clock.nowNanos());
         NodeSample sample = new NodeSample(
                 clock.nowMs(),
-                rates.sample(hosted, clock.nowNanos()),
+                totals.traffic(),
                 produce.nextQuantileMs(0.99),
                 fetch.nextQuantileMs(0.99),
                 flush.nextQuantileMs(0.99),
-                logBytes,
+                totals.logBytes(),
                 logs.directories().stream()
                         .map(LogManager.LogDirState::usableBytes)
                         .toList());

@@ -2,6 +2,7 @@ package io.millrace.monitoring;
 
 import io.millrace.common.metrics.Traffic.Counts;
 import io.millrace.partition.HostedPartition;
+import io.millrace.partition.HostedPartitions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,9 +18,10 @@ public final class PartitionRates {
 
     private volatile List<Rate> hottest = List.of();
     private volatile Map<String, Rate> topics = Map.of();
-    /** The counts at the last sample. Confined to the sampler. */
-    private Map<HostedPartition, Counts> previousCounts = new HashMap<>();
+    /** The values at the last sample. Confined to the sampler, like the fields below. */
+    private final Map<HostedPartition, Totals> byPartition = new HashMap<>();
 
+    private Totals all = Totals.NONE;
     private long lastSampleNanos;
     private boolean hasSample;
 
@@ -41,28 +43,40 @@ public final class PartitionRates {
         }
     }
 
-    /** Takes a sample and returns the total counts of all partitions. */
-    Counts sample(List<HostedPartition> partitions, long nowNanos) {
+    /** The traffic and log size of one partition, or the sum of several. Immutable. */
+    record Totals(Counts traffic, long logBytes) {
+        static final Totals NONE = new Totals(Counts.NONE, 0);
+
+        Totals replace(Totals old, Totals now) {
+            return new Totals(traffic.minus(old.traffic).plus(now.traffic), logBytes - old.logBytes + now.logBytes);
+        }
+    }
+
+    /** Takes a sample and returns the totals of all partitions. Reads only the partitions that have changed. */
+    Totals sample(HostedPartitions partitions, long nowNanos) {
         double seconds = Math.max(1, nowNanos - lastSampleNanos) / 1e9;
-        Map<HostedPartition, Counts> now = new HashMap<>();
         List<Rate> rates = new ArrayList<>();
         Map<String, Rate> byTopic = new HashMap<>();
-        Counts all = Counts.NONE;
-        for (HostedPartition partition : partitions) {
-            Counts counts = partition.traffic().counts();
-            now.put(partition, counts);
-            all = all.plus(counts);
-            Counts old = previousCounts.getOrDefault(partition, Counts.NONE); // A new partition counts from zero.
-            if (hasSample && counts.bytes() > old.bytes()) {
-                Rate rate = rate(partition, old, counts, seconds);
-                rates.add(rate);
-                byTopic.merge(rate.topic(), rate, (one, other) -> one.plus(other));
+        partitions.drainChanged(partition -> {
+            Totals old = byPartition.getOrDefault(partition, Totals.NONE); // A new partition counts from zero.
+            if (!partitions.contains(partition)) {
+                byPartition.remove(partition);
+                all = all.replace(old, Totals.NONE);
+                return;
             }
-        }
+            Totals now =
+                    new Totals(partition.traffic().counts(), partition.log().sizeBytes());
+            byPartition.put(partition, now);
+            all = all.replace(old, now);
+            if (hasSample && now.traffic().bytes() > old.traffic().bytes()) {
+                Rate rate = rate(partition, old.traffic(), now.traffic(), seconds);
+                rates.add(rate);
+                byTopic.merge(rate.topic(), rate, Rate::plus);
+            }
+        });
         rates.sort(Comparator.comparingDouble(Rate::bytes).reversed());
         hottest = List.copyOf(rates.subList(0, Math.min(MAX_PARTITIONS, rates.size())));
         topics = Map.copyOf(byTopic);
-        previousCounts = now;
         lastSampleNanos = nowNanos;
         hasSample = true;
         return all;

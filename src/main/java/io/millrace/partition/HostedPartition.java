@@ -16,6 +16,7 @@ import io.millrace.partition.role.AppendSource;
 import io.millrace.partition.role.FollowerPosition;
 import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.partition.role.PartitionLeadership;
+import io.millrace.partition.waiting.ChangeFeed;
 import io.millrace.partition.waiting.PartitionSnapshot;
 import io.millrace.partition.waiting.PendingFetches;
 import io.vertx.core.Context;
@@ -30,6 +31,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A partition on this broker as seen by every thread but its owner: an inbox for commands, and the state that the owner
@@ -60,6 +62,11 @@ public final class HostedPartition {
 
     /** Counts the completed reads from remote storage, which fetches may be waiting for. */
     private final AtomicInteger remoteReadCount = new AtomicInteger();
+
+    /** Both are set once, before the registry publishes this partition. */
+    private @Nullable HostedPartitions registry;
+
+    private ChangeFeed<HostedPartition>.@Nullable Entry changeEntry;
 
     private volatile PartitionSnapshot snapshot;
     private volatile FollowerPosition followerPosition = FollowerPosition.NONE;
@@ -180,6 +187,31 @@ public final class HostedPartition {
     /** Returns the traffic counters since this broker started hosting the partition. */
     public Traffic traffic() {
         return traffic;
+    }
+
+    /** Counts a client's fetch. */
+    public void onFetched(long sizeBytes) {
+        traffic.fetched(sizeBytes);
+        markChanged();
+    }
+
+    void register(HostedPartitions registry, ChangeFeed<HostedPartition>.Entry changeEntry) {
+        this.registry = registry;
+        this.changeEntry = changeEntry;
+    }
+
+    /** See {@link HostedPartitions#drainChanged}. */
+    void markChanged() {
+        if (changeEntry != null) {
+            changeEntry.markChanged();
+        }
+    }
+
+    /** See {@link HostedPartitions#faulty}. */
+    void setFaulty(boolean faulty) {
+        if (registry != null) {
+            registry.setFaulty(this, faulty);
+        }
     }
 
     public PendingFetches pendingFetches() {

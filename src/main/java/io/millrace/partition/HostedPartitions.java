@@ -1,12 +1,15 @@
 package io.millrace.partition;
 
 import io.millrace.common.TopicId;
+import io.millrace.partition.waiting.ChangeFeed;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HostedPartitions {
     private final ConcurrentHashMap<TopicId, @Nullable HostedPartition[]> byTopic = new ConcurrentHashMap<>();
+    private final ChangeFeed<HostedPartition> changes = new ChangeFeed<>();
+    private final Set<HostedPartition> faulty = ConcurrentHashMap.newKeySet();
 
     private final AtomicLong version = new AtomicLong();
 
@@ -46,6 +51,32 @@ public final class HostedPartitions {
         return found;
     }
 
+    /** Returns whether this very replica is hosted, and has not been removed or replaced. */
+    public boolean contains(HostedPartition hosted) {
+        return find(hosted.topicId(), hosted.topicPartition().partition()).orElse(null) == hosted;
+    }
+
+    /**
+     * Reports the partitions that were added or removed, or whose traffic or size may have changed, since the last call. Only the
+     * broker's metrics history may call it, because each change is reported once.
+     */
+    public void drainChanged(Consumer<HostedPartition> reader) {
+        changes.drain(reader);
+    }
+
+    /** Returns the partitions that had a disk error or corrupt records at their last replica tick, in no order. */
+    public List<HostedPartition> faulty() {
+        return faulty.stream().filter(this::contains).toList();
+    }
+
+    void setFaulty(HostedPartition hosted, boolean isFaulty) {
+        if (isFaulty) {
+            faulty.add(hosted);
+        } else {
+            faulty.remove(hosted);
+        }
+    }
+
     /** Hosted partitions of one topic. */
     public List<HostedPartition> ofTopic(TopicId topicId) {
         @Nullable HostedPartition[] slots = byTopic.get(topicId);
@@ -67,6 +98,7 @@ public final class HostedPartitions {
                         .max()
                         .orElse(-1)
                 + 1;
+        added.forEach(hosted -> hosted.register(this, changes.entryFor(hosted)));
         byTopic.compute(topicId, (id, slots) -> {
             @Nullable
             HostedPartition[] copy =
@@ -76,6 +108,7 @@ public final class HostedPartitions {
             }
             return copy;
         });
+        added.forEach(HostedPartition::markChanged);
         version.incrementAndGet();
     }
 

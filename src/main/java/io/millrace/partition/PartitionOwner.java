@@ -269,7 +269,7 @@ final class PartitionOwner implements PendingAppends.Completer {
             fileChecksLeft = MAX_FILE_CHECKS;
             owned.forEachActive(PartitionWriter::onReplicaTick);
             owned.deactivateIf(PartitionWriter::isIdle);
-            owned.runDueChecks(nowMs(), PartitionWriter::checkFiles);
+            owned.runDueChecks(nowMs(), PartitionWriter::runPeriodicCheck);
             evictProducersIfNeeded();
             completions.dispatch();
             logStartCheckpointer.retry();
@@ -278,7 +278,9 @@ final class PartitionOwner implements PendingAppends.Completer {
 
     /** Idle logs hold producers too. All logs share one heap limit, so any of them can tell whether it is near. */
     private void evictProducersIfNeeded() {
-        if (owned.any().filter(PartitionWriter::isProducerHeapLow).isPresent()) {
+        if (owned.any()
+                .filter(any -> any.partition().log().components().isProducerHeapLow())
+                .isPresent()) {
             owned.all().forEach(PartitionWriter::releaseIdleResources);
         }
     }

@@ -255,6 +255,7 @@ final class PartitionWriter implements FlushMember {
 
     boolean retire(OperationError reason) {
         state.retire();
+        publishFaults();
         markDown(reason);
         return true;
     }
@@ -352,6 +353,7 @@ final class PartitionWriter implements FlushMember {
             publishProgress();
         }
         followers.maybeProposeIsr();
+        publishFaults();
         releaseIdleResources();
     }
 
@@ -368,16 +370,23 @@ final class PartitionWriter implements FlushMember {
                         && withdrawal.isIdle()
                         && repair.isIdle()
                         && followers.isIdle()
-                        && !partitionLog.hasPreallocation());
+                        && !partitionLog.components().hasPreallocation());
     }
 
-    /** Checks that the log's files still exist. Returns false if the owner has no time left for that in this tick. */
-    boolean checkFiles() {
-        return state.down() || repair.checkFiles(assignment.owner());
+    /**
+     * Checks that the log's files still exist, and releases what only a recently written log needs. Returns false if the owner has no
+     * time left for that in this tick.
+     */
+    boolean runPeriodicCheck() {
+        if (state.down()) {
+            return true;
+        }
+        partitionLog.components().releaseColdTail();
+        return repair.checkFiles(assignment.owner());
     }
 
-    boolean isProducerHeapLow() {
-        return partitionLog.isProducerHeapLow();
+    private void publishFaults() {
+        partition.setFaulty(!state.retired() && !followerWriter.canAcknowledge());
     }
 
     void releaseIdleResources() {
@@ -398,6 +407,7 @@ final class PartitionWriter implements FlushMember {
 
     /** After a drain or a flush, advances the high watermark, publishes the new state, and wakes waiting requests. */
     void publishProgress() {
+        partition.markChanged();
         if (state.down()) {
             return;
         }

@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
  * completed exactly once, by the high watermark, its deadline or the partition closing, whichever comes first.
  */
 final class PendingAppends {
-    private final ArrayDeque<Entry> entries = new ArrayDeque<>();
+    private final ArrayDeque<Entry> entries = new ArrayDeque<>(1); // Most replicas never have an entry.
 
     /** Receives completed slots. */
     interface Completer {

@@ -16,19 +16,25 @@ import io.millrace.common.config.TopicConfig;
 import io.millrace.common.memory.HeapAccount;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.memory.HeapUse;
+import io.millrace.coordinator.Allocation;
 import io.millrace.log.AppendOutcome;
 import io.millrace.log.LeaderEpochCache;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.directory.LogManager;
+import io.millrace.log.file.CheckpointFile;
 import io.millrace.log.producer.AppendOrigin;
+import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordBatchBuilder;
+import io.millrace.log.record.RecordSlice;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.partition.role.PartitionLeadership;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.GatedDisk;
+import io.millrace.testkit.HostedNode;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,6 +100,72 @@ class IdlePartitionTest {
         long readsBefore = stepped.clockReads.get();
         long bytes = stepped.allocationOfTick();
         return new Cost(stepped.clockReads.get() - readsBefore, bytes);
+    }
+
+    @Test
+    void aCheckpointCostsTheSameWithTenTimesAsManyIdleReplicas() throws IOException {
+        addIdleReplicas(1);
+        long few = allocationOfSecondCheckpoint();
+
+        addIdleReplicas(9);
+
+        assertThat(allocationOfSecondCheckpoint()).isLessThanOrEqualTo(few + 128);
+    }
+
+    private long allocationOfSecondCheckpoint() throws IOException {
+        logs.checkpointIfStale();
+        return Allocation.of(() -> {
+            try {
+                logs.checkpointIfStale();
+            } catch (IOException failed) {
+                throw new UncheckedIOException(failed);
+            }
+        });
+    }
+
+    @Test
+    void checkpointsEachOffsetThatChanges() throws IOException {
+        HostedPartition hosted = idleLeader(BOTH, BOTH, Map.of());
+        assertThat(checkpointed(CheckpointFile.RECOVERY_POINT)).containsExactly(0L);
+
+        append(hosted, 1);
+        stepped.passMs(2 * TICK_MS);
+        assertThat(checkpointed(CheckpointFile.RECOVERY_POINT)).containsExactly(1L);
+
+        hosted.onFollowerFetch(2, 1, 0, 1, 0);
+        stepped.passMs(TICK_MS);
+        assertThat(checkpointed(CheckpointFile.HIGH_WATERMARK)).containsExactly(1L);
+
+        hosted.log().advanceLogStart(1);
+        assertThat(checkpointed(CheckpointFile.LOG_START_OFFSET)).containsExactly(1L);
+
+        logs.delete(hosted.topicPartition());
+        assertThat(checkpointed(CheckpointFile.RECOVERY_POINT)).isEmpty();
+    }
+
+    private List<Long> checkpointed(String name) throws IOException {
+        logs.checkpointIfStale();
+        return List.copyOf(CheckpointFile.readOffsets(config.logDirs().get(0).resolve(name))
+                .values());
+    }
+
+    @Test
+    void readsOldAndNewBatchesAfterItsTailHasGoneCold() throws IOException {
+        HostedPartition hosted = idleLeader(ALONE, ALONE, Map.of());
+        await(append(hosted, -1));
+        await(append(hosted, -1));
+        stepped.advanceMs(60_000);
+        stepped.passMs(TICK_MS);
+
+        await(append(hosted, -1));
+
+        for (long offset = 0; offset < 3; offset++) {
+            try (RecordSlice slice =
+                    HostedNode.value(hosted.log().read(offset, 1, hosted.log().logEnd(), true))) {
+                assertThat(new RecordBatch().wrap(RecordSlice.copyOf(slice), 0).baseOffset())
+                        .isEqualTo(offset);
+            }
+        }
     }
 
     @Test

@@ -50,6 +50,16 @@ public final class Traffic {
                     fetches + other.fetches);
         }
 
+        public Counts minus(Counts other) {
+            return new Counts(
+                    recordsIn - other.recordsIn,
+                    bytesIn - other.bytesIn,
+                    appends - other.appends,
+                    failedAppends - other.failedAppends,
+                    bytesOut - other.bytesOut,
+                    fetches - other.fetches);
+        }
+
         public long bytes() {
             return bytesIn + bytesOut;
         }

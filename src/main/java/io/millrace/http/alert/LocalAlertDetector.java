@@ -89,7 +89,7 @@ public final class LocalAlertDetector {
      * @param afterMs how long the broker may be unhealthy before an alert is raised
      */
     Future<JsonArray> detect(long afterMs) {
-        return logDirs.describe().map(directories -> {
+        return logDirs.describeDisks().map(directories -> {
             List<JsonObject> found = new ArrayList<>();
             List<LocalAlert> reported = sources.stream()
                     .flatMap(source -> source.current().stream())

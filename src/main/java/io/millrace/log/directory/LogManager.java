@@ -223,6 +223,7 @@ public final class LogManager implements AutoCloseable {
             PartitionLog created = LogLoader.create(
                     environment, topicPartition, topicId, directory.path().resolve(topicPartition.toString()), config);
             logs.put(topicPartition, created);
+            environment.checkpoints().markStale();
             return created;
         } catch (IOException | RuntimeException failed) {
             directory.partitionCount().decrementAndGet();
@@ -273,6 +274,7 @@ public final class LogManager implements AutoCloseable {
         DeletionQueue.removeTree(renamed); // Left by an earlier log without a topic ID.
         Files.move(directory, renamed, StandardCopyOption.ATOMIC_MOVE);
         logs.remove(topicPartition);
+        environment.checkpoints().markStale();
         directoryOf(log).partitionCount().decrementAndGet();
         environment.deletions().cancelUnder(directory);
         environment.deletions().add(renamed, log.config().fileDeleteDelayMs());
@@ -324,10 +326,27 @@ public final class LogManager implements AutoCloseable {
         }
     }
 
-    /** Writes the checkpoints of every directory; called by a timer and on close. */
+    /** Writes the checkpoints unless no log has changed since the last time. Called by a timer. */
+    public void checkpointIfStale() throws IOException {
+        if (environment.checkpoints().isStale() || !moves.all().isEmpty()) {
+            checkpoint();
+            return;
+        }
+        checkpointLock.lock();
+        try {
+            for (LogDirectory directory : online) {
+                DiskSpaceReserve.replenish(directory.path());
+            }
+        } finally {
+            checkpointLock.unlock();
+        }
+    }
+
+    /** Writes the checkpoints of every directory. */
     public void checkpoint() throws IOException {
         checkpointLock.lock();
         try {
+            environment.checkpoints().clearStale();
             long backlogBytes = environment.backlog().bytes();
             for (LogDirectory directory : online) {
                 DirectoryCheckpoints marks = new DirectoryCheckpoints();
@@ -345,6 +364,9 @@ public final class LogManager implements AutoCloseable {
                 DiskSpaceReserve.replenish(directory.path());
             }
             environment.backlog().onCheckpointed(backlogBytes);
+        } catch (IOException | RuntimeException failed) {
+            environment.checkpoints().markStale();
+            throw failed;
         } finally {
             checkpointLock.unlock();
         }

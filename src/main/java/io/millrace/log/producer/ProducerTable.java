@@ -27,7 +27,7 @@ final class ProducerTable {
 
     private final ProducerMemory memory;
     private final SpilledProducers spilled;
-    private Map<Long, ProducerState> states = new HashMap<>();
+    private Map<Long, ProducerState> states = new HashMap<>(2);
     private long heapBytes;
     private int openTransactions;
     private boolean active;
@@ -157,7 +157,7 @@ final class ProducerTable {
 
     /** Builds a new map, because a {@link HashMap} does not shrink. */
     private void retain(Predicate<ProducerState> kept) {
-        Map<Long, ProducerState> next = new HashMap<>();
+        Map<Long, ProducerState> next = new HashMap<>(2);
         long bytes = 0;
         for (ProducerState state : states.values()) {
             if (kept.test(state)) {

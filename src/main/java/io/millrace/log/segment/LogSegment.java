@@ -120,7 +120,7 @@ public final class LogSegment {
     /** Makes this the active segment. Existing content is registered through {@link #resume} and {@link #indexBatch}. */
     public void activate() {
         verifiedSinceMs = NEVER;
-        recent = new RecentBatches(records.sizeBytes() == 0);
+        recent = records.sizeBytes() == 0 ? RecentBatches.EMPTY_SEGMENT : RecentBatches.NONE_CACHED;
         maxTimestampMs = RecordBatch.NO_TIMESTAMP;
         offsetOfMaxTimestamp = baseOffset;
         firstTimestampMs = RecordBatch.NO_TIMESTAMP;
@@ -156,7 +156,19 @@ public final class LogSegment {
         bytesSinceIndexEntry += sizeBytes;
         RecentBatches places = recent;
         if (places != null) {
+            if (places.isPlaceholder()) {
+                places = places.newCache();
+                recent = places;
+            }
             places.add(lastOffset, position, sizeBytes);
+        }
+    }
+
+    /** Releases the cache of recent batches until the next append. Owner only. */
+    public void releaseRecentBatches() {
+        RecentBatches places = recent;
+        if (places != null && !places.isPlaceholder()) {
+            recent = RecentBatches.NONE_CACHED;
         }
     }
 

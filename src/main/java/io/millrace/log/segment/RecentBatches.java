@@ -16,6 +16,11 @@ public final class RecentBatches {
 
     private static final int SLOTS = 64;
 
+    /** Placeholders that all idle logs share, because a cache takes a kilobyte. Nothing is ever added to them. */
+    static final RecentBatches EMPTY_SEGMENT = new RecentBatches(true);
+
+    static final RecentBatches NONE_CACHED = new RecentBatches(false);
+
     private final AtomicLongArray lastOffsets = new AtomicLongArray(SLOTS);
     private final AtomicLongArray locations = new AtomicLongArray(SLOTS);
     /** Whether the first batch added was the first of its segment. */
@@ -23,8 +28,17 @@ public final class RecentBatches {
     /** The total number of batches added. Slot {@code count % SLOTS} is the next to be overwritten. */
     private volatile long count;
 
-    RecentBatches(boolean fromSegmentStart) {
+    private RecentBatches(boolean fromSegmentStart) {
         this.fromSegmentStart = fromSegmentStart;
+    }
+
+    boolean isPlaceholder() {
+        return this == EMPTY_SEGMENT || this == NONE_CACHED;
+    }
+
+    /** Returns the empty cache that replaces this placeholder. */
+    RecentBatches newCache() {
+        return new RecentBatches(fromSegmentStart);
     }
 
     /** Owner only. */

@@ -69,17 +69,18 @@ final class Compaction {
     /** Compacts all logs that are due. Call on {@link #context}, and only after the previous round has completed. */
     Future<Void> round() {
         progressed = false;
-        List<HostedPartition> all = hostedPartitions.all();
-        failing.retainAll(new HashSet<>(all));
+        List<HostedPartition> compacted = hostedPartitions.all().stream()
+                .filter(hosted -> hosted.log().config().cleanupCompact())
+                .toList();
+        failing.retainAll(new HashSet<>(compacted));
         topicIds.keySet()
-                .retainAll(all.stream().map(HostedPartition::topicPartition).collect(Collectors.toSet()));
+                .retainAll(
+                        compacted.stream().map(HostedPartition::topicPartition).collect(Collectors.toSet()));
         Map<Path, List<HostedPartition>> byDirectory = new LinkedHashMap<>();
         checkpoints.keySet().forEach(logDir -> byDirectory.put(logDir, new ArrayList<>()));
-        for (HostedPartition hosted : all) {
-            if (hosted.log().config().cleanupCompact()) {
-                Path logDir = hosted.log().directory().toAbsolutePath().getParent();
-                byDirectory.computeIfAbsent(logDir, dir -> new ArrayList<>()).add(hosted);
-            }
+        for (HostedPartition hosted : compacted) {
+            Path logDir = hosted.log().directory().toAbsolutePath().getParent();
+            byDirectory.computeIfAbsent(logDir, dir -> new ArrayList<>()).add(hosted);
         }
         List<Future<Void>> rounds = new ArrayList<>();
         byDirectory.forEach((logDir, partitions) -> rounds.add(round(logDir, partitions)));

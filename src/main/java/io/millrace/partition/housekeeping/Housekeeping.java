@@ -122,7 +122,7 @@ public final class Housekeeping {
 
     private Future<Void> checkpoint() {
         return files.run(() -> {
-            logs.checkpoint();
+            logs.checkpointIfStale();
             return null;
         });
     }

@@ -53,6 +53,13 @@ public final class HostedLogDirService implements LogDirService {
                 () -> logs.directories().stream().map(this::describeDir).toList());
     }
 
+    @Override
+    public Future<List<LogDirDescription>> describeDisks() {
+        return coldReads.run(() -> logs.directories().stream()
+                .map(directory -> description(directory, List.of()))
+                .toList());
+    }
+
     private LogDirDescription describeDir(LogDirState directory) {
         List<ReplicaInfo> replicas = new ArrayList<>();
         for (PartitionLog log : logs.logs()) {
@@ -68,6 +75,10 @@ public final class HostedLogDirService implements LogDirService {
                         new ReplicaInfo(copy.log().topicPartition(), copy.sizeBytes(), copy.endOffset(), lag, true));
             }
         }
+        return description(directory, replicas);
+    }
+
+    private static LogDirDescription description(LogDirState directory, List<ReplicaInfo> replicas) {
         return new LogDirDescription(
                 directory.path(), directory.totalBytes(), directory.usableBytes(), directory.offlineReason(), replicas);
     }

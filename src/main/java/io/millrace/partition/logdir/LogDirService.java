@@ -12,6 +12,11 @@ public interface LogDirService {
     /** Every directory of {@code log.dirs}, in that order, with the replicas in it. */
     Future<List<LogDirDescription>> describe();
 
+    /** As {@link #describe}, for a caller that does not need the replicas. They may be left out. */
+    default Future<List<LogDirDescription>> describeDisks() {
+        return describe();
+    }
+
     /**
      * Moves replicas to other log directories of this broker. Moves fail independently.
      *

@@ -223,7 +223,7 @@ final class FetchPass {
         }
         RecordSlice records = ((Outcome.Done<RecordSlice>) slice).value();
         addResult(snapshot, records, aborted(hosted, records, read, bound), Optional.empty());
-        hosted.traffic().fetched(records.sizeBytes());
+        hosted.onFetched(records.sizeBytes());
     }
 
     /**
@@ -250,7 +250,7 @@ final class FetchPass {
             mustRespondNow |= records.slice().sizeBytes() > 0;
             boolean committed = command.isolation() == FetchIsolation.LAST_STABLE_OFFSET;
             addResult(snapshot, records.slice(), committed ? records.aborted() : List.of(), Optional.empty());
-            hosted.traffic().fetched(records.slice().sizeBytes());
+            hosted.onFetched(records.slice().sizeBytes());
         } else if (answer instanceof ReadSource.Unreadable unreadable) {
             needsErrorBackoff = true;
             outcomes.add(Outcome.refused(OperationError.Reason.RECORDS_UNREADABLE, unreadable.message()));
