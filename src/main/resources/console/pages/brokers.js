@@ -7,6 +7,7 @@ import { Page } from '../components/Page.js';
 import { Table } from '../components/Table.js';
 import { Badge, Meter, PageHead } from '../components/parts.js';
 import { ClusterUnseen, Problem } from '../components/states.js';
+import { BalancerPanel } from './balancer.js';
 import { brokerLink } from './links.js';
 
 const WORTH_SAYING_HOURS = 24 * 14;
@@ -46,6 +47,7 @@ export default function BrokersPage() {
     <${PageHead} title="Brokers" about=${plural(brokers.length, 'broker')} />
     <${Problem} error=${disks.error} />
     <${Table} label="Brokers" columns=${columns} rows=${brokers} rowKey=${({ id }) => id} />
+    <${BalancerPanel} />
   <//>`;
 }
 

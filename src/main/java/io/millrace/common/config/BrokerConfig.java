@@ -170,6 +170,10 @@ public final class BrokerConfig {
         return values.text("logging.format").filter("json"::equals).isPresent();
     }
 
+    public BalanceConfig balance() {
+        return BalanceConfig.of(values);
+    }
+
     public boolean autoLeaderRebalanceEnable() {
         return values.flag("auto.leader.rebalance.enable");
     }

@@ -35,7 +35,7 @@ public record MoveRegistration(
     public enum Result {
         COMPLETED,
         /** The balancer gave up and restored the original replicas. */
-        CANCELLED,
+        CANCELED,
         /** The partition was reassigned or deleted by another command. */
         SUPERSEDED
     }

@@ -1,18 +1,22 @@
 package io.millrace.partition.replication;
 
 import io.millrace.common.Clock;
+import io.millrace.common.PartitionId;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.move.MoveRegistration;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.replica.ReplicationTokenBucket;
+import java.util.Map;
 
 /**
  * Throttles replication to the replicas that an operator has marked as throttled, while they are out of sync (KIP-73),
  * so that a reassignment leaves bandwidth for other partitions. In-sync replicas are neither throttled nor counted.
+ * The replicas that the balancer is adding have a separate budget, {@code balance.bytes.per.second}, and need no marks.
  *
  * <p>A broker has one instance for the leader side and one for the follower side, each owned by the context that does
  * that work.
@@ -32,6 +36,7 @@ public final class ReplicationThrottle {
     private final ClusterView cluster;
     private final Clock clock;
     private final ReplicationTokenBucket tokenBucket = new ReplicationTokenBucket();
+    private final ReplicationTokenBucket balancerBucket = new ReplicationTokenBucket();
     private long knownVersion = Long.MIN_VALUE;
 
     public ReplicationThrottle(Side side, BrokerConfig startup, ClusterView cluster, Clock clock) {
@@ -43,11 +48,15 @@ public final class ReplicationThrottle {
 
     /** Returns whether the replica on {@code followerId} is currently throttled. */
     boolean isThrottled(HostedPartition hosted, int followerId) {
-        if (!isMarked(hosted)) {
+        boolean marked = isMarked(hosted);
+        boolean moved = isMovedByBalancer(hosted, followerId);
+        if (!marked && !moved) {
             return false;
         }
         ClusterImage image = refreshRate();
-        return tokenBucket.isExhausted(clock.nowNanos()) && !isInSync(image, hosted, followerId);
+        long nowNanos = clock.nowNanos();
+        return ((marked && tokenBucket.isExhausted(nowNanos)) || (moved && balancerBucket.isExhausted(nowNanos)))
+                && !isInSync(image, hosted, followerId);
     }
 
     /** Records bytes replicated to the replica on {@code followerId}. */
@@ -55,6 +64,19 @@ public final class ReplicationThrottle {
         if (byteCount > 0 && isMarked(hosted) && !isInSync(refreshRate(), hosted, followerId)) {
             tokenBucket.consume(byteCount, clock.nowNanos());
         }
+        if (byteCount > 0 && isMovedByBalancer(hosted, followerId) && !isInSync(refreshRate(), hosted, followerId)) {
+            balancerBucket.consume(byteCount, clock.nowNanos());
+        }
+    }
+
+    private boolean isMovedByBalancer(HostedPartition hosted, int followerId) {
+        Map<PartitionId, MoveRegistration> inFlight = cluster.image().moves().inFlight();
+        if (inFlight.isEmpty()) {
+            return false;
+        }
+        MoveRegistration move = inFlight.get(
+                new PartitionId(hosted.topicId(), hosted.topicPartition().partition()));
+        return move != null && move.adds(followerId);
     }
 
     private boolean isMarked(HostedPartition hosted) {
@@ -63,7 +85,7 @@ public final class ReplicationThrottle {
                 .contains(hosted.topicPartition().partition(), startup.nodeId());
     }
 
-    /** Applies the rate from the current image, and returns that image. */
+    /** Applies the rates from the current image, and returns that image. */
     private ClusterImage refreshRate() {
         ClusterImage image = cluster.image();
         if (image.version() != knownVersion) {
@@ -74,6 +96,7 @@ public final class ReplicationThrottle {
                             ? config.leaderReplicationThrottledRate()
                             : config.followerReplicationThrottledRate(),
                     clock.nowNanos());
+            balancerBucket.setRate(config.balance().bytesPerSecond(), clock.nowNanos());
         }
         return image;
     }

@@ -82,7 +82,7 @@ class MetadataChangeCoverageTest {
             new MetadataChange.MirrorUnlinked("east"),
             new MetadataChange.TierChanged(TOPIC, 0, Optional.of(new RemoteLogRange(1, 10, 7, 5, 10, 1, 100, 2))),
             new MetadataChange.MoveChanged(MOVE),
-            new MetadataChange.MoveChanged(MOVE.ended(MoveRegistration.Result.CANCELLED, 9, "Broker 3 is down.")),
+            new MetadataChange.MoveChanged(MOVE.ended(MoveRegistration.Result.CANCELED, 9, "Broker 3 is down.")),
             new MetadataChange.MoveChanged(MOVE),
             new MetadataChange.TopicDeleted(TOPIC, List.of(1, 2)),
             new MetadataChange.TopicSoftDeleted(TOPIC, Optional.of(new SoftDeletedTopic(ORDERS, 1))),

@@ -45,6 +45,7 @@ public final class ConfigTable {
             TransactionKeys.all(),
             ClusterKeys.all(),
             ClusterTlsKeys.all(),
+            BalanceKeys.all(),
             MirrorKeys.all());
 
     /** Kafka broker keys that are accepted and listed, but ignored. */
