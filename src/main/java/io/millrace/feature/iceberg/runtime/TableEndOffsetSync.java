@@ -52,6 +52,9 @@ public final class TableEndOffsetSync {
 
     private int round;
     private boolean isBusy;
+    private Search lastSearch = new Search(-1, -1, List.of());
+
+    private record Search(long imageVersion, long partitionsVersion, List<HostedPartition> withTables) {}
 
     /** @param isLowOnDisk whether a partition's disk is so low on space that retention does not wait for tables */
     public TableEndOffsetSync(
@@ -122,10 +125,19 @@ public final class TableEndOffsetSync {
         }
     }
 
+    /** Searches again only after a change. The partitions have applied an image's configs before it is published. */
     private List<HostedPartition> withTables() {
-        return partitions.all().stream()
-                .filter(hosted -> hosted.log().config().table().enabled())
-                .toList();
+        long imageVersion = cluster.image().version();
+        long partitionsVersion = partitions.version();
+        if (imageVersion != lastSearch.imageVersion() || partitionsVersion != lastSearch.partitionsVersion()) {
+            lastSearch = new Search(
+                    imageVersion,
+                    partitionsVersion,
+                    partitions.all().stream()
+                            .filter(hosted -> hosted.log().config().table().enabled())
+                            .toList());
+        }
+        return lastSearch.withTables();
     }
 
     // ---- end offsets for retention
