@@ -35,7 +35,9 @@ public enum ChangeKind {
     MIRROR_LINK_OPTIONS(60, "The pause, throttle and ACL sync of a mirror link"),
     /** Has no metadata change. Brokers at this level can restore from backup bundles. */
     BACKUP_BUNDLES(65, "Backup bundles"),
-    BALANCER_MOVE(70, "The balancer's moves");
+    BALANCER_MOVE(70, "The balancer's moves"),
+    /** Has no metadata change. Brokers at this level fetch missed entries and snapshot chunks from each other. */
+    QUORUM_CATCH_UP(75, "Incremental catch-up of the metadata log");
 
     /** The highest feature level that this version supports. */
     public static final int HIGHEST = values()[values().length - 1].number;

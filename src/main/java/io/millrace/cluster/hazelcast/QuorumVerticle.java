@@ -3,6 +3,7 @@ package io.millrace.cluster.hazelcast;
 import io.millrace.common.BusAddress;
 import io.millrace.common.Clock;
 import io.millrace.common.FileErrorMessages;
+import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.log.FileMetadataLog;
 import io.millrace.metadata.log.NewerVersionException;
@@ -300,6 +301,11 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Environmen
         } catch (IOException unencodable) {
             throw new IllegalStateException("unexpected I/O error while encoding a message in memory", unencodable);
         }
+    }
+
+    @Override
+    public boolean supportsCatchUp(int member) {
+        return membership.supportedLevels().getOrDefault(member, 0) >= ChangeKind.QUORUM_CATCH_UP.number();
     }
 
     @Override

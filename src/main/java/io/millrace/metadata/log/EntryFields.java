@@ -10,6 +10,7 @@ import java.io.DataInputStream;
 import java.io.DataOutput;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.List;
 import java.util.Set;
 
@@ -49,6 +50,17 @@ final class EntryFields {
             out.writeInt(one.size());
             out.write(one.toByteArray());
         }
+    }
+
+    /** Returns how many bytes {@link #writeChanges} writes for one change. */
+    static int encodedBytes(MetadataChange change) {
+        DataOutputStream counter = new DataOutputStream(OutputStream.nullOutputStream());
+        try {
+            MetadataChangeCodec.write(counter, change);
+        } catch (IOException unencodable) {
+            throw new IllegalStateException("unexpected I/O error while encoding a record in memory", unencodable);
+        }
+        return Integer.BYTES + counter.size();
     }
 
     static List<MetadataChange> readChanges(DataInputStream in) throws IOException {

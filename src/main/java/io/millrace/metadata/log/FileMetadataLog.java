@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -60,6 +61,7 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
     private final MetadataLogLock lock;
     private final long compactionMinBytes;
     private final int preallocateBytes;
+    private final RetainedEntries retained = new RetainedEntries();
     private FileChannel channel;
     private MetadataLogState tail;
     private long votedTerm;
@@ -185,7 +187,7 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
      */
     ClusterState append(List<MetadataChange> changes) throws IOException {
         MetadataLogState next = withCommit(tail, changes);
-        write(new MetadataLogFrame.Commit(next.last().version(), changes));
+        write(new MetadataLogFrame.Commit(next.last().version(), changes).encode());
         tail = next;
         compactWhenLarge();
         return next.state();
@@ -194,14 +196,38 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
     @Override
     public void append(Entry entry) throws IOException {
         MetadataLogState next = tail.with(entry);
-        write(new MetadataLogFrame.Replicated(entry));
+        byte[] frame = new MetadataLogFrame.Replicated(entry).toBytes();
+        write(ByteBuffer.wrap(frame));
         tail = next;
+        retained.add(entry, frame);
         compactWhenLarge();
+    }
+
+    /** Rewrites the file, because a power failure could leave any subset of frames that share one fsync. */
+    @Override
+    public void appendAtomically(List<Entry> entries) throws IOException {
+        MetadataLogState next = tail.withAll(entries);
+        repair();
+        rewrite(next);
+        for (Entry entry : entries) {
+            retained.add(entry, new MetadataLogFrame.Replicated(entry).toBytes());
+        }
+        repair();
+    }
+
+    @Override
+    public List<Entry> entriesAfter(EntryId position) throws IOException {
+        return retained.after(position);
+    }
+
+    @Override
+    public int encodedBytes(MetadataChange change) {
+        return EntryFields.encodedBytes(change);
     }
 
     @Override
     public void recordVote(long term) throws IOException {
-        write(new MetadataLogFrame.Vote(term));
+        write(new MetadataLogFrame.Vote(term).encode());
         votedTerm = term;
         compactWhenLarge();
     }
@@ -209,12 +235,13 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
     @Override
     public void installSnapshot(MetadataLogState history) throws IOException {
         repair();
+        retained.clear();
         rewrite(history);
         repair();
+        LOG.info("{}: installed a snapshot of {} bytes that ends at entry {}", path, end, history.last());
     }
 
-    private void write(MetadataLogFrame frame) throws IOException {
-        ByteBuffer bytes = frame.encode();
+    private void write(ByteBuffer bytes) throws IOException {
         int frameBytes = bytes.remaining();
         repair();
         tailUnknown = true;
@@ -274,6 +301,11 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
         Optional<MetadataLogFrame.Located> located = decode(file, position);
         while (located.isPresent()) {
             applyFrame(located.get().frame(), position);
+            if (located.get().frame() instanceof MetadataLogFrame.Replicated replicated) {
+                retained.add(
+                        replicated.entry(),
+                        Arrays.copyOfRange(file, position, located.get().nextPosition()));
+            }
             position = located.get().nextPosition();
             located = decode(file, position);
         }

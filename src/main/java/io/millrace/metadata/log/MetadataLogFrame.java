@@ -54,12 +54,16 @@ sealed interface MetadataLogFrame {
     record Located(MetadataLogFrame frame, int nextPosition) {}
 
     default ByteBuffer encode() throws IOException {
+        return ByteBuffer.wrap(toBytes());
+    }
+
+    default byte[] toBytes() throws IOException {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         writeTo(new DataOutputStream(body));
         byte[] bytes = body.toByteArray();
         ByteBuffer frame = ByteBuffer.allocate(HEADER_BYTES + bytes.length);
         frame.putInt(bytes.length).putInt(crcOf(bytes, 0, bytes.length)).put(bytes);
-        return frame.flip();
+        return frame.array();
     }
 
     private void writeTo(DataOutputStream out) throws IOException {

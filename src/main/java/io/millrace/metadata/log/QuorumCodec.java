@@ -34,6 +34,12 @@ public final class QuorumCodec {
     private static final byte PROPOSE = 28;
     private static final byte RESIGNED = 29;
 
+    // Sent only to brokers that support ChangeKind.QUORUM_CATCH_UP.
+    private static final byte FETCH_ENTRIES = 30;
+    private static final byte ENTRIES = 31;
+    private static final byte FETCH_SNAPSHOT_CHUNK = 32;
+    private static final byte SNAPSHOT_CHUNK = 33;
+
     private QuorumCodec() {}
 
     public static byte[] encode(Message message) throws IOException {
@@ -58,17 +64,43 @@ public final class QuorumCodec {
         } else if (message instanceof Message.VoteResponse promised) {
             out.writeByte(VOTE_RESPONSE);
             writeVoteResponse(out, promised);
-        } else if (message instanceof Message.FetchSnapshot) {
-            out.writeByte(FETCH_SNAPSHOT);
-        } else if (message instanceof Message.Snapshot history) {
-            out.writeByte(SNAPSHOT);
-            writeSnapshot(out, history);
+        } else if (message instanceof Message.CatchUp catchUp) {
+            writeCatchUp(out, catchUp);
         } else if (message instanceof Message.CommitNotice effective) {
             out.writeByte(COMMIT_NOTICE);
             EntryFields.writeEntryId(out, effective.last());
             out.writeLong(effective.term());
         } else {
             writeElectionMessage(out, message);
+        }
+    }
+
+    private static void writeCatchUp(DataOutput out, Message.CatchUp message) throws IOException {
+        if (message instanceof Message.FetchEntries request) {
+            out.writeByte(FETCH_ENTRIES);
+            EntryFields.writeEntryId(out, request.after());
+        } else if (message instanceof Message.Entries response) {
+            out.writeByte(ENTRIES);
+            CatchUpFields.writeEntries(out, response);
+        } else if (message instanceof Message.FetchSnapshot) {
+            out.writeByte(FETCH_SNAPSHOT);
+        } else if (message instanceof Message.FetchSnapshotChunk request) {
+            out.writeByte(FETCH_SNAPSHOT_CHUNK);
+            out.writeLong(request.transferId());
+            out.writeInt(request.offset());
+        } else if (message instanceof Message.SnapshotChunk chunk) {
+            out.writeByte(SNAPSHOT_CHUNK);
+            CatchUpFields.writeChunk(out, chunk);
+        } else if (message instanceof Message.Snapshot history) {
+            out.writeByte(SNAPSHOT);
+            writeSnapshot(out, history);
+        } else if (message instanceof Message.BootstrapResponse vouched) {
+            out.writeByte(BOOTSTRAP_RESPONSE);
+            out.writeLong(vouched.nonce());
+            writeSnapshot(out, vouched.snapshot());
+        } else {
+            throw new IllegalArgumentException(
+                    "no encoding for " + message.getClass().getSimpleName());
         }
     }
 
@@ -92,10 +124,6 @@ public final class QuorumCodec {
         } else if (message instanceof Message.BootstrapRequest ask) {
             out.writeByte(BOOTSTRAP_REQUEST);
             out.writeLong(ask.nonce());
-        } else if (message instanceof Message.BootstrapResponse vouched) {
-            out.writeByte(BOOTSTRAP_RESPONSE);
-            out.writeLong(vouched.nonce());
-            writeSnapshot(out, vouched.snapshot());
         } else if (message instanceof Message.Propose propose) {
             out.writeByte(PROPOSE);
             EntryFields.writeEntry(out, propose.entry());
@@ -131,6 +159,10 @@ public final class QuorumCodec {
             case BOOTSTRAP_RESPONSE -> new Message.BootstrapResponse(in.readLong(), readSnapshot(in));
             case PROPOSE -> new Message.Propose(EntryFields.readEntry(in), in.readBoolean());
             case RESIGNED -> new Message.Resigned(in.readLong());
+            case FETCH_ENTRIES -> new Message.FetchEntries(EntryFields.readEntryId(in));
+            case ENTRIES -> CatchUpFields.readEntries(in);
+            case FETCH_SNAPSHOT_CHUNK -> new Message.FetchSnapshotChunk(in.readLong(), in.readInt());
+            case SNAPSHOT_CHUNK -> CatchUpFields.readChunk(in);
             default -> throw newerVersionError("a metadata quorum message");
         };
     }

@@ -2,7 +2,7 @@ package io.millrace.metadata.quorum;
 
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.QuorumElectionsEnabled;
-import io.millrace.metadata.quorum.Message.FetchSnapshot;
+import io.millrace.metadata.quorum.Message.Entries;
 import io.millrace.metadata.quorum.Message.PreVoteRequest;
 import io.millrace.metadata.quorum.Message.PreVoteResponse;
 import io.millrace.metadata.quorum.Message.Snapshot;
@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * The candidate role. The node runs a pre-vote, requests votes, fetches the most up-to-date log among its voters, and
@@ -38,6 +39,7 @@ final class CandidateRole {
     private final QuorumState quorumState;
     private final LeaderTracker leaderTracker;
     private final LeaderRole leaderRole;
+    private final SnapshotReceiver snapshotReceiver;
     private long sequence;
 
     /** @param initialVoters decides which nodes with empty logs may bootstrap a cluster */
@@ -49,6 +51,7 @@ final class CandidateRole {
             QuorumState quorumState,
             LeaderTracker leaderTracker,
             LeaderRole leaderRole,
+            SnapshotReceiver snapshotReceiver,
             RandomGenerator random) {
         this.nodeId = nodeId;
         this.initialVoters = initialVoters;
@@ -57,6 +60,7 @@ final class CandidateRole {
         this.quorumState = quorumState;
         this.leaderTracker = leaderTracker;
         this.leaderRole = leaderRole;
+        this.snapshotReceiver = snapshotReceiver;
         this.sequence = random.nextLong();
     }
 
@@ -165,11 +169,11 @@ final class CandidateRole {
     private void countVotes(VoteTally voteTally) throws IOException {
         if (voteTally.result() instanceof VoteTally.Won won) {
             if (quorumLog.tail().last().equals(won.base())) {
-                startTermAfter(
-                        voteTally, won, quorumLog.tail(), quorumLog.recent().toList());
+                startTermAfter(voteTally, won, quorumLog.tail(), quorumLog::appendEntry);
             } else {
                 quorumState.transitionTo(new FetchingSnapshot(voteTally, won));
-                peers.send(won.holder(), new FetchSnapshot());
+                snapshotReceiver.cancel();
+                peers.fetch(won.holder(), quorumLog.tail().last());
             }
         }
     }
@@ -178,13 +182,41 @@ final class CandidateRole {
     boolean acceptSnapshot(Snapshot history) throws IOException {
         if (quorumState.role() instanceof FetchingSnapshot fetching
                 && history.logState().last().equals(fetching.won().base())) {
-            startTermAfter(fetching.tally(), fetching.won(), history.logState(), history.recent());
+            startTermAfter(
+                    fetching.tally(),
+                    fetching.won(),
+                    history.logState(),
+                    start -> quorumLog.installSnapshot(history.logState(), start, history.recent()));
             return true;
         }
         return false;
     }
 
-    private void startTermAfter(VoteTally voteTally, VoteTally.Won won, MetadataLogState base, List<EntryId> recent)
+    /** Starts the term if these entries lead to the base that it was waiting for, and returns whether they did. */
+    boolean acceptEntries(Entries response) throws IOException {
+        if (!(quorumState.role() instanceof FetchingSnapshot fetching)) {
+            return false;
+        }
+        List<Entry> missing = quorumLog.continuationIn(response);
+        if (missing.isEmpty()
+                || !missing.get(missing.size() - 1).id().equals(fetching.won().base())) {
+            return false;
+        }
+        startTermAfter(
+                fetching.tally(),
+                fetching.won(),
+                quorumLog.tail().withAll(missing),
+                start -> quorumLog.appendAtomically(
+                        Stream.concat(missing.stream(), Stream.of(start)).toList()));
+        return true;
+    }
+
+    /** Writes the first entry of a term, atomically with whatever the log lacks before it. */
+    private interface FirstEntryWriter {
+        void write(Entry start) throws IOException;
+    }
+
+    private void startTermAfter(VoteTally voteTally, VoteTally.Won won, MetadataLogState base, FirstEntryWriter writer)
             throws IOException {
         if (voteTally.term() < quorumLog.term()) {
             abandon(); // this node has since voted for another candidate
@@ -195,11 +227,7 @@ final class CandidateRole {
         List<MetadataChange> changes =
                 base.state().quorumElections() ? List.of() : List.of(new QuorumElectionsEnabled());
         Entry start = new Entry(entryId, base.last(), won.voters(), changes);
-        if (quorumLog.tail().last().equals(base.last())) {
-            quorumLog.appendEntry(start);
-        } else {
-            quorumLog.installSnapshot(base, start, recent);
-        }
+        writer.write(start);
         leaderRole.start(start);
     }
 

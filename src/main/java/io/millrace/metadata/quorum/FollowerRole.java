@@ -5,7 +5,7 @@ import io.millrace.metadata.quorum.Message.AppendResponse;
 import io.millrace.metadata.quorum.Message.BootstrapRequest;
 import io.millrace.metadata.quorum.Message.BootstrapResponse;
 import io.millrace.metadata.quorum.Message.CommitNotice;
-import io.millrace.metadata.quorum.Message.FetchSnapshot;
+import io.millrace.metadata.quorum.Message.Entries;
 import io.millrace.metadata.quorum.Message.Heartbeat;
 import io.millrace.metadata.quorum.Message.HeartbeatResponse;
 import io.millrace.metadata.quorum.Message.Rejected;
@@ -14,8 +14,8 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * The follower side of log replication: appends the entries it receives, and fetches and installs a snapshot when
- * entries are missing. Owned by the {@link QuorumNode}.
+ * The follower side of log replication: appends the entries it receives, and fetches those that it has missed, or
+ * a snapshot if they are no longer available. Owned by the {@link QuorumNode}.
  */
 final class FollowerRole {
     private static final int NO_NODE = -1;
@@ -24,6 +24,7 @@ final class FollowerRole {
     private final Peers peers;
     private final QuorumState quorumState;
     private final LeaderTracker leaderTracker;
+    private final SnapshotReceiver snapshotReceiver;
 
     /** Identifies the snapshots that this process requested. */
     private final long nonce;
@@ -34,13 +35,20 @@ final class FollowerRole {
     /** The commit position last reported by the leader. */
     private EntryId leaderCommit = EntryId.NONE;
 
-    FollowerRole(QuorumLog quorumLog, Peers peers, QuorumState quorumState, LeaderTracker leaderTracker, long nonce) {
+    FollowerRole(
+            QuorumLog quorumLog,
+            Peers peers,
+            QuorumState quorumState,
+            LeaderTracker leaderTracker,
+            SnapshotReceiver snapshotReceiver,
+            long nonce) {
 
         this.quorumLog = quorumLog;
         this.peers = peers;
         this.quorumState = quorumState;
         this.leaderTracker = leaderTracker;
 
+        this.snapshotReceiver = snapshotReceiver;
         this.nonce = nonce;
     }
 
@@ -60,7 +68,7 @@ final class FollowerRole {
         if (answer.isPresent()) {
             peers.send(from, answer.get());
         } else {
-            requestSnapshot(from, entryId.term());
+            fetchMissing(from, entryId.term());
         }
     }
 
@@ -98,27 +106,32 @@ final class FollowerRole {
         quorumLog.observeTerm(said.term());
         quorumLog.onMajority(last);
         if (quorumLog.isMissing(last)) {
-            requestSnapshot(from, last.term());
+            fetchMissing(from, last.term());
         }
     }
 
-    /** Requests a snapshot, at most once per tick because snapshots are large. */
-    private void requestSnapshot(int from, long term) {
-        if (fetchSentAtMs == quorumState.nowMs()) {
+    /** Requests what this log lacks, at most once per tick because the response can be large. */
+    private void fetchMissing(int from, long term) {
+        if (fetchSentAtMs == quorumState.nowMs() || snapshotReceiver.isReceiving()) {
             return;
         }
-        if (quorumLog.acceptsSnapshotFrom(term)) {
-            fetchSentAtMs = quorumState.nowMs();
-            if (fetchTarget == from) {
-                fetchTarget = NO_NODE;
-                peers.sendToRandomPeer(new FetchSnapshot());
-            } else {
-                fetchTarget = from;
-                peers.send(from, new FetchSnapshot());
-            }
-        } else {
-            fetchSentAtMs = quorumState.nowMs();
+        fetchSentAtMs = quorumState.nowMs();
+        EntryId last = quorumLog.tail().last();
+        if (!quorumLog.acceptsSnapshotFrom(term)) {
             peers.send(from, new BootstrapRequest(nonce));
+        } else if (fetchTarget == from) {
+            fetchTarget = NO_NODE;
+            peers.randomPeer().ifPresent(peer -> peers.fetch(peer, last));
+        } else {
+            fetchTarget = from;
+            peers.fetch(from, last);
+        }
+    }
+
+    /** Handles entries that this node has fetched. */
+    void onEntries(int from, Entries response) throws IOException {
+        if (quorumLog.appendFetched(response)) {
+            onFetched(from);
         }
     }
 
@@ -138,12 +151,16 @@ final class FollowerRole {
 
     private void install(int from, Snapshot history) throws IOException {
         if (quorumLog.installSnapshot(history)) {
-            if (quorumState.isLeader() || quorumState.role().pending().isPresent()) {
-                // The log now ends in another leader's term, to which this node must not append.
-                quorumState.becomeFollower();
-            }
-            fetchTarget = NO_NODE;
-            peers.send(from, new AppendResponse(quorumLog.tail().last()));
+            onFetched(from);
         }
+    }
+
+    private void onFetched(int from) {
+        if (quorumState.isLeader() || quorumState.role().pending().isPresent()) {
+            // The log now ends in another leader's term, to which this node must not append.
+            quorumState.becomeFollower();
+        }
+        fetchTarget = NO_NODE;
+        peers.send(from, new AppendResponse(quorumLog.tail().last()));
     }
 }

@@ -3,7 +3,6 @@ package io.millrace.metadata.quorum;
 import io.millrace.metadata.quorum.Message.AppendRequest;
 import io.millrace.metadata.quorum.Message.AppendResponse;
 import io.millrace.metadata.quorum.Message.BootstrapRequest;
-import io.millrace.metadata.quorum.Message.BootstrapResponse;
 import io.millrace.metadata.quorum.Message.CommitNotice;
 import io.millrace.metadata.quorum.Message.Heartbeat;
 import io.millrace.metadata.quorum.Message.HeartbeatResponse;
@@ -14,6 +13,7 @@ import io.millrace.metadata.quorum.QuorumRole.Leader;
 import io.millrace.metadata.quorum.QuorumRole.StartingTerm;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -32,16 +32,24 @@ final class LeaderRole {
     private final Peers peers;
     private final QuorumState quorumState;
     private final LeaderTracker leaderTracker;
+    private final SnapshotSender snapshotSender;
     private final CheckQuorum checkQuorum;
     private long heartbeat;
     private long heartbeatAtMs;
 
-    LeaderRole(int nodeId, QuorumLog quorumLog, Peers peers, QuorumState quorumState, LeaderTracker leaderTracker) {
+    LeaderRole(
+            int nodeId,
+            QuorumLog quorumLog,
+            Peers peers,
+            QuorumState quorumState,
+            LeaderTracker leaderTracker,
+            SnapshotSender snapshotSender) {
         this.nodeId = nodeId;
         this.quorumLog = quorumLog;
         this.peers = peers;
         this.quorumState = quorumState;
         this.leaderTracker = leaderTracker;
+        this.snapshotSender = snapshotSender;
         this.checkQuorum = new CheckQuorum(nodeId);
     }
 
@@ -102,7 +110,7 @@ final class LeaderRole {
     private void sendConfirmedSnapshots() {
         checkQuorum
                 .takeConfirmed(quorumLog.committed().voters())
-                .forEach((node, nonce) -> peers.send(node, new BootstrapResponse(nonce, quorumLog.snapshot())));
+                .forEach((node, nonce) -> snapshotSender.send(node, OptionalLong.of(nonce)));
     }
 
     /**

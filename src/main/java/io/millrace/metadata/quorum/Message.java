@@ -1,12 +1,20 @@
 package io.millrace.metadata.quorum;
 
+import io.millrace.metadata.MetadataChange;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
  * The messages of the metadata quorum protocol. Any message may be lost, delayed, duplicated or reordered. Immutable.
  */
 public sealed interface Message {
+    /** A message with which a node obtains the part of the log that it lacks. */
+    sealed interface CatchUp extends Message {}
+
+    /** A message that older versions cannot read. A broker restarts if it receives an unknown message. */
+    sealed interface IncrementalCatchUp extends CatchUp {}
+
     /** Append request. */
     record AppendRequest(Entry entry) implements Message {}
 
@@ -32,8 +40,56 @@ public sealed interface Message {
         }
     }
 
+    /**
+     * Asks for everything after the last entry of the sender's log. The response is {@link Entries} if the receiver has
+     * retained them, and otherwise a snapshot.
+     */
+    record FetchEntries(EntryId after) implements IncrementalCatchUp {}
+
+    /**
+     * Consecutive entries, up to the end of the sender's log.
+     *
+     * @param committed the sender's commit position
+     */
+    record Entries(List<Entry> entries, EntryId committed) implements IncrementalCatchUp {
+        public Entries {
+            entries = List.copyOf(entries);
+        }
+    }
+
+    /** Asks for the chunk of a snapshot that starts with the record at this offset. */
+    record FetchSnapshotChunk(long transferId, int offset) implements IncrementalCatchUp {}
+
+    /** Part of a {@link Snapshot} or a {@link BootstrapResponse}. The first chunk is sent in place of that message. */
+    record SnapshotChunk(SnapshotHeader header, int offset, List<MetadataChange> records)
+            implements IncrementalCatchUp {
+        public SnapshotChunk {
+            records = List.copyOf(records);
+        }
+    }
+
+    /**
+     * What all chunks of a snapshot have in common.
+     *
+     * @param transferId identifies the list of records that the offsets refer to
+     * @param nonce present if the snapshot is the response to a {@link BootstrapRequest}
+     */
+    record SnapshotHeader(
+            long transferId,
+            int recordCount,
+            EntryId last,
+            Set<Integer> voters,
+            EntryId committed,
+            List<EntryId> recent,
+            OptionalLong nonce) {
+        public SnapshotHeader {
+            voters = Set.copyOf(voters);
+            recent = List.copyOf(recent);
+        }
+    }
+
     /** Snapshot request. */
-    record FetchSnapshot() implements Message {}
+    record FetchSnapshot() implements CatchUp {}
 
     /**
      * A snapshot of the sender's entire log.
@@ -41,7 +97,7 @@ public sealed interface Message {
      * @param committed the sender's commit position
      * @param recent the positions of the most recent entries, in order
      */
-    record Snapshot(MetadataLogState logState, EntryId committed, List<EntryId> recent) implements Message {
+    record Snapshot(MetadataLogState logState, EntryId committed, List<EntryId> recent) implements CatchUp {
         public Snapshot {
             recent = List.copyOf(recent);
         }
@@ -86,7 +142,7 @@ public sealed interface Message {
      * The response to the request with this nonce: a snapshot that includes everything committed at the time of the
      * request.
      */
-    record BootstrapResponse(long nonce, Snapshot snapshot) implements Message {}
+    record BootstrapResponse(long nonce, Snapshot snapshot) implements CatchUp {}
 
     /**
      * Asks the leader to append an entry after its last one.

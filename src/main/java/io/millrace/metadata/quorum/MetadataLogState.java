@@ -2,6 +2,7 @@ package io.millrace.metadata.quorum;
 
 import io.millrace.common.Invariants;
 import io.millrace.metadata.ClusterState;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -33,6 +34,15 @@ public record MetadataLogState(EntryId last, Set<Integer> voters, ClusterState s
      */
     public boolean isEmpty() {
         return last.equals(EntryId.NONE);
+    }
+
+    /** Returns the state after these consecutive entries. */
+    public MetadataLogState withAll(List<Entry> entries) {
+        MetadataLogState next = this;
+        for (Entry entry : entries) {
+            next = next.with(entry);
+        }
+        return next;
     }
 
     /** Returns the state after one more entry. */

@@ -1,8 +1,12 @@
 package io.millrace.metadata.quorum;
 
 import io.millrace.metadata.quorum.Message.CommitNotice;
+import io.millrace.metadata.quorum.Message.FetchEntries;
+import io.millrace.metadata.quorum.Message.FetchSnapshot;
+import io.millrace.metadata.quorum.Message.IncrementalCatchUp;
 import io.millrace.metadata.quorum.QuorumNode.Environment;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -74,8 +78,11 @@ public final class Peers {
         return alive;
     }
 
+    /** Drops a message that the node cannot read, because it has restarted with an older version during an exchange. */
     public void send(int member, Message message) {
-        environment.send(member, message);
+        if (!(message instanceof IncrementalCatchUp) || supportsCatchUp(member)) {
+            environment.send(member, message);
+        }
     }
 
     public void send(IntPredicate which, Message message) {
@@ -98,10 +105,24 @@ public final class Peers {
         }
     }
 
-    public void sendToRandomPeer(Message message) {
+    /** Returns whether the node knows the messages for fetching entries and snapshot chunks. */
+    boolean supportsCatchUp(int member) {
+        return environment.supportsCatchUp(member);
+    }
+
+    /** Asks a node for what a log that ends at this position lacks. An empty log always starts with a snapshot. */
+    void fetch(int member, EntryId after) {
+        send(
+                member,
+                !after.equals(EntryId.NONE) && supportsCatchUp(member) ? new FetchEntries(after) : new FetchSnapshot());
+    }
+
+    Optional<Integer> randomPeer() {
         List<Integer> others = alive.stream().filter(member -> member != nodeId).toList();
-        if (!others.isEmpty()) {
-            environment.send(others.get(random.nextInt(others.size())), message);
-        }
+        return others.isEmpty() ? Optional.empty() : Optional.of(others.get(random.nextInt(others.size())));
+    }
+
+    public void sendToRandomPeer(Message message) {
+        randomPeer().ifPresent(member -> send(member, message));
     }
 }

@@ -2,9 +2,11 @@ package io.millrace.metadata.quorum;
 
 import io.millrace.common.Invariants;
 import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.QuorumElectionsEnabled;
 import io.millrace.metadata.quorum.Message.AppendRequest;
 import io.millrace.metadata.quorum.Message.AppendResponse;
+import io.millrace.metadata.quorum.Message.Entries;
 import io.millrace.metadata.quorum.Message.Rejected;
 import io.millrace.metadata.quorum.Message.Snapshot;
 import io.millrace.metadata.quorum.Message.VoteRequest;
@@ -18,11 +20,14 @@ import java.util.function.Consumer;
  * The passive half of a {@link QuorumNode}: guards the local metadata log, handles vote and append requests, and tracks
  * the commit position. Owned by that node.
  *
- * <p>Invariants: the log's last position never decreases; the log accepts no entry from a term below the last one voted
- * in; and the committed log is a prefix of every future committed log.
+ * <p>Invariants: the log's last position never decreases; the log never advances to a position in a term below the last
+ * one voted in; and the committed log is a prefix of every future committed log.
  */
 final class QuorumLog {
     private static final int NO_NODE = -1;
+
+    /** Each append is one fsync. For more entries than this, one atomic write is assumed to be faster. */
+    private static final int MAX_SEPARATE_APPENDS = 64;
 
     private final MetadataLog metadataLog;
     private final Consumer<MetadataLogState> onCommitted;
@@ -132,6 +137,52 @@ final class QuorumLog {
         if (!entry.startsTerm()) {
             markCommitted(before);
         }
+    }
+
+    List<Entry> entriesAfter(EntryId position) throws IOException {
+        return metadataLog.entriesAfter(position);
+    }
+
+    int encodedBytes(MetadataChange change) {
+        return metadataLog.encodedBytes(change);
+    }
+
+    /** Returns the entries that continue this log. None continue an empty log, which has to start with a snapshot. */
+    List<Entry> continuationIn(Entries response) {
+        EntryId last = tail().last();
+        return tail().isEmpty()
+                ? List.of()
+                : response.entries().stream()
+                        .dropWhile(entry -> !entry.base().equals(last))
+                        .toList();
+    }
+
+    /**
+     * Appends fetched entries under the same condition as a snapshot that ends with them: the term of the last one must
+     * not be stale. Returns false if nothing changed.
+     */
+    boolean appendFetched(Entries response) throws IOException {
+        List<Entry> missing = continuationIn(response);
+        if (missing.isEmpty() || missing.get(missing.size() - 1).id().term() < term()) {
+            return false;
+        }
+        if (missing.size() <= MAX_SEPARATE_APPENDS && missing.get(0).id().term() >= term()) {
+            for (Entry entry : missing) {
+                appendEntry(entry);
+            }
+        } else {
+            appendAtomically(missing);
+        }
+        onMajority(response.committed());
+        return true;
+    }
+
+    /** Appends entries of which the first ones may be from stale terms. Even after a crash, the log ends in none of those. */
+    void appendAtomically(List<Entry> entries) throws IOException {
+        EntryId last = entries.get(entries.size() - 1).id();
+        Invariants.check(last.term() >= term(), "entry term %d is below the current term %d", last.term(), term());
+        metadataLog.appendAtomically(entries);
+        entries.forEach(entry -> recent.add(entry.id()));
     }
 
     /**

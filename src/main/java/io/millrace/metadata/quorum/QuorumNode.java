@@ -5,8 +5,12 @@ import io.millrace.metadata.quorum.Message.AppendRequest;
 import io.millrace.metadata.quorum.Message.AppendResponse;
 import io.millrace.metadata.quorum.Message.BootstrapRequest;
 import io.millrace.metadata.quorum.Message.BootstrapResponse;
+import io.millrace.metadata.quorum.Message.CatchUp;
 import io.millrace.metadata.quorum.Message.CommitNotice;
+import io.millrace.metadata.quorum.Message.Entries;
+import io.millrace.metadata.quorum.Message.FetchEntries;
 import io.millrace.metadata.quorum.Message.FetchSnapshot;
+import io.millrace.metadata.quorum.Message.FetchSnapshotChunk;
 import io.millrace.metadata.quorum.Message.Heartbeat;
 import io.millrace.metadata.quorum.Message.HeartbeatResponse;
 import io.millrace.metadata.quorum.Message.PreVoteRequest;
@@ -15,11 +19,13 @@ import io.millrace.metadata.quorum.Message.Propose;
 import io.millrace.metadata.quorum.Message.Rejected;
 import io.millrace.metadata.quorum.Message.Resigned;
 import io.millrace.metadata.quorum.Message.Snapshot;
+import io.millrace.metadata.quorum.Message.SnapshotChunk;
 import io.millrace.metadata.quorum.Message.VoteRequest;
 import io.millrace.metadata.quorum.Message.VoteResponse;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
@@ -43,11 +49,16 @@ public final class QuorumNode {
     private final FollowerRole followerRole;
 
     private final Proposals proposals;
+    private final SnapshotSender snapshotSender;
+    private final SnapshotReceiver snapshotReceiver;
     private boolean started;
 
     /** The node's environment. Responses arrive later, through the node's methods. */
     public interface Environment {
         void send(int nodeId, Message message);
+
+        /** Returns whether the node runs a version that can fetch entries and snapshot chunks. */
+        boolean supportsCatchUp(int nodeId);
 
         /** Called when the committed state advances. */
         void onCommit(ClusterState state);
@@ -68,12 +79,23 @@ public final class QuorumNode {
         this.peers = new Peers(nodeId, environment, random);
         this.quorumLog = new QuorumLog(metadataLog, effective -> environment.onCommit(effective.state()));
         this.leaderTracker = new LeaderTracker(random);
-        this.leaderRole = new LeaderRole(nodeId, quorumLog, peers, quorumState, leaderTracker);
+        this.snapshotSender = new SnapshotSender(quorumLog, peers, quorumState, random.nextLong());
+        this.snapshotReceiver = new SnapshotReceiver(quorumLog, peers, quorumState);
+        this.leaderRole = new LeaderRole(nodeId, quorumLog, peers, quorumState, leaderTracker, snapshotSender);
         this.candidateRole = new CandidateRole(
-                nodeId, initialVoters, quorumLog, peers, quorumState, leaderTracker, leaderRole, random);
+                nodeId,
+                initialVoters,
+                quorumLog,
+                peers,
+                quorumState,
+                leaderTracker,
+                leaderRole,
+                snapshotReceiver,
+                random);
         this.proposals = new Proposals(nodeId, quorumLog, peers, quorumState, leaderTracker, leaderRole, random);
 
-        this.followerRole = new FollowerRole(quorumLog, peers, quorumState, leaderTracker, random.nextLong());
+        this.followerRole =
+                new FollowerRole(quorumLog, peers, quorumState, leaderTracker, snapshotReceiver, random.nextLong());
     }
 
     /** Returns the commit position known to this node. */
@@ -134,6 +156,8 @@ public final class QuorumNode {
         quorumState.advanceClock(now);
         proposals.expire(waitReason());
         leaderRole.tick();
+        snapshotSender.tick();
+        snapshotReceiver.tick();
         candidateRole.resendVoteRequest();
         if (quorumState.isOverdue()) {
             candidateRole.abandon();
@@ -183,12 +207,8 @@ public final class QuorumNode {
             onVoteRequest(from, prepare);
         } else if (message instanceof PreVoteRequest) {
             onPreVoteRequest(from);
-        } else if (message instanceof FetchSnapshot) {
-            environment.send(from, quorumLog.snapshot());
-        } else if (message instanceof Snapshot history) {
-            onSnapshot(from, history);
-        } else if (message instanceof BootstrapResponse vouched) {
-            followerRole.onBootstrapResponse(from, vouched);
+        } else if (message instanceof CatchUp catchUp) {
+            onCatchUp(from, catchUp);
         } else if (message instanceof Propose propose) {
             proposals.onPropose(from, propose, commitNotice());
         } else if (message instanceof Resigned resigned) {
@@ -198,6 +218,42 @@ public final class QuorumNode {
             onResponse(from, message);
         }
         advance();
+    }
+
+    /** Handles a message that brings a lagging node up to date. */
+    private void onCatchUp(int from, CatchUp message) throws IOException {
+        if (message instanceof FetchEntries request) {
+            onFetchEntries(from, request.after());
+        } else if (message instanceof Entries response) {
+            if (!candidateRole.acceptEntries(response)) {
+                followerRole.onEntries(from, response);
+            }
+        } else if (message instanceof FetchSnapshot) {
+            snapshotSender.send(from, OptionalLong.empty());
+        } else if (message instanceof FetchSnapshotChunk request) {
+            snapshotSender.onFetchChunk(from, request);
+        } else if (message instanceof SnapshotChunk chunk) {
+            Optional<CatchUp> assembled = snapshotReceiver.onChunk(from, chunk);
+            if (assembled.isPresent()) {
+                onCatchUp(from, assembled.get());
+            }
+        } else if (message instanceof Snapshot history) {
+            onSnapshot(from, history);
+        } else if (message instanceof BootstrapResponse vouched) {
+            followerRole.onBootstrapResponse(from, vouched);
+        }
+    }
+
+    private void onFetchEntries(int from, EntryId after) throws IOException {
+        if (!quorumLog.tail().last().isAfter(after)) {
+            return;
+        }
+        List<Entry> entries = quorumLog.entriesAfter(after);
+        if (entries.isEmpty()) {
+            snapshotSender.send(from, OptionalLong.empty());
+        } else {
+            peers.send(from, new Entries(entries, committed()));
+        }
     }
 
     /** Handles a message addressed to this node as leader or candidate. */

@@ -13,7 +13,7 @@ sealed interface QuorumRole {
     /** Candidate: waits for a majority of votes. */
     record Candidate(VoteTally tally) implements QuorumRole {}
 
-    /** Election winner: waits for the snapshot on which its term will start. */
+    /** Election winner: waits for the entries or the snapshot after which its term will start. */
     record FetchingSnapshot(VoteTally tally, VoteTally.Won won) implements QuorumRole {}
 
     /** Election winner: waits for a majority to append the first entry of its term. */

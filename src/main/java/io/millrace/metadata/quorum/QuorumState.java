@@ -1,5 +1,6 @@
 package io.millrace.metadata.quorum;
 
+import io.millrace.metadata.quorum.QuorumRole.FetchingSnapshot;
 import io.millrace.metadata.quorum.QuorumRole.Follower;
 import io.millrace.metadata.quorum.QuorumRole.Leader;
 
@@ -30,6 +31,14 @@ final class QuorumState {
     void transitionTo(QuorumRole next) {
         quorumRole = next;
         deadlineMs = nowMs + ROLE_TIMEOUT_MS;
+    }
+
+    /** Gives an election winner more time while chunks of the snapshot that it needs keep arriving. */
+    void onSnapshotProgress(EntryId snapshotEnd) {
+        if (quorumRole instanceof FetchingSnapshot fetching
+                && fetching.won().base().equals(snapshotEnd)) {
+            transitionTo(fetching);
+        }
     }
 
     void becomeFollower() {

@@ -19,6 +19,9 @@
  * appends the first entry of its term to it. Clocks and the member list determine only when a node runs for election;
  * safety never depends on them.
  *
+ * <p><b>Catch-up.</b> A node that has missed entries fetches them. If the other node no longer retains them, or the logs
+ * have diverged, it fetches a snapshot in chunks. Either way its log advances only to a position in a term that is not stale.
+ *
  * <p><b>Check-quorum.</b> A leader steps down if no majority has responded for two seconds, or if it cannot write its
  * log.
  *

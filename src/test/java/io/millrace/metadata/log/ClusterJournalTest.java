@@ -15,6 +15,7 @@ import io.millrace.metadata.quorum.MetadataLogState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -48,8 +49,19 @@ class ClusterJournalTest {
             switch (random.nextInt(10)) {
                 case 0 -> journal.recordVote(journal.votedTerm() + 1);
                 case 1 -> journal.installSnapshot(before.with(entry(before, List.of(), 1)));
+                case 2 -> {
+                    Entry first = entry(before, changes.nextCommit(before.state()), 0);
+                    journal.appendAtomically(List.of(first, entry(before.with(first), List.of(), 1)));
+                }
                 default -> journal.append(entry(before, changes.nextCommit(before.state()), random.nextInt(2)));
             }
+            MetadataLogState tail = journal.tail();
+            assertThat(journal.entriesAfter(before.last()))
+                    .as("seed %d step %d", seed, step)
+                    .satisfiesAnyOf(
+                            entries -> assertThat(entries).isEmpty(),
+                            entries -> assertThat(before.withAll(List.copyOf(entries)))
+                                    .isEqualTo(tail));
             compactions += Files.size(dir.resolve(FileMetadataLog.FILE_NAME)) < lastSize ? 1 : 0;
             lastSize = Files.size(dir.resolve(FileMetadataLog.FILE_NAME));
             if (random.nextInt(10) == 0) {
@@ -64,6 +76,30 @@ class ClusterJournalTest {
 
         journal.close();
         assertThat(compactions).as("seed %d", seed).isPositive();
+    }
+
+    @Test
+    void entriesAreRetainedAcrossARestartAndACompactionButNotAcrossASnapshot() throws IOException {
+        List<Entry> entries = new ArrayList<>();
+        try (FileMetadataLog log = FileMetadataLog.open(dir)) {
+            for (int next = 1; next <= 20; next++) {
+                entries.add(entry(log.tail(), claim(next), 0));
+                log.append(entries.get(next - 1));
+            }
+        }
+
+        try (FileMetadataLog log = FileMetadataLog.open(dir, MetadataLogState.EMPTY.state(), 1_000)) {
+            long size = Files.size(dir.resolve(FileMetadataLog.FILE_NAME));
+            log.recordVote(1);
+            EntryId fifth = entries.get(4).id();
+
+            assertThat(Files.size(dir.resolve(FileMetadataLog.FILE_NAME))).isLessThan(Math.min(size, 1_000));
+            assertThat(log.entriesAfter(fifth)).isEqualTo(entries.subList(5, 20));
+            assertThat(log.entriesAfter(new EntryId(fifth.term(), fifth.version(), 3, 0)))
+                    .isEmpty();
+            log.installSnapshot(log.tail().with(entry(log.tail(), List.of(), 1)));
+            assertThat(log.entriesAfter(fifth)).isEmpty();
+        }
     }
 
     @Test

@@ -65,6 +65,11 @@ class LeaderStepDownTest {
             }
 
             @Override
+            public boolean supportsCatchUp(int nodeId) {
+                return true;
+            }
+
+            @Override
             public void onCommit(ClusterState state) {}
         };
     }

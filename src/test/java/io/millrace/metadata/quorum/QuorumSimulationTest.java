@@ -1,16 +1,23 @@
 package io.millrace.metadata.quorum;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.millrace.metadata.quorum.SimulatedQuorum.Faults;
 import io.millrace.testkit.Rounds;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
 
 /** Many lives of a {@link SimulatedQuorum}; {@code -Dseed=N} runs one, {@code -Dseeds=N} as many, from a random one on. */
 class QuorumSimulationTest {
-    private static final Faults MILD = new Faults(0.02, 0.02, 0, false, false);
-    private static final Faults WILD = new Faults(0.1, 0.1, 0.001, true, false);
-    private static final Faults SLOW = new Faults(0.1, 0.4, 0.001, true, false);
-    private static final Faults ELASTIC = new Faults(0.1, 0.1, 0.001, true, true);
+    private static final Faults MILD = new Faults(0.02, 0.02, 0, false, false, false);
+    private static final Faults WILD = new Faults(0.1, 0.1, 0.001, true, false, false);
+    private static final Faults SLOW = new Faults(0.1, 0.4, 0.001, true, false, false);
+    private static final Faults ELASTIC = new Faults(0.1, 0.1, 0.001, true, true, false);
+    private static final Faults UPGRADING = new Faults(0.1, 0.2, 0.001, true, true, true);
+
+    private final Set<Class<?>> duplicated = new HashSet<>();
 
     @Test
     void threeNodesElectWhileAnyOfThemCrashes() {
@@ -30,6 +37,10 @@ class QuorumSimulationTest {
     @Test
     void fiveNodesBearSlowMessages() {
         run(seed -> live(seed, 5, SLOW, false));
+
+        if (Long.getLong("seed") == null) {
+            assertThat(duplicated).containsAll(SimulatedLife.CATCH_UP_MESSAGES);
+        }
     }
 
     @Test
@@ -52,6 +63,11 @@ class QuorumSimulationTest {
         run(seed -> live(seed, 5, ELASTIC, true));
     }
 
+    @Test
+    void nodesOfAnOlderVersionCatchUpAndServeOthers() {
+        run(seed -> live(seed, 3, UPGRADING, false));
+    }
+
     private static void run(LongConsumer life) {
         Long one = Long.getLong("seed");
         long first = one != null ? one : Long.getLong("seeds") != null ? System.nanoTime() : 1;
@@ -65,9 +81,10 @@ class QuorumSimulationTest {
         }
     }
 
-    private static void live(long seed, int nodes, Faults faults, boolean predatesElections) {
+    private void live(long seed, int nodes, Faults faults, boolean predatesElections) {
         SimulatedQuorum cluster = new SimulatedQuorum(seed, nodes, faults, predatesElections);
         new QuorumFaults(cluster).storm(25_000);
         new QuorumJudgement(cluster).judge();
+        duplicated.addAll(cluster.duplicated);
     }
 }

@@ -1,6 +1,7 @@
 package io.millrace.metadata.quorum;
 
 import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,6 +18,8 @@ final class SimulatedHistory {
     private final TreeMap<Long, EntryId> effective = new TreeMap<>(Map.of(0L, EntryId.NONE));
     private final Set<String> answered = new HashSet<>();
     private final Set<String> refused = new HashSet<>();
+    private final Map<EntryId, ClusterState> states =
+            new HashMap<>(Map.of(EntryId.NONE, MetadataLogState.EMPTY.state()));
     private int terms;
 
     /** Notes a commit that somebody wants. */
@@ -24,8 +27,8 @@ final class SimulatedHistory {
         entries.putIfAbsent(entry.id(), entry);
     }
 
-    /** A commit is effective on a node, and with it all before it. */
-    void effective(int node, EntryId last) {
+    /** A commit is effective on a node, and with it all before it. Its state must be that of replaying them. */
+    void effective(int node, EntryId last, ClusterState state) {
         TreeMap<Long, EntryId> path = new TreeMap<>();
         EntryId entryId = last;
         while (!effective.containsKey(entryId.version())) {
@@ -43,7 +46,15 @@ final class SimulatedHistory {
         path.values().forEach(one -> {
             effective.put(one.version(), one);
             terms += entry(one).startsTerm() ? 1 : 0;
+            states.put(
+                    one,
+                    Objects.requireNonNull(states.get(entry(one).base()))
+                            .apply(entry(one).changes()));
         });
+        if (!state.equals(states.get(last))) {
+            throw new AssertionError(
+                    "node %d has %s at %s instead of %s".formatted(node, state, last, states.get(last)));
+        }
     }
 
     private Entry entry(EntryId entryId) {

@@ -1,6 +1,10 @@
 package io.millrace.metadata.quorum;
 
+import io.millrace.metadata.MetadataChange;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 
@@ -8,6 +12,9 @@ import java.util.function.Consumer;
 final class SimulatedJournal implements MetadataLog {
     private final Random random;
     private final Consumer<Entry> onEntry;
+    private final int retainedEntries;
+    private final int recordBytes;
+    private final Deque<Entry> retained = new ArrayDeque<>();
     private double breakOff;
     private MetadataLogState tail = MetadataLogState.EMPTY;
     private long votedTerm;
@@ -17,6 +24,9 @@ final class SimulatedJournal implements MetadataLog {
         this.random = random;
         this.breakOff = breakOff;
         this.onEntry = onEntry;
+        // Few entries and large records, so that short runs with small states also need snapshots in several chunks.
+        this.retainedEntries = 1 << random.nextInt(8);
+        this.recordBytes = SnapshotSender.MAX_CHUNK_BYTES / (1 << random.nextInt(5));
     }
 
     /** Adds an entry and a vote that an earlier version wrote. */
@@ -48,14 +58,47 @@ final class SimulatedJournal implements MetadataLog {
 
     @Override
     public void append(Entry entry) throws IOException {
-        onEntry.accept(entry);
-        MetadataLogState next = tail.with(entry);
-        write(() -> tail = next, breakOff);
+        appendAtomically(List.of(entry));
+    }
+
+    @Override
+    public void appendAtomically(List<Entry> entries) throws IOException {
+        entries.forEach(onEntry);
+        MetadataLogState next = tail.withAll(entries);
+        advanceTo(next, () -> retained.addAll(entries));
+    }
+
+    @Override
+    public List<Entry> entriesAfter(EntryId position) {
+        while (retained.size() > retainedEntries) {
+            retained.removeFirst();
+        }
+        return retained.stream()
+                .dropWhile(entry -> !entry.base().equals(position))
+                .toList();
+    }
+
+    @Override
+    public int encodedBytes(MetadataChange change) {
+        return recordBytes;
     }
 
     @Override
     public void installSnapshot(MetadataLogState history) throws IOException {
-        write(() -> tail = history, breakOff);
+        advanceTo(history, retained::clear);
+    }
+
+    private void advanceTo(MetadataLogState next, Runnable updateRetained) throws IOException {
+        if (!next.last().isAfter(tail.last()) || next.last().term() < votedTerm) {
+            throw new AssertionError(
+                    "a log at %s with a vote in term %d moves to %s".formatted(tail.last(), votedTerm, next.last()));
+        }
+        write(
+                () -> {
+                    tail = next;
+                    updateRetained.run();
+                },
+                breakOff);
     }
 
     private void write(Runnable change, double breaking) throws IOException {

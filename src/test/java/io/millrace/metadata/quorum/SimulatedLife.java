@@ -23,9 +23,18 @@ final class SimulatedLife implements QuorumNode.Environment {
     private static final int PATIENCE_MS = 4_000;
     private static final int GRACE_MS = 300;
 
+    static final Set<Class<?>> CATCH_UP_MESSAGES = Set.of(
+            Message.FetchEntries.class,
+            Message.Entries.class,
+            Message.FetchSnapshotChunk.class,
+            Message.SnapshotChunk.class);
+
     final int id;
 
     final QuorumNode node;
+
+    /** Whether this process runs a version that knows only snapshots in one piece. */
+    private final boolean olderVersion;
     /** Members as it sees them, the oldest one first. */
     List<Integer> members;
 
@@ -48,6 +57,7 @@ final class SimulatedLife implements QuorumNode.Environment {
         this.world = world;
         this.id = id;
 
+        this.olderVersion = world.faults.olderVersions() && world.time.random.nextBoolean();
         this.members = List.of(id);
         this.speed = 0.7 + 0.7 * world.time.random.nextDouble();
         this.offsetMs = world.time.random.nextInt(1_000_000);
@@ -138,14 +148,23 @@ final class SimulatedLife implements QuorumNode.Environment {
         world.send(this, to, message);
     }
 
+    @Override
+    public boolean supportsCatchUp(int nodeId) {
+        SimulatedLife other = world.lives.get(nodeId);
+        return !olderVersion && other != null && !other.olderVersion;
+    }
+
     void receive(int from, Message message) {
+        if (olderVersion && CATCH_UP_MESSAGES.contains(message.getClass())) {
+            throw new AssertionError("node %d cannot read %s".formatted(id, message));
+        }
         act(() -> node.onMessage(from, message));
     }
 
     @Override
     public void onCommit(ClusterState state) {
         latest = Optional.of(state);
-        world.history.effective(id, node.committed());
+        world.history.effective(id, node.committed(), state);
     }
 
     @Override

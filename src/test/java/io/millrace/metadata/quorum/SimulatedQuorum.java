@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,6 +38,9 @@ final class SimulatedQuorum {
     /** Nodes that are to leave the cluster for good, or have. */
     final Set<Integer> gone = new TreeSet<>();
 
+    /** The types of the messages that were delivered twice. */
+    final Set<Class<?>> duplicated = new HashSet<>();
+
     private final TreeMap<Integer, SimulatedJournal> journals = new TreeMap<>();
 
     private final Map<Integer, Long> thaws = new HashMap<>();
@@ -49,7 +53,7 @@ final class SimulatedQuorum {
     record Link(int from, int to) {}
 
     /** How much goes wrong. Immutable. */
-    record Faults(double lost, double late, double breakOff, boolean wipes, boolean grows) {}
+    record Faults(double lost, double late, double breakOff, boolean wipes, boolean grows, boolean olderVersions) {}
 
     SimulatedQuorum(long seed, int nodes, Faults faults, boolean predatesElections) {
         this.time = new SimulatedTime(seed);
@@ -200,6 +204,9 @@ final class SimulatedQuorum {
             return;
         }
         int copies = time.happens(faults.lost()) ? 2 : 1;
+        if (copies > 1) {
+            duplicated.add(message.getClass());
+        }
         for (int copy = 0; copy < copies; copy++) {
             long delayMs = time.happens(faults.late()) ? time.random.nextInt(4_000) : 1 + time.random.nextInt(10);
             time.after(delayMs, () -> receiver.receive(from.id, message));
