@@ -141,6 +141,11 @@ public final class PersistentMap<K, V> extends AbstractMap<K, V> {
         compare(before.root, root, report, report);
     }
 
+    /** Like {@link #forEachChangeSince}, for only the entries that are new or replaced. */
+    public void forEachPutSince(PersistentMap<K, V> before, BiConsumer<K, V> put) {
+        compare(before.root, root, (key, value) -> {}, put);
+    }
+
     private void compare(
             @Nullable Object before, @Nullable Object after, BiConsumer<K, V> removed, BiConsumer<K, V> added) {
         if (before == after) {

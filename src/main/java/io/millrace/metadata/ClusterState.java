@@ -65,8 +65,8 @@ public record ClusterState(
         boolean quorumElections,
         Map<TopicId, SoftDeletedTopic> softDeleted) {
     public ClusterState {
-        deletedTopics = Map.copyOf(deletedTopics);
-        softDeleted = Map.copyOf(softDeleted);
+        deletedTopics = PersistentMap.copyOf(deletedTopics);
+        softDeleted = PersistentMap.copyOf(softDeleted);
     }
 
     /** Creates a state without soft-deleted topics. */

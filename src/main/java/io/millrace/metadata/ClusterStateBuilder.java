@@ -54,7 +54,7 @@ final class ClusterStateBuilder {
     private String clusterId;
     private int controllerId;
     private int controllerEpoch;
-    private final Map<Integer, BrokerRegistration> brokers;
+    private Map<Integer, BrokerRegistration> brokers;
     private PersistentMap<String, TopicRegistration> byName;
     private PersistentMap<TopicId, TopicRegistration> byId;
     private DynamicConfigs dynamicConfigs;
@@ -62,17 +62,16 @@ final class ClusterStateBuilder {
     private MirrorImage mirrors;
     private MoveImage moves;
     private PersistentMap<PartitionId, RemoteLogRange> remoteLogRanges;
-    private final Map<TopicId, Set<Integer>> deleted;
+    private PersistentMap<TopicId, Set<Integer>> deleted;
     private long nextProducerId;
     private ImportedKafkaMetadata imported;
     private int featureLevel;
     private boolean quorumElections;
-    private final Map<TopicId, SoftDeletedTopic> softDeleted;
+    private PersistentMap<TopicId, SoftDeletedTopic> softDeleted;
 
     /**
      * Pending partition replacements by topic, applied when the topic is next read. A broker failure can change a
-     * thousand partitions of one topic at once, and applying each separately would copy the whole partition list every
-     * time.
+     * thousand partitions of one topic at once, and the topic maps are then updated only once.
      */
     private final Map<TopicId, List<PartitionRegistration>> replaced = new HashMap<>();
 
@@ -81,7 +80,7 @@ final class ClusterStateBuilder {
         clusterId = image.clusterId();
         controllerId = image.controllerId();
         controllerEpoch = state.controllerEpoch();
-        brokers = new HashMap<>(image.brokers());
+        brokers = image.brokers();
         byName = PersistentMap.copyOf(image.topicsByName());
         byId = PersistentMap.copyOf(image.topicsById());
         dynamicConfigs = image.dynamicConfigs();
@@ -89,12 +88,12 @@ final class ClusterStateBuilder {
         mirrors = image.mirrors();
         moves = image.moves();
         remoteLogRanges = PersistentMap.copyOf(image.tiers());
-        deleted = new HashMap<>(state.deletedTopics());
+        deleted = PersistentMap.copyOf(state.deletedTopics());
         nextProducerId = state.nextProducerId();
         imported = state.imported();
         featureLevel = state.featureLevel();
         quorumElections = state.quorumElections();
-        softDeleted = new HashMap<>(state.softDeleted());
+        softDeleted = PersistentMap.copyOf(state.softDeleted());
     }
 
     void apply(MetadataChange change) {
@@ -110,11 +109,11 @@ final class ClusterStateBuilder {
             topic(config.topicId()).ifPresent(topic -> put(topic.withOverrides(config.overrides())));
         } else if (change instanceof TopicDeleted gone) {
             topic(gone.topicId()).ifPresent(this::remove);
-            deleted.put(gone.topicId(), Set.copyOf(gone.holders()));
+            deleted = deleted.with(gone.topicId(), Set.copyOf(gone.holders()));
         } else if (change instanceof DeletedTopicCleared cleared) {
             clear(cleared);
         } else if (change instanceof DeletedTopicForgotten forgotten) {
-            deleted.remove(forgotten.topicId());
+            deleted = deleted.without(forgotten.topicId());
         } else if (change instanceof BrokerConfigChanged config) {
             dynamicConfigs = dynamicConfigs.withBroker(config.nodeId(), config.overrides());
         } else if (change instanceof GroupConfigChanged config) {
@@ -122,8 +121,10 @@ final class ClusterStateBuilder {
         } else if (change instanceof ClientMetricsChanged metrics) {
             dynamicConfigs = dynamicConfigs.withClientMetrics(metrics.subscription(), metrics.overrides());
         } else if (change instanceof BrokerRegistered registered) {
+            brokers = new HashMap<>(brokers);
             brokers.put(registered.broker().nodeId(), registered.broker());
         } else if (change instanceof BrokerUnregistered unregistered) {
+            brokers = new HashMap<>(brokers);
             brokers.remove(unregistered.nodeId());
         } else if (change instanceof ControllerElected elected) {
             controllerId = elected.nodeId();
@@ -165,10 +166,9 @@ final class ClusterStateBuilder {
                     .map(mark -> remoteLogRanges.with(key, mark))
                     .orElseGet(() -> remoteLogRanges.without(key));
         } else if (change instanceof TopicSoftDeleted shelf) {
-            shelf.softDeleted()
-                    .ifPresentOrElse(
-                            topic -> softDeleted.put(shelf.topicId(), topic),
-                            () -> softDeleted.remove(shelf.topicId()));
+            softDeleted = shelf.softDeleted()
+                    .map(topic -> softDeleted.with(shelf.topicId(), topic))
+                    .orElseGet(() -> softDeleted.without(shelf.topicId()));
         } else if (change instanceof MoveChanged changed) {
             moves = moves.with(changed.move());
         } else if (change instanceof QuorumElectionsEnabled) {
@@ -230,11 +230,10 @@ final class ClusterStateBuilder {
 
     /** Removes a holder of a deleted topic, and forgets the topic after the last one. */
     private void clear(DeletedTopicCleared cleared) {
-        deleted.computeIfPresent(cleared.topicId(), (id, holders) -> {
-            Set<Integer> left = new HashSet<>(holders);
-            left.remove(cleared.nodeId());
-            return left.isEmpty() ? null : Set.copyOf(left);
-        });
+        Set<Integer> left = new HashSet<>(deleted.getOrDefault(cleared.topicId(), Set.of()));
+        left.remove(cleared.nodeId());
+        deleted =
+                left.isEmpty() ? deleted.without(cleared.topicId()) : deleted.with(cleared.topicId(), Set.copyOf(left));
     }
 
     ClusterState build(long version) {

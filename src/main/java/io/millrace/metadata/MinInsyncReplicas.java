@@ -28,11 +28,16 @@ public final class MinInsyncReplicas implements ToIntFunction<TopicRegistration>
 
     @Override
     public int applyAsInt(TopicRegistration topic) {
-        String own = topic.overrides().get(KEY);
-        return own == null ? brokerDefault() : Integer.parseInt(own.trim()); // Validated when it was set.
+        return of(topic, brokerDefault());
     }
 
-    private int brokerDefault() {
+    public static int of(TopicRegistration topic, int brokerDefault) {
+        String own = topic.overrides().get(KEY);
+        return own == null ? brokerDefault : Integer.parseInt(own.trim()); // Validated when it was set.
+    }
+
+    /** Returns the value for topics that do not override it. */
+    public int brokerDefault() {
         ClusterImage image = cluster.image();
         Default last = cachedDefault;
         if (last == null || !last.configs().equals(image.dynamicConfigs())) {

@@ -71,6 +71,11 @@ public record PartitionRegistration(
         return !adding.isEmpty() || !removing.isEmpty();
     }
 
+    /** Returns the first of the {@link #targetReplicas}. */
+    public int preferredLeader() {
+        return (removing.isEmpty() ? replicas : targetReplicas()).get(0);
+    }
+
     /** Returns the replicas after the reassignment completes, preferred leader first. */
     public List<Integer> targetReplicas() {
         return replicas.stream().filter(node -> !removing.contains(node)).toList();

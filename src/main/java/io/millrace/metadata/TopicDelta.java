@@ -39,7 +39,17 @@ public record TopicDelta(
         return previous.flatMap(topic -> topic.partition(index));
     }
 
+    /**
+     * Returns whether the topic is new, or its name or partition count differs. The name can differ if the topic has been
+     * deleted and restored.
+     */
+    public boolean nameOrSizeChanged() {
+        return previous.isEmpty()
+                || !previous.get().name().equals(current.name())
+                || previous.get().partitions().size() != current.partitions().size();
+    }
+
     boolean isEmpty() {
-        return changedPartitions.isEmpty() && !configChanged();
+        return changedPartitions.isEmpty() && !configChanged() && !nameOrSizeChanged();
     }
 }

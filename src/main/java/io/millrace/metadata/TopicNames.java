@@ -31,8 +31,8 @@ public final class TopicNames {
         return Optional.empty();
     }
 
-    /** Returns whether the two names collide in metric names, where '.' and '_' are equivalent. */
-    public static boolean collide(String one, String other) {
-        return one.replace('.', '_').equals(other.replace('.', '_'));
+    /** Returns the name as it appears in metric names, where '.' and '_' are equivalent. No two topics may share it. */
+    public static String metricName(String name) {
+        return name.replace('.', '_');
     }
 }

@@ -5,38 +5,40 @@ import io.millrace.common.metrics.MetricsSource;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.MetadataDelta;
+import io.millrace.metadata.MinInsyncReplicas;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicDelta;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.role.FollowerPosition;
 import io.vertx.core.Future;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replica, ISR and controller metrics. Listens to metadata images to count ISR changes. Thread-safe because it uses
- * adders and reads published state.
+ * adders, reads published state, and lends the tally to one scrape at a time.
  */
 public final class ReplicaMetrics implements MetricsSource, ImageListener {
     private final ClusterView cluster;
     private final Supplier<QuorumStatus> quorum;
     private final HostedPartitions partitions;
-    private final Function<TopicRegistration, Integer> minInsyncReplicas;
+    private final MinInsyncReplicas minInsyncReplicas;
     private final int nodeId;
     private final LongAdder shrinks = new LongAdder();
     private final LongAdder expands = new LongAdder();
     private final LongAdder elections = new LongAdder();
     private final LongAdder uncleanElections = new LongAdder();
+    private final AtomicReference<@Nullable ReplicaTally> idleTally = new AtomicReference<>();
 
     public ReplicaMetrics(
             ClusterView cluster,
             Supplier<QuorumStatus> quorum,
             HostedPartitions partitions,
-            Function<TopicRegistration, Integer> minInsyncReplicas,
+            MinInsyncReplicas minInsyncReplicas,
             int nodeId) {
         this.cluster = cluster;
         this.quorum = quorum;
@@ -72,7 +74,7 @@ public final class ReplicaMetrics implements MetricsSource, ImageListener {
     public void addTo(Exposition out) {
         ClusterImage image = cluster.image();
         QuorumStatus status = quorum.get();
-        ReplicaCounts counts = ReplicaCounts.of(image, status, nodeId, minInsyncReplicas);
+        ReplicaCounts counts = counts(status);
         replicaFamilies(out, counts);
         out.counter("kafka_server_replicamanager_isrshrinks_total", "ISR shrinks of partitions led by this broker")
                 .sample(shrinks.sum());
@@ -94,6 +96,18 @@ public final class ReplicaMetrics implements MetricsSource, ImageListener {
                 .sample(status.unreachable().size());
         controllerFamilies(out, image, counts, status);
         lag(out);
+    }
+
+    /** Reads the image after taking the tally, which therefore never goes back. A concurrent scrape starts a new tally. */
+    private ReplicaCounts counts(QuorumStatus status) {
+        ReplicaTally tally = idleTally.getAndSet(null);
+        int defaultMinIsr = minInsyncReplicas.brokerDefault();
+        if (tally == null || !tally.isFor(status, defaultMinIsr)) {
+            tally = new ReplicaTally(nodeId, status, defaultMinIsr);
+        }
+        ReplicaCounts counts = tally.countsOf(cluster.image());
+        idleTally.set(tally);
+        return counts;
     }
 
     private static void replicaFamilies(Exposition out, ReplicaCounts counts) {

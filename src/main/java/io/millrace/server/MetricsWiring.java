@@ -61,8 +61,7 @@ final class MetricsWiring {
         this.coldReads = partitions.openPartitions().coldReads();
         this.partitions = partitions.owners();
         this.minInsyncReplicas = new MinInsyncReplicas(broker.config(), cluster);
-        this.replicas =
-                new ReplicaMetrics(cluster, this::quorum, directory, minInsyncReplicas::applyAsInt, broker.nodeId());
+        this.replicas = new ReplicaMetrics(cluster, this::quorum, directory, minInsyncReplicas, broker.nodeId());
         this.histograms = histograms;
         FlushMetrics.exportLatency(this.partitions.flushes(), histograms);
     }

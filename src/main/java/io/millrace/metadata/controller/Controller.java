@@ -43,6 +43,7 @@ public final class Controller {
     private final BrokerConfig startup;
     private final HeapAccount partitionHeap;
     private final ReplicaLoad replicaLoad = new ReplicaLoad();
+    private final TopicNameIndex topicNames = new TopicNameIndex();
     private final TopicDecisions topics;
     private final ConfigDecisions configs;
 
@@ -55,7 +56,7 @@ public final class Controller {
     public Controller(BrokerConfig startup, RandomGenerator random, HeapBudget heap) {
         this.partitionHeap = heap.account(HeapUse.PARTITIONS);
         this.startup = startup;
-        this.topics = new TopicDecisions(startup, random);
+        this.topics = new TopicDecisions(startup, random, topicNames);
         this.configs = new ConfigDecisions(startup);
     }
 
@@ -132,7 +133,7 @@ public final class Controller {
 
     /** Restores a deleted topic from tiered storage. */
     public Decision<Outcome<TopicRegistration>> restoreTopic(ClusterState state, RestoreTopic command) {
-        Decision<Outcome<TopicRegistration>> decision = SoftDeleteDecisions.restore(state, command);
+        Decision<Outcome<TopicRegistration>> decision = SoftDeleteDecisions.restore(state, topicNames, command);
         Outcome<TopicRegistration> outcome =
                 admission(state).admit(state.image(), decision.reply(), topic -> decision.changes());
         return outcome instanceof Outcome.Done<TopicRegistration> ? decision : new Decision<>(List.of(), outcome);

@@ -1,5 +1,7 @@
 package io.millrace.metadata.controller;
 
+import io.millrace.common.PersistentMap;
+import io.millrace.common.TopicId;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.BrokerRegistration.State;
 import io.millrace.metadata.ClusterImage;
@@ -8,19 +10,20 @@ import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
 import io.millrace.metadata.MetadataChange.DeletedTopicCleared;
 import io.millrace.metadata.MetadataChange.PartitionChanged;
-import io.millrace.metadata.PartitionRegistration;
-import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.controller.placement.DrainPlan;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 
 /**
  * The controller's reconciliation loop: fences and unfences brokers, elects leaders, completes reassignments and drains
- * brokers that are being decommissioned. Each run derives the required changes from the full state, so a lost event or
- * a controller failure midway does no harm. Immutable.
+ * brokers that are being decommissioned. Each run derives the required changes from the state it is given, so a lost event
+ * or a controller failure midway does no harm. Its cost follows what has changed since the last run; see {@link
+ * PartitionIndex}. Owned by the controller's worker.
  */
 public final class ControllerTasks {
     /** The maximum number of partitions being moved off draining brokers at a time. */
@@ -28,6 +31,22 @@ public final class ControllerTasks {
 
     /** The broker config with which an operator requests draining. */
     static final String DRAINING_KEY = "node.draining";
+
+    private PartitionIndex index = new PartitionIndex();
+
+    /** Set when draining had nothing to move, until a topic, a broker or a broker config changes. */
+    private boolean drainBlocked;
+
+    /** The last deleted topics that were found to be held only by these registered brokers. */
+    private PersistentMap<TopicId, Set<Integer>> checkedDeletions = PersistentMap.empty();
+
+    private Set<Integer> checkedBrokers = Set.of();
+
+    /** Frees the index on a broker that is not the controller. The next run builds it again. */
+    public void releaseIndex() {
+        index = new PartitionIndex();
+        checkedDeletions = PersistentMap.empty();
+    }
 
     /**
      * Returns the changes that the state requires; empty if there are none.
@@ -46,16 +65,11 @@ public final class ControllerTasks {
                 changes.add(new BrokerRegistered(changed));
             }
         }
-        Elections elections = new Elections(brokers);
-        for (TopicRegistration topic : state.image().topicsById().values()) {
-            for (PartitionRegistration partition : topic.partitions()) {
-                elections
-                        .reconcile(partition)
-                        .or(() -> elections.completeReassignment(partition))
-                        .ifPresent(changed -> changes.add(new PartitionChanged(topic.id(), changed)));
-            }
+        moveIndexTo(state.image(), brokers);
+        changes.addAll(index.dueChanges());
+        if (changes.isEmpty()) {
+            changes.addAll(drainChanges(state.image()));
         }
-        changes.addAll(drainChanges(state.image(), changes));
         changes.addAll(clearAbandonedDeletions(state));
         return changes;
     }
@@ -78,22 +92,51 @@ public final class ControllerTasks {
         return Boolean.parseBoolean(wish);
     }
 
-    /**
-     * Reassigns partitions of draining brokers in batches. Partitions that already have a change in this run wait for
-     * the next.
-     */
-    private List<MetadataChange> drainChanges(ClusterImage image, List<MetadataChange> settled) {
-        boolean any = image.brokers().values().stream().anyMatch(BrokerRegistration::draining);
-        return any && settled.isEmpty() ? new DrainPlan(image).next(MAX_DRAINING_PARTITIONS) : List.of();
+    /** See {@link PartitionIndex#partitionsRead}. */
+    long partitionsRead() {
+        return index.partitionsRead();
+    }
+
+    private void moveIndexTo(ClusterImage image, Map<Integer, BrokerRegistration> brokers) {
+        MetadataDelta delta;
+        try {
+            delta = index.moveTo(image, brokers);
+        } catch (RuntimeException bug) {
+            releaseIndex(); // A partly updated index would silently omit partitions from then on.
+            throw bug;
+        }
+        drainBlocked &= delta.changedTopics().isEmpty()
+                && delta.deletedTopics().isEmpty()
+                && delta.changedBrokers().isEmpty()
+                && !delta.brokerConfigsChanged();
+    }
+
+    /** Reassigns partitions of draining brokers in batches. A plan reads all partitions, so it is made only if it can help. */
+    private List<MetadataChange> drainChanges(ClusterImage image) {
+        boolean replicasLeft = image.brokers().values().stream()
+                .anyMatch(broker -> broker.draining() && index.replicasOn(broker.nodeId()) > 0);
+        if (!replicasLeft || drainBlocked || index.reassigning() >= MAX_DRAINING_PARTITIONS) {
+            return List.of();
+        }
+        List<MetadataChange> moves = new DrainPlan(image).next(MAX_DRAINING_PARTITIONS);
+        drainBlocked = moves.isEmpty();
+        return moves;
     }
 
     /** Stops tracking deleted topics for brokers that have left the cluster. */
-    private static List<MetadataChange> clearAbandonedDeletions(ClusterState state) {
+    private List<MetadataChange> clearAbandonedDeletions(ClusterState state) {
+        Set<Integer> brokers = state.image().brokers().keySet();
+        PersistentMap<TopicId, Set<Integer>> deletions = PersistentMap.copyOf(state.deletedTopics());
         List<MetadataChange> cleared = new ArrayList<>();
-        state.deletedTopics()
-                .forEach((id, holders) -> holders.stream()
-                        .filter(holder -> !state.image().brokers().containsKey(holder))
+        deletions.forEachPutSince(
+                brokers.containsAll(checkedBrokers) ? checkedDeletions : PersistentMap.empty(),
+                (id, holders) -> holders.stream()
+                        .filter(holder -> !brokers.contains(holder))
                         .forEach(holder -> cleared.add(new DeletedTopicCleared(id, holder))));
+        if (cleared.isEmpty()) {
+            checkedDeletions = deletions;
+            checkedBrokers = brokers;
+        }
         return cleared;
     }
 
@@ -103,24 +146,17 @@ public final class ControllerTasks {
      * @param imbalancePercent the percentage of a broker's preferred partitions that other brokers may lead
      */
     public List<MetadataChange> rebalance(ClusterImage image, int imbalancePercent) {
-        Map<Integer, Integer> preferred = new HashMap<>();
+        moveIndexTo(image, image.brokers());
         Map<Integer, List<PartitionChanged>> elsewhere = new HashMap<>();
         Elections elections = new Elections(image.brokers());
-        for (TopicRegistration topic : image.topicsById().values()) {
-            for (PartitionRegistration partition : topic.partitions()) {
-                int node = partition.targetReplicas().get(0);
-                preferred.merge(node, 1, Integer::sum);
-                if (partition.leader() != node) {
-                    List<PartitionChanged> wrong = elsewhere.computeIfAbsent(node, first -> new ArrayList<>());
-                    elections
-                            .electPreferred(partition)
-                            .ifPresent(changed -> wrong.add(new PartitionChanged(topic.id(), changed)));
-                }
-            }
-        }
+        index.forEachNotLedByPreferred((topic, partition) -> elections
+                .electPreferred(partition)
+                .ifPresent(changed -> elsewhere
+                        .computeIfAbsent(changed.leader(), first -> new ArrayList<>())
+                        .add(new PartitionChanged(topic, changed))));
         List<MetadataChange> changes = new ArrayList<>();
         elsewhere.forEach((node, wrong) -> {
-            if (wrong.size() * 100L > (long) imbalancePercent * preferred.getOrDefault(node, 0)) {
+            if (wrong.size() * 100L > (long) imbalancePercent * index.preferredOn(node)) {
                 changes.addAll(wrong);
             }
         });

@@ -22,6 +22,30 @@ final class Elections {
         this.brokers = brokers;
     }
 
+    /** Returns the change that the partition needs next; empty if none. Only the brokers in its ISR affect this. */
+    Optional<PartitionRegistration> nextStep(PartitionRegistration partition) {
+        return isSettled(partition) ? Optional.empty() : reconcile(partition).or(() -> completeReassignment(partition));
+    }
+
+    /** Recognizes the normal case without allocating, because a new controller evaluates every partition. */
+    private boolean isSettled(PartitionRegistration partition) {
+        List<Integer> isr = partition.isr();
+        for (int i = 0; i < isr.size(); i++) {
+            if (!active(isr.get(i))) {
+                return false;
+            }
+        }
+        return !partition.reassigning() && isr.contains(partition.leader()) && !draining(partition.leader());
+    }
+
+    /** Returns the brokers whose state differs between the two in a way that can affect a decision. */
+    List<Integer> brokersTreatedDifferentlyBy(Elections other) {
+        return Stream.concat(brokers.keySet().stream(), other.brokers.keySet().stream())
+                .filter(node -> active(node) != other.active(node) || draining(node) != other.draining(node))
+                .distinct()
+                .toList();
+    }
+
     /** Returns the partition as the broker states require it; empty if no change is needed. */
     Optional<PartitionRegistration> reconcile(PartitionRegistration partition) {
         List<Integer> active = partition.isr().stream().filter(this::active).toList();
@@ -62,7 +86,7 @@ final class Elections {
 
     /** Elects the preferred replica; empty if it already leads or is not eligible. */
     Optional<PartitionRegistration> electPreferred(PartitionRegistration partition) {
-        int preferred = partition.targetReplicas().get(0);
+        int preferred = partition.preferredLeader();
         boolean able = partition.leader() != preferred
                 && partition.isr().contains(preferred)
                 && active(preferred)

@@ -61,18 +61,11 @@ public final class IsrDecisions {
      */
     public static Decision<Boolean> removeFromIsr(
             ClusterState state, int nodeId, BiPredicate<TopicRegistration, Integer> lost) {
-        Elections elections = new Elections(state.image().brokers());
         List<MetadataChange> changes = new ArrayList<>();
         for (TopicRegistration topic : state.image().topicsById().values()) {
             for (PartitionRegistration partition : topic.partitions()) {
-                List<Integer> others =
-                        partition.isr().stream().filter(node -> node != nodeId).toList();
-                boolean inSync = others.size() < partition.isr().size();
-                if (inSync && !others.isEmpty() && lost.test(topic, partition.partition())) {
-                    int leader = partition.leader() == nodeId
-                            ? elections.chooseLeader(partition, others)
-                            : partition.leader();
-                    changes.add(new PartitionChanged(topic.id(), partition.withLeader(leader, others)));
+                if (canLeaveIsr(partition, nodeId) && lost.test(topic, partition.partition())) {
+                    changes.add(leaveIsr(state, topic.id(), partition, nodeId));
                 }
             }
         }
@@ -81,7 +74,29 @@ public final class IsrDecisions {
 
     /** Like {@link #removeFromIsr(ClusterState, int, BiPredicate)}, for one partition. */
     public static Decision<Boolean> removeFromIsr(ClusterState state, int nodeId, TopicId topicId, int partition) {
-        return removeFromIsr(state, nodeId, (topic, number) -> topic.id().equals(topicId) && number == partition);
+        List<MetadataChange> changes = state
+                .image()
+                .topic(topicId)
+                .flatMap(topic -> topic.partition(partition))
+                .filter(found -> canLeaveIsr(found, nodeId))
+                .map(found -> leaveIsr(state, topicId, found, nodeId))
+                .stream()
+                .toList();
+        return new Decision<>(changes, !changes.isEmpty());
+    }
+
+    private static boolean canLeaveIsr(PartitionRegistration partition, int nodeId) {
+        return partition.isr().size() > 1 && partition.isr().contains(nodeId);
+    }
+
+    private static MetadataChange leaveIsr(
+            ClusterState state, TopicId topicId, PartitionRegistration partition, int nodeId) {
+        List<Integer> others =
+                partition.isr().stream().filter(node -> node != nodeId).toList();
+        int leader = partition.leader() == nodeId
+                ? new Elections(state.image().brokers()).chooseLeader(partition, others)
+                : partition.leader();
+        return new PartitionChanged(topicId, partition.withLeader(leader, others));
     }
 
     /** Returns whether this is a retry of a proposal that has already been committed. */

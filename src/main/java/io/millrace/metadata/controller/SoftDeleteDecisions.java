@@ -67,7 +67,8 @@ public final class SoftDeleteDecisions {
     }
 
     /** Restores a topic under its original ID, so that it finds its objects. */
-    public static Decision<Outcome<TopicRegistration>> restore(ClusterState state, RestoreTopic command) {
+    static Decision<Outcome<TopicRegistration>> restore(
+            ClusterState state, TopicNameIndex names, RestoreTopic command) {
         String name = command.name();
         Optional<TopicRegistration> found = state.softDeleted().values().stream()
                 .filter(shelved -> shelved.topic().name().equals(name))
@@ -96,7 +97,7 @@ public final class SoftDeleteDecisions {
                     Reason.INVALID_TOPIC,
                     "The name " + newName + " is reserved for an internal topic. Choose a different name.");
         }
-        Optional<OperationError> unusable = TopicDecisions.validateName(state.image(), newName);
+        Optional<OperationError> unusable = TopicDecisions.validateName(state.image(), names, newName);
         if (unusable.isPresent()) {
             return new Decision<>(List.of(), new Outcome.Refused<>(unusable.get()));
         }

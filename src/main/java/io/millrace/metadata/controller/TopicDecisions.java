@@ -29,14 +29,16 @@ import java.util.stream.IntStream;
 final class TopicDecisions {
     private final BrokerConfig startup;
     private final RandomGenerator random;
+    private final TopicNameIndex names;
 
-    TopicDecisions(BrokerConfig startup, RandomGenerator random) {
+    TopicDecisions(BrokerConfig startup, RandomGenerator random, TopicNameIndex names) {
         this.startup = startup;
         this.random = random;
+        this.names = names;
     }
 
     Outcome<TopicCreated> create(ClusterImage image, CreateTopic command) {
-        Optional<OperationError> unusable = validateName(image, command.name());
+        Optional<OperationError> unusable = validateName(image, names, command.name());
         if (unusable.isPresent()) {
             return new Outcome.Refused<>(unusable.get());
         }
@@ -67,7 +69,7 @@ final class TopicDecisions {
     }
 
     /** Returns why the name cannot be used for a new topic; empty if it can. */
-    static Optional<OperationError> validateName(ClusterImage image, String name) {
+    static Optional<OperationError> validateName(ClusterImage image, TopicNameIndex names, String name) {
         Optional<String> badName = TopicNames.validationError(name);
         if (badName.isPresent()) {
             return Optional.of(new OperationError(Reason.INVALID_TOPIC, badName.get()));
@@ -76,7 +78,7 @@ final class TopicDecisions {
             // Kafka's exact wording, because scripts match on it.
             return Optional.of(new OperationError(Reason.TOPIC_ALREADY_EXISTS, "Topic '" + name + "' already exists."));
         }
-        return collidingWith(image, name)
+        return names.collidingWith(image, name)
                 .map(other -> new OperationError(
                         Reason.INVALID_TOPIC,
                         ("Topic '%s' collides with existing topic '%s', because metric names do not distinguish '.'"
@@ -131,15 +133,6 @@ final class TopicDecisions {
                 : added.stream()
                         .map(partition -> partition.withEpochAfter(epoch - 1))
                         .toList();
-    }
-
-    private static Optional<String> collidingWith(ClusterImage image, String name) {
-        if (name.indexOf('.') < 0 && name.indexOf('_') < 0) {
-            return Optional.empty();
-        }
-        return image.topicsByName().keySet().stream()
-                .filter(other -> TopicNames.collide(name, other))
-                .findFirst();
     }
 
     private Outcome<Map<String, String>> configs(ClusterImage image, List<ConfigOperation> operations) {

@@ -39,11 +39,12 @@ public final class ControllerBackgroundTasks {
         membership.onChange(listener);
     }
 
-    /** Returns the changes that are due. They are derived from the full state, so missed events do no harm. */
+    /** Returns the changes that are due. They are derived from the state, so missed events do no harm. */
     List<MetadataChange> decide(ClusterState state) {
         Map<Integer, UUID> members = membership.members();
         List<MetadataChange> elected = ControllerElection.decide(state, startup.nodeId(), members);
         if (!elected.isEmpty() || !ControllerElection.isController(state, startup.nodeId())) {
+            tasks.releaseIndex();
             return elected;
         }
         List<MetadataChange> raised = FeatureLevelDecisions.raise(state, membership.supportedLevels());
@@ -64,8 +65,8 @@ public final class ControllerBackgroundTasks {
     private boolean rebalanceIsDue(ClusterState state) {
         long nowNanos = clock.nowNanos();
         long intervalNanos = TimeUnit.SECONDS.toNanos(startup.leaderImbalanceCheckIntervalSeconds());
-        if (!EffectiveConfigs.ofBroker(startup, state.image()).autoLeaderRebalanceEnable()
-                || nowNanos - lastRebalanceNanos < intervalNanos) {
+        if (nowNanos - lastRebalanceNanos < intervalNanos
+                || !EffectiveConfigs.ofBroker(startup, state.image()).autoLeaderRebalanceEnable()) {
             return false;
         }
         lastRebalanceNanos = nowNanos;

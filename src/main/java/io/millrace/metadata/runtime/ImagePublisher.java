@@ -1,5 +1,6 @@
 package io.millrace.metadata.runtime;
 
+import io.millrace.common.PersistentMap;
 import io.millrace.common.TopicId;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
@@ -10,6 +11,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,11 +27,11 @@ final class ImagePublisher {
 
     private final int nodeId;
     private final List<ImageListener> listeners;
-    private final List<MetadataChange> cleared = new ArrayList<>();
+    private final Set<MetadataChange> cleared = new LinkedHashSet<>();
     /**
      * The deleted topics in the previous state. Empty before the first state, since startup handles older deletions.
      */
-    private Optional<Set<TopicId>> deletedBefore = Optional.empty();
+    private Optional<PersistentMap<TopicId, Set<Integer>>> deletedBefore = Optional.empty();
 
     private Future<Void> inProgress = Future.succeededFuture();
     private volatile ClusterImage image;
@@ -64,7 +66,7 @@ final class ImagePublisher {
 
     /** Records that these changes have been committed. */
     void markCommitted(List<MetadataChange> committed) {
-        cleared.removeAll(committed);
+        committed.forEach(cleared::remove);
     }
 
     /** Completes on the worker once this broker has applied the state. Listener failures are logged. */
@@ -89,20 +91,22 @@ final class ImagePublisher {
         });
         inProgress = done.future().map(allActed -> {
             image = state.image();
+            PersistentMap<TopicId, Set<Integer>> deleted = PersistentMap.copyOf(state.deletedTopics());
             if (allActed) {
-                recordCleared(state);
+                deletedBefore.ifPresent(before -> recordCleared(before, deleted));
             }
-            deletedBefore = Optional.of(Set.copyOf(state.deletedTopics().keySet()));
+            deletedBefore = Optional.of(deleted);
             return null;
         });
         return inProgress;
     }
 
     /** Includes topics that were created and deleted between two images, and so never existed on this broker. */
-    private void recordCleared(ClusterState state) {
-        state.deletedTopics().forEach((id, holders) -> {
+    private void recordCleared(
+            PersistentMap<TopicId, Set<Integer>> before, PersistentMap<TopicId, Set<Integer>> deleted) {
+        deleted.forEachPutSince(before, (id, holders) -> {
             boolean heldHere = holders.isEmpty() || holders.contains(nodeId);
-            if (heldHere && deletedBefore.isPresent() && !deletedBefore.get().contains(id)) {
+            if (heldHere && !before.containsKey(id)) {
                 cleared.add(new DeletedTopicCleared(id, nodeId));
             }
         });

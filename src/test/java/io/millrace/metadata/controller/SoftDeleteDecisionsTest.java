@@ -52,7 +52,8 @@ class SoftDeleteDecisionsTest {
     void aDeletedTopicComesBackWithItsIdAndSettingsInANewTerm() {
         ClusterState cleared = deleted().apply(List.of(new DeletedTopicCleared(ID, 1)));
 
-        Decision<Outcome<TopicRegistration>> restored = SoftDeleteDecisions.restore(cleared, BY_NAME);
+        Decision<Outcome<TopicRegistration>> restored =
+                SoftDeleteDecisions.restore(cleared, new TopicNameIndex(), BY_NAME);
 
         ClusterState after = cleared.apply(restored.changes());
         TopicRegistration topic = after.image().topic("t").orElseThrow();
@@ -68,8 +69,8 @@ class SoftDeleteDecisionsTest {
     void noTopicComesBackAsOneThatNodesKeepForThemselves(String name) {
         ClusterState cleared = deleted().apply(List.of(new DeletedTopicCleared(ID, 1)));
 
-        Decision<Outcome<TopicRegistration>> refused =
-                SoftDeleteDecisions.restore(cleared, new RestoreTopic("t", Optional.empty(), Optional.of(name)));
+        Decision<Outcome<TopicRegistration>> refused = SoftDeleteDecisions.restore(
+                cleared, new TopicNameIndex(), new RestoreTopic("t", Optional.empty(), Optional.of(name)));
 
         assertThat(refused.changes()).isEmpty();
         assertThat(refused.reply().toString()).contains("reserved for an internal topic");
@@ -89,11 +90,14 @@ class SoftDeleteDecisionsTest {
                                 List.of(new PartitionRegistration(0, 1, 1, 0, List.of(1), List.of(1)))))));
 
         RestoreTopic wanted = new RestoreTopic("t", Optional.of(ID), Optional.of("t-before"));
-        ClusterState after =
-                both.apply(SoftDeleteDecisions.restore(both, wanted).changes());
+        ClusterState after = both.apply(
+                SoftDeleteDecisions.restore(both, new TopicNameIndex(), wanted).changes());
 
-        assertThat(SoftDeleteDecisions.restore(both, BY_NAME).reply()).isInstanceOf(Outcome.Refused.class);
-        assertThat(SoftDeleteDecisions.restore(both, new RestoreTopic("t", Optional.of(again), Optional.empty()))
+        assertThat(SoftDeleteDecisions.restore(both, new TopicNameIndex(), BY_NAME)
+                        .reply())
+                .isInstanceOf(Outcome.Refused.class);
+        assertThat(SoftDeleteDecisions.restore(
+                                both, new TopicNameIndex(), new RestoreTopic("t", Optional.of(again), Optional.empty()))
                         .reply())
                 .isInstanceOf(Outcome.Refused.class);
         assertThat(after.image().topic("t-before").orElseThrow().id()).isEqualTo(ID);
@@ -102,7 +106,8 @@ class SoftDeleteDecisionsTest {
 
     @Test
     void waitsUntilItsFilesAreGone() {
-        assertThat(SoftDeleteDecisions.restore(deleted(), BY_NAME).reply())
+        assertThat(SoftDeleteDecisions.restore(deleted(), new TopicNameIndex(), BY_NAME)
+                        .reply())
                 .isInstanceOfSatisfying(
                         Outcome.Refused.class,
                         refused ->
@@ -120,7 +125,9 @@ class SoftDeleteDecisionsTest {
         assertThat(noted.reply()).isEmpty();
         assertThat(early).isEqualTo(new Decision<>(List.of(), List.of()));
         assertThat(due.reply()).isEmpty();
-        assertThat(SoftDeleteDecisions.restore(over, BY_NAME).reply()).isInstanceOf(Outcome.Refused.class);
+        assertThat(SoftDeleteDecisions.restore(over, new TopicNameIndex(), BY_NAME)
+                        .reply())
+                .isInstanceOf(Outcome.Refused.class);
         assertThat(SoftDeleteDecisions.expire(over, 1_000 + DAY_MS, DAY_MS).reply())
                 .containsExactly(new PartitionId(ID, 0));
     }

@@ -5,6 +5,7 @@ import io.millrace.coordinator.group.common.TopicCatalog;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.MetadataDelta;
+import io.millrace.metadata.TopicDelta;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.runtime.ImageListener;
 import io.vertx.core.Future;
@@ -30,8 +31,11 @@ public final class ImageTopicCatalog implements TopicCatalog, ImageListener {
     @Override
     public Future<Void> onImage(MetadataDelta delta) {
         ClusterImage current = delta.current();
-        Topics before = topics;
-        topics = new Topics(before.version() + 1, current.topicsByName(), current.topicsById(), current.brokers());
+        // A new version makes every group hash its subscriptions again, which a leader or ISR change does not require.
+        boolean changed = !delta.deletedTopics().isEmpty()
+                || delta.changedTopics().stream().anyMatch(TopicDelta::nameOrSizeChanged);
+        topics = new Topics(
+                topics.version() + (changed ? 1 : 0), current.topicsByName(), current.topicsById(), current.brokers());
         return Future.succeededFuture();
     }
 

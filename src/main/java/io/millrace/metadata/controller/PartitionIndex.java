@@ -1,0 +1,166 @@
+package io.millrace.metadata.controller;
+
+import io.millrace.common.TopicId;
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.MetadataChange.PartitionChanged;
+import io.millrace.metadata.MetadataDelta;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicDelta;
+import io.millrace.metadata.TopicRegistration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+
+/**
+ * The partitions that need the controller's attention, and the counts that its decisions use. Owned by {@link
+ * ControllerTasks}.
+ *
+ * <p>The index depends only on the last image and broker states that it was given, not on which decisions were committed.
+ * It moves to any other image by the delta between the two, so a new controller, a snapshot and a failed commit need no
+ * special handling.
+ */
+final class PartitionIndex {
+    /** The partitions for which {@link Elections#nextStep} has a change. */
+    private final PartitionSet unsettled = new PartitionSet();
+
+    private final PartitionSet notLedByPreferred = new PartitionSet();
+    private final Map<Integer, BrokerCounts> counts = new HashMap<>();
+    private int reassigning;
+    private long partitionsRead;
+    private ClusterImage image = ClusterState.empty(-1).image();
+    private Elections elections = new Elections(Map.of());
+
+    private static final class BrokerCounts {
+        private int replicas;
+        private int preferred;
+    }
+
+    /**
+     * Indexes another image, and returns what has changed since the last one.
+     *
+     * @param brokers the broker states to decide by, which may not be committed yet
+     */
+    MetadataDelta moveTo(ClusterImage next, Map<Integer, BrokerRegistration> brokers) {
+        MetadataDelta delta = MetadataDelta.between(image, next);
+        Elections before = elections;
+        image = next;
+        elections = new Elections(brokers);
+        for (TopicRegistration topic : delta.deletedTopics()) {
+            topic.partitions().forEach(partition -> remove(topic.id(), partition));
+        }
+        for (TopicDelta topic : delta.changedTopics()) {
+            TopicId id = topic.current().id();
+            if (topic.previous().isPresent()) {
+                removeReplaced(topic, topic.previous().get().partitions());
+            }
+            topic.changedPartitions().forEach(partition -> add(id, partition));
+        }
+        if (!delta.previous().topicsById().isEmpty()) { // Otherwise every partition has just been evaluated.
+            reevaluate(elections.brokersTreatedDifferentlyBy(before));
+        }
+        return delta;
+    }
+
+    /** Removes the earlier registrations of the changed partitions, and partitions whose addition was never committed. */
+    private void removeReplaced(TopicDelta topic, List<PartitionRegistration> before) {
+        TopicId id = topic.current().id();
+        for (PartitionRegistration changed : topic.changedPartitions()) {
+            topic.previousPartition(changed.partition()).ifPresent(old -> remove(id, old));
+        }
+        for (int index = topic.current().partitions().size(); index < before.size(); index++) {
+            remove(id, before.get(index));
+        }
+    }
+
+    /**
+     * Finds the partitions that have one of these brokers in their ISR by reading all of them. Brokers change state
+     * rarely, and an index by broker would take more heap than the image.
+     */
+    private void reevaluate(List<Integer> brokers) {
+        if (brokers.isEmpty()) {
+            return;
+        }
+        for (TopicRegistration topic : image.topicsById().values()) {
+            List<PartitionRegistration> partitions = topic.partitions();
+            partitionsRead += partitions.size();
+            for (int index = 0; index < partitions.size(); index++) {
+                PartitionRegistration partition = partitions.get(index);
+                if (containsAny(brokers, partition.isr())) {
+                    unsettled.set(
+                            topic.id(), index, elections.nextStep(partition).isPresent());
+                }
+            }
+        }
+    }
+
+    private static boolean containsAny(List<Integer> brokers, List<Integer> isr) {
+        for (int i = 0; i < isr.size(); i++) {
+            if (brokers.contains(isr.get(i))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void add(TopicId topic, PartitionRegistration partition) {
+        unsettled.set(
+                topic, partition.partition(), elections.nextStep(partition).isPresent());
+        notLedByPreferred.set(topic, partition.partition(), partition.leader() != partition.preferredLeader());
+        count(partition, 1);
+    }
+
+    private void remove(TopicId topic, PartitionRegistration partition) {
+        unsettled.set(topic, partition.partition(), false);
+        notLedByPreferred.set(topic, partition.partition(), false);
+        count(partition, -1);
+    }
+
+    private void count(PartitionRegistration partition, int sign) {
+        partitionsRead++;
+        for (Integer broker : partition.replicas()) {
+            countsOf(broker).replicas += sign;
+        }
+        countsOf(partition.preferredLeader()).preferred += sign;
+        reassigning += partition.reassigning() ? sign : 0;
+    }
+
+    private BrokerCounts countsOf(Integer broker) {
+        return counts.computeIfAbsent(broker, first -> new BrokerCounts());
+    }
+
+    /** Returns the elections, ISR changes and completed reassignments that are due. */
+    List<PartitionChanged> dueChanges() {
+        List<PartitionChanged> changes = new ArrayList<>();
+        unsettled.forEach(
+                image,
+                (topic, partition) -> changes.add(new PartitionChanged(
+                        topic, elections.nextStep(partition).orElseThrow())));
+        return changes;
+    }
+
+    void forEachNotLedByPreferred(BiConsumer<TopicId, PartitionRegistration> visitor) {
+        notLedByPreferred.forEach(image, visitor);
+    }
+
+    int replicasOn(int broker) {
+        return countsOf(broker).replicas;
+    }
+
+    /** Returns the number of partitions whose preferred leader is this broker. */
+    int preferredOn(int broker) {
+        return countsOf(broker).preferred;
+    }
+
+    /** Returns how many registrations have been read to maintain this index, a measure of work that no machine affects. */
+    long partitionsRead() {
+        return partitionsRead;
+    }
+
+    int reassigning() {
+        return reassigning;
+    }
+}
