@@ -24,6 +24,19 @@ public interface Membership {
      */
     Set<Integer> stopped();
 
+    /** Returns how long a member may currently be silent before it is dropped; 0 if silence drops no member. */
+    default long failureTimeoutMs() {
+        return 0;
+    }
+
+    /**
+     * Returns the members that have been silent for the normal timeout, but are kept because failure detection has
+     * backed off. Normally empty, and cheap enough to call for every request.
+     */
+    default Set<Integer> silent() {
+        return Set.of();
+    }
+
     /** Registers a listener that is called after every membership change. It runs on any thread and must not block. */
     void onChange(Runnable listener);
 }

@@ -120,6 +120,12 @@ final class MetricsWiring {
                 services.auditLog(),
                 new ProcessMetrics(),
                 lag));
+        broker.resources()
+                .cluster()
+                .ifPresent(part -> sources.add(out -> out.gauge(
+                                "millrace_failure_detection_timeout_seconds",
+                                "How long another broker may be silent before this one suspects it")
+                        .sample(part.membership().failureTimeoutMs() / 1e3)));
         sources.addAll(optionalSources);
         features.forEach(feature -> sources.addAll(feature.metrics()));
         return sources;

@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
  * nodes that are gone or cut off. Thread-safe because commits take a lock and its lists are concurrent.
  */
 public final class FakeCluster implements Membership {
+    private volatile Set<Integer> silent = Set.of();
     private final ReentrantLock commitLock = new ReentrantLock();
     private volatile ClusterState state = ClusterState.empty(-1);
     private final Map<Integer, UUID> members = new ConcurrentHashMap<>();
@@ -56,6 +57,16 @@ public final class FakeCluster implements Membership {
     public void stop(int nodeId) {
         stopped.add(nodeId);
         leave(nodeId);
+    }
+
+    /** Makes exactly these members silent, without dropping them. */
+    public void silence(Integer... nodeIds) {
+        silent = Set.of(nodeIds);
+    }
+
+    @Override
+    public Set<Integer> silent() {
+        return silent;
     }
 
     @Override

@@ -4,6 +4,7 @@ import com.hazelcast.cluster.Cluster;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.cluster.MembershipEvent;
 import com.hazelcast.cluster.MembershipListener;
+import io.millrace.cluster.hazelcast.failure.HeartbeatMonitor;
 import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.Membership;
 import java.net.InetSocketAddress;
@@ -25,12 +26,14 @@ final class HazelcastMembership implements Membership, MembershipListener {
     private static final Logger log = LoggerFactory.getLogger(HazelcastMembership.class);
 
     private final Cluster cluster;
+    private final HeartbeatMonitor heartbeats;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
     /** The address of each broker when it last left. */
     private final Map<Integer, InetSocketAddress> departedAddresses = new ConcurrentHashMap<>();
 
-    HazelcastMembership(Cluster cluster) {
+    HazelcastMembership(Cluster cluster, HeartbeatMonitor heartbeats) {
+        this.heartbeats = heartbeats;
         this.cluster = cluster;
         cluster.addMembershipListener(this);
     }
@@ -80,6 +83,16 @@ final class HazelcastMembership implements Membership, MembershipListener {
         return Optional.ofNullable(member.getAttribute(HazelcastSettings.SUPPORTED_LEVEL))
                 .map(Integer::valueOf)
                 .orElse(ChangeKind.FIRST.number());
+    }
+
+    @Override
+    public long failureTimeoutMs() {
+        return heartbeats.timeoutMs();
+    }
+
+    @Override
+    public Set<Integer> silent() {
+        return heartbeats.silent();
     }
 
     @Override
@@ -140,7 +153,7 @@ final class HazelcastMembership implements Membership, MembershipListener {
                 .map(Integer::valueOf);
     }
 
-    private static Optional<UUID> incarnationOf(Member member) {
+    static Optional<UUID> incarnationOf(Member member) {
         return Optional.ofNullable(member.getAttribute(HazelcastSettings.INCARNATION))
                 .map(UUID::fromString);
     }

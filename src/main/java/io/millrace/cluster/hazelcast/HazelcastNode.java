@@ -8,6 +8,8 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.instance.impl.HazelcastInstanceFactory;
+import io.millrace.cluster.hazelcast.failure.HeartbeatMonitor;
+import io.millrace.cluster.hazelcast.failure.StuckPromotionDetector;
 import io.millrace.cluster.isrmap.SharedMap;
 import io.millrace.common.Clock;
 import io.millrace.metadata.quorum.InitialVoters;
@@ -50,6 +52,7 @@ public final class HazelcastNode implements AutoCloseable {
     private final HazelcastInstance instance;
     private final OtherVersionDetector otherVersions;
     private final HazelcastMembership membership;
+    private final HeartbeatMonitor heartbeats;
     private final NodeAddressCache clusterManager;
     private final Clock clock;
     private final Promise<String> restartRequested = Promise.promise();
@@ -76,7 +79,10 @@ public final class HazelcastNode implements AutoCloseable {
                 new InetSocketAddress(settings.host(), settings.port()),
                 settings.minInitialVoters());
         this.tls = settings.tls();
-        this.membership = new HazelcastMembership(instance.getCluster());
+        this.heartbeats = new HeartbeatMonitor(
+                instance, HazelcastMembership::incarnationOf, HazelcastMembership::nodeIdOf, clock);
+        heartbeats.start();
+        this.membership = new HazelcastMembership(instance.getCluster(), heartbeats);
         this.clusterManager = new NodeAddressCache(instance, membership);
         instance.getLifecycleService().addLifecycleListener(this::onLifecycle);
     }
@@ -283,6 +289,10 @@ public final class HazelcastNode implements AutoCloseable {
      */
     boolean isRunning() {
         return instance.getLifecycleService().isRunning();
+    }
+
+    HeartbeatMonitor heartbeats() {
+        return heartbeats;
     }
 
     OtherVersionDetector otherVersions() {

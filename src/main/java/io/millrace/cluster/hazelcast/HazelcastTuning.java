@@ -2,6 +2,7 @@ package io.millrace.cluster.hazelcast;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.MultiMapConfig;
+import io.millrace.cluster.hazelcast.failure.HeartbeatMonitor;
 
 /** The Hazelcast settings that this package relies on, regardless of the discovery mechanism. Stateless. */
 final class HazelcastTuning {
@@ -35,7 +36,7 @@ final class HazelcastTuning {
                 .setProperty("hazelcast.invocation.retry.pause.millis", RETRY_BACKOFF_MS)
                 .setProperty("hazelcast.heartbeat.failuredetector.type", "deadline")
                 .setProperty("hazelcast.heartbeat.interval.seconds", "1")
-                .setProperty("hazelcast.max.no.heartbeat.seconds", "5")
+                .setProperty("hazelcast.max.no.heartbeat.seconds", Long.toString(HeartbeatMonitor.MAX_TIMEOUT_SECONDS))
                 .setProperty("hazelcast.connect.all.wait.seconds", "0") // connections are opened on demand
                 .setProperty("hazelcast.merge.first.run.delay.seconds", "5")
                 .setProperty("hazelcast.merge.next.run.delay.seconds", "5");

@@ -206,7 +206,9 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Environmen
             return;
         }
 
+        node.setTimeoutFactor(hazelcast.heartbeats().factor());
         guarded(() -> node.tick(nowMs()));
+        hazelcast.heartbeats().onTerm(node.highestTerm());
         checkMetadataLog();
         reportStatus();
     }

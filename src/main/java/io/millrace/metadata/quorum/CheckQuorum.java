@@ -41,10 +41,10 @@ final class CheckQuorum {
     }
 
     /** Returns whether a majority, including this node, has responded within the timeout. */
-    boolean hasQuorum(Set<Integer> voters, long nowMs) {
+    boolean hasQuorum(Set<Integer> voters, long nowMs, long timeoutMs) {
         Set<Integer> fresh = new HashSet<>(Set.of(nodeId));
         acks.forEach((node, answer) -> {
-            if (nowMs - answer.atMs() < LeaderTracker.ELECTION_TIMEOUT_MS) {
+            if (nowMs - answer.atMs() < timeoutMs) {
                 fresh.add(node);
             }
         });

@@ -72,7 +72,8 @@ final class LeaderRole {
             return;
         }
         Set<Integer> voters = quorumLog.committed().voters();
-        if (!voters.contains(nodeId) || !checkQuorum.hasQuorum(voters, quorumState.nowMs())) {
+        if (!voters.contains(nodeId)
+                || !checkQuorum.hasQuorum(voters, quorumState.nowMs(), leaderTracker.electionTimeoutMs())) {
             resign("the leader lost contact with a majority of voters %s".formatted(voters));
         } else if (quorumLog.highestTerm() > quorumLog.tail().last().term()) {
             quorumState.becomeFollower(); // a node voted in a higher term and will reject this one

@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
  */
 final class LeaderTracker {
     /** The election timeout. It is also the check-quorum timeout, after which a leader without responses steps down. */
-    static final long ELECTION_TIMEOUT_MS = 2_000;
+    private static final long ELECTION_TIMEOUT_MS = 2_000;
 
     /** The delay between successive candidates, so that normally only one starts an election. */
     private static final int CANDIDATE_STAGGER_MS = 400;
@@ -29,9 +29,18 @@ final class LeaderTracker {
     private boolean silent;
     private long silentSinceMs;
     private long notBeforeMs;
+    private int timeoutFactor = 1;
 
     LeaderTracker(RandomGenerator random) {
         this.random = random;
+    }
+
+    void setTimeoutFactor(int factor) {
+        timeoutFactor = factor;
+    }
+
+    long electionTimeoutMs() {
+        return ELECTION_TIMEOUT_MS * timeoutFactor;
     }
 
     /** Records a message from a leader whose term is at least the last term that this node voted in. */
@@ -44,7 +53,7 @@ final class LeaderTracker {
     }
 
     boolean hasLeader(long nowMs) {
-        return leader != NO_NODE && nowMs - lastContactMs < ELECTION_TIMEOUT_MS;
+        return leader != NO_NODE && nowMs - lastContactMs < electionTimeoutMs();
     }
 
     /** Returns whether this node has a live leader other than the given node. */
@@ -83,7 +92,7 @@ final class LeaderTracker {
 
     /** Backs off after voting for another candidate, to give it time to start its term. */
     void onVoteGranted(long nowMs) {
-        notBeforeMs = nowMs + VOTE_BACKOFF_MS + random.nextInt(CANDIDATE_STAGGER_MS);
+        notBeforeMs = nowMs + (long) VOTE_BACKOFF_MS * timeoutFactor + random.nextInt(CANDIDATE_STAGGER_MS);
     }
 
     /** Backs off after this node has resigned. */

@@ -128,6 +128,17 @@ public final class QuorumNode {
         return quorumState.waitReason().isEmpty() ? "the metadata quorum has no leader" : quorumState.waitReason();
     }
 
+    /** Returns the highest term that this node knows of. */
+    public long highestTerm() {
+        return quorumLog.highestTerm();
+    }
+
+    /** Multiplies the election timeouts, for machines that are too slow for the normal ones. Nodes may differ in it. */
+    public void setTimeoutFactor(int factor) {
+        leaderTracker.setTimeoutFactor(factor);
+        quorumState.setTimeoutFactor(factor);
+    }
+
     /** Updates the live members, which are given oldest first. */
     public void onMembers(List<Integer> inOrder) throws IOException {
         if (peers.updateMembers(inOrder)) {

@@ -15,6 +15,11 @@ final class QuorumState {
     private String waitReason = "the metadata quorum has not elected a leader yet";
     private long nowMs;
     private long deadlineMs;
+    private int timeoutFactor = 1;
+
+    void setTimeoutFactor(int factor) {
+        timeoutFactor = factor;
+    }
 
     long nowMs() {
         return nowMs;
@@ -30,7 +35,7 @@ final class QuorumState {
 
     void transitionTo(QuorumRole next) {
         quorumRole = next;
-        deadlineMs = nowMs + ROLE_TIMEOUT_MS;
+        deadlineMs = nowMs + ROLE_TIMEOUT_MS * timeoutFactor;
     }
 
     /** Gives an election winner more time while chunks of the snapshot that it needs keep arriving. */

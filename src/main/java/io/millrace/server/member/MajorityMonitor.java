@@ -1,13 +1,16 @@
 package io.millrace.server.member;
 
 import io.millrace.common.OperationError;
+import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.Membership;
 import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.runtime.ImageListener;
 import io.vertx.core.Future;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,13 +28,21 @@ public final class MajorityMonitor implements ImageListener, Supplier<Optional<O
             "this broker was paused for several seconds, so leadership may have moved: refresh metadata"
                     + " from another broker");
 
+    private static final OperationError SILENT_MAJORITY_ERROR = new OperationError(
+            OperationError.Reason.SEPARATED,
+            "this broker has not heard from a majority of the brokers for several seconds, so leadership may have"
+                    + " moved: refresh metadata from another broker");
+
     private final Membership membership;
+    private final ClusterView cluster;
     private final ProcessPauseDetector processPauseDetector;
     private volatile Optional<OperationError> error = Optional.empty();
+    private volatile Set<Integer> members = Set.of();
     private volatile Runnable onPartitioned = () -> {};
 
     public MajorityMonitor(Membership membership, ClusterView cluster, ProcessPauseDetector processPauseDetector) {
         this.membership = membership;
+        this.cluster = cluster;
         this.processPauseDetector = processPauseDetector;
         membership.onChange(() -> check(cluster.image()));
     }
@@ -40,7 +51,26 @@ public final class MajorityMonitor implements ImageListener, Supplier<Optional<O
     @Override
     public Optional<OperationError> get() {
         Optional<OperationError> seen = error;
-        return seen.isEmpty() && processPauseDetector.wasRecentlyPaused() ? Optional.of(PROCESS_PAUSED_ERROR) : seen;
+        if (seen.isPresent()) {
+            return seen;
+        }
+        if (processPauseDetector.wasRecentlyPaused()) {
+            return Optional.of(PROCESS_PAUSED_ERROR);
+        }
+        return isMajoritySilent() ? Optional.of(SILENT_MAJORITY_ERROR) : Optional.empty();
+    }
+
+    /** The others may drop this broker after the normal timeout, even if its own failure detection has backed off. */
+    private boolean isMajoritySilent() {
+        Set<Integer> silent = membership.silent();
+        if (silent.isEmpty()) {
+            return false;
+        }
+        Map<Integer, BrokerRegistration> brokers = cluster.image().brokers();
+        long responsive = members.stream()
+                .filter(member -> brokers.containsKey(member) && !silent.contains(member))
+                .count();
+        return !brokers.isEmpty() && responsive <= brokers.size() / 2;
     }
 
     /** Returns whether this broker cannot reach a majority. */
@@ -77,6 +107,7 @@ public final class MajorityMonitor implements ImageListener, Supplier<Optional<O
     private void check(ClusterImage image) {
         int nodes = image.brokers().size();
         long seen = reachableCount(membership, image);
+        members = Set.copyOf(membership.members().keySet());
         boolean separated = nodes > 0 && seen <= nodes / 2;
         if (separated != error.isPresent()) {
             log.warn(

@@ -9,6 +9,7 @@ import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
 import com.hazelcast.internal.partition.impl.StuckMigration;
 import com.hazelcast.spi.exception.PartitionMigratingException;
+import io.millrace.cluster.hazelcast.failure.StuckPromotionDetector;
 import io.millrace.common.Clock;
 import io.millrace.common.SystemClock;
 import io.millrace.testkit.Await;

@@ -62,6 +62,21 @@ class MajorityMonitorTest {
         assertThat(majority.get()).isPresent();
     }
 
+    @Test
+    void aSilentMajorityStopsWritesBeforeItIsDropped() {
+        registerAndJoin(1, 2, 3);
+
+        members.silence(2);
+        boolean withOneSilent = majority.get().isPresent();
+        members.silence(2, 3);
+        boolean withTwoSilent = majority.get().isPresent();
+        members.silence();
+
+        assertThat(withOneSilent).isFalse();
+        assertThat(withTwoSilent).isTrue();
+        assertThat(majority.get()).isEmpty();
+    }
+
     private void registerAndJoin(int... nodes) {
         for (int node : nodes) {
             state = state.apply(

@@ -1,4 +1,4 @@
-package io.millrace.cluster.hazelcast;
+package io.millrace.cluster.hazelcast.failure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.millrace.cluster.hazelcast;
+package io.millrace.cluster.hazelcast.failure;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  *
  * <p>Depends on Hazelcast's internal API. Confined to one Vert.x context.
  */
-final class StuckPromotionDetector {
+public final class StuckPromotionDetector {
     private static final long CHECK_INTERVAL_MS = 2_000;
 
     /**
@@ -32,14 +32,14 @@ final class StuckPromotionDetector {
     private final Consumer<String> onStuck;
     private int consecutiveChecks;
 
-    /** @param onStuck called once, with a sentence fragment, when a promotion is stuck */
-    StuckPromotionDetector(BooleanSupplier inProgress, Consumer<String> onStuck) {
+    /** Creates a detector that calls {@code onStuck} once, with a sentence fragment, when a promotion is stuck. */
+    public StuckPromotionDetector(BooleanSupplier inProgress, Consumer<String> onStuck) {
         this.inProgress = inProgress;
         this.onStuck = onStuck;
     }
 
     /** Checks every two seconds until Vert.x closes. */
-    void start(Vertx vertx) {
+    public void start(Vertx vertx) {
         vertx.setPeriodic(CHECK_INTERVAL_MS, ignored -> check());
     }
 
@@ -54,7 +54,7 @@ final class StuckPromotionDetector {
      * Returns whether the member is currently promoting partitions. A promotion that tries to start during this check
      * is retried.
      */
-    static boolean isPromoting(HazelcastInstance instance) {
+    public static boolean isPromoting(HazelcastInstance instance) {
         MigrationManager migrations = ((HazelcastInstanceProxy) instance)
                 .getOriginal()
                 .node

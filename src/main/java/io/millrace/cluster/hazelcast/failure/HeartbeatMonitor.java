@@ -1,0 +1,140 @@
+package io.millrace.cluster.hazelcast.failure;
+
+import java.util.List;
+import com.hazelcast.cluster.Member;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.instance.impl.HazelcastInstanceProxy;
+import com.hazelcast.instance.impl.Node;
+import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
+import io.millrace.common.Clock;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Applies the {@link FailureDetector} to a Hazelcast member. Hazelcast's own timeout cannot change at runtime, so it is
+ * set to the upper bound, and this monitor suspects members earlier. It uses two public methods of Hazelcast's internal
+ * API for that, the same that Hazelcast's detector uses.
+ *
+ * <p>Checks run one at a time, on the executor of Hazelcast's heartbeats. The other methods are thread-safe.
+ */
+public final class HeartbeatMonitor {
+    /** The value for {@code hazelcast.max.no.heartbeat.seconds}. */
+    public static final long MAX_TIMEOUT_SECONDS = FailureDetector.MAX_TIMEOUT_MS / 1_000;
+
+    private static final Logger log = LoggerFactory.getLogger(HeartbeatMonitor.class);
+    private static final String CLUSTER_EXECUTOR = "hz:cluster";
+
+    private final Node node;
+    private final Function<Member, Optional<UUID>> incarnations;
+    private final Function<Member, Optional<Integer>> nodeIds;
+    private final Clock clock;
+    private final FailureDetector detector;
+    private volatile long term;
+    private volatile int factor = 1;
+    private volatile Set<Integer> silent = Set.of();
+
+    /**
+     * Creates a monitor that has not started.
+     *
+     * @param incarnations identifies a member's process, which keeps its identity when Hazelcast merges clusters
+     */
+    public HeartbeatMonitor(
+            HazelcastInstance instance,
+            Function<Member, Optional<UUID>> incarnations,
+            Function<Member, Optional<Integer>> nodeIds,
+            Clock clock) {
+        this.node = ((HazelcastInstanceProxy) instance).getOriginal().node;
+        this.incarnations = incarnations;
+        this.nodeIds = nodeIds;
+        this.clock = clock;
+        this.detector = new FailureDetector(clock.monotonicMs());
+    }
+
+    /** Checks until the member shuts down. */
+    @SuppressWarnings("FutureReturnValueIgnored") // Hazelcast cancels the task when it stops.
+    public void start() {
+        long intervalMs = FailureDetector.CHECK_INTERVAL_MS;
+        node.getNodeEngine()
+                .getExecutionService()
+                .scheduleWithRepetition(CLUSTER_EXECUTOR, this::checkOrLog, intervalMs, intervalMs, TimeUnit.MILLISECONDS);
+    }
+
+    /** Returns the factor by which the heartbeat and election timeouts are currently lengthened. */
+    public int factor() {
+        return factor;
+    }
+
+    /** Returns how long a member may currently be silent. */
+    public long timeoutMs() {
+        return FailureDetector.TIMEOUT_MS * factor;
+    }
+
+    /** Returns the node IDs of the members that only the backoff keeps from being suspected. */
+    public Set<Integer> silent() {
+        return silent;
+    }
+
+    /** Records the highest term of the metadata quorum that this broker knows. */
+    public void onTerm(long highestTerm) {
+        term = highestTerm;
+    }
+
+    /** An exception would cancel all later checks. */
+    private void checkOrLog() {
+        try {
+            check();
+        } catch (RuntimeException failure) {
+            if (node.isRunning()) {
+                log.error("Failed to check the heartbeats of the other brokers", failure);
+            }
+        }
+    }
+
+    private void check() {
+        ClusterServiceImpl cluster = node.getClusterService();
+        Map<UUID, Member> others = new HashMap<>();
+        Map<UUID, Long> heartbeats = new HashMap<>();
+        for (Member member : cluster.getMembers()) {
+            if (!member.localMember() && cluster.isJoined()) {
+                UUID incarnation = incarnations.apply(member).orElse(member.getUuid());
+                others.put(incarnation, member);
+                heartbeats.put(incarnation, cluster.getClusterHeartbeatManager().getLastHeartbeatTime(member));
+            }
+        }
+        List<UUID> suspects = detector.check(heartbeats, term, clock.monotonicMs());
+        silent = others.entrySet().stream()
+                .filter(member -> detector.isSilent(member.getKey()))
+                .flatMap(member -> nodeIds.apply(member.getValue()).stream())
+                .collect(Collectors.toUnmodifiableSet());
+        publishFactor();
+        for (UUID suspect : suspects) {
+            Member member = Objects.requireNonNull(others.get(suspect));
+            String reason = "no heartbeat has arrived for " + timeoutMs() + " ms";
+            log.warn("Suspecting that the broker at {} has failed: {}", member.getAddress(), reason);
+            cluster.suspectMember(member, reason, true);
+        }
+    }
+
+    private void publishFactor() {
+        int before = factor;
+        factor = detector.factor();
+        if (factor > before) {
+            log.warn(
+                    "Raised the failure detection timeout to {} ms, because {} and this was not the first such event."
+                            + " Check the CPU load, garbage collection and network of the brokers",
+                    timeoutMs(),
+                    detector.lastSign());
+        } else if (factor < before) {
+            log.info("Lowered the failure detection timeout to {} ms", timeoutMs());
+        }
+    }
+}
