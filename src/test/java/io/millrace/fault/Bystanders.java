@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.clients.admin.Admin;
@@ -26,7 +27,7 @@ import org.apache.kafka.common.quota.ClientQuotaEntity;
  * quota. What they are told is not judged, but each has to be served again once all is well. Owned by one thread.
  */
 final class Bystanders implements AutoCloseable {
-    private static final String MOVED = "moved";
+    static final String MOVED = "moved";
     private static final String LIMITED = "limited";
     private static final int MEMBER_POLLS = 10;
     private static final Duration PAUSE = Pace.of(Duration.ofMillis(500)).plus(Pace.added(Duration.ofMillis(500)));
@@ -122,7 +123,7 @@ final class Bystanders implements AutoCloseable {
             Await.until(
                     partition + " is moved",
                     PATIENCE,
-                    () -> admin.listPartitionReassignments()
+                    () -> admin.listPartitionReassignments(Set.of(partition))
                             .reassignments()
                             .get()
                             .isEmpty());

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
 
 /** Faults of the disk of one node. Stateless. */
 final class DiskFaults {
@@ -131,7 +132,9 @@ final class DiskFaults {
             int partition = random.nextInt(cluster.partitions());
             String name = FaultCluster.TOPIC + "-" + partition;
             int leader = cluster.leaderOf(partition);
-            List<Integer> others = cluster.othersThan(leader);
+            List<Integer> others = cluster.replicasOf(new TopicPartition(FaultCluster.TOPIC, partition)).stream()
+                    .filter(node -> node != leader)
+                    .toList();
             int holed = others.get(random.nextInt(others.size()));
             Path directory = cluster.replica(holed, name);
             Await.until(
@@ -169,8 +172,9 @@ final class DiskFaults {
 
     private static Fault damaged(String name, Damage damage) {
         return new Fault(name, Duration.ZERO, Duration.ofSeconds(10), (cluster, random) -> {
-            int node = anyNode(cluster, random);
-            String partition = FaultCluster.TOPIC + "-" + random.nextInt(cluster.partitions());
+            TopicPartition chosen = new TopicPartition(FaultCluster.TOPIC, random.nextInt(cluster.partitions()));
+            int node = cluster.replicasOf(chosen).get(random.nextInt(cluster.replicas()));
+            String partition = chosen.toString();
             Path directory = cluster.replica(node, partition);
             Await.until(
                     "there is an older segment",

@@ -73,9 +73,7 @@ final class EndingOnDisk implements AutoCloseable {
     static EndingOnDisk of(WatchedTransactions load) throws IOException {
         EndingOnDisk ending = new EndingOnDisk(load.transactionalId());
         try {
-            for (int node = 1; node <= load.cluster().size(); node++) {
-                ending.open(load, node);
-            }
+            ending.open(load);
             return ending;
         } catch (IOException | AssertionError failed) {
             ending.close();
@@ -83,14 +81,21 @@ final class EndingOnDisk implements AutoCloseable {
         }
     }
 
-    private void open(WatchedTransactions load, int node) throws IOException {
+    private void open(WatchedTransactions load) throws IOException {
         int shard = ShardHash.partitionOf(transactionalId, FaultCluster.TRANSACTION_SHARDS);
-        disks.add(new Disk(open(load.cluster(), node, new TopicPartition(TRANSACTION_STATE_TOPIC_NAME, shard))));
+        TopicPartition states = new TopicPartition(TRANSACTION_STATE_TOPIC_NAME, shard);
+        for (int node : load.cluster().replicasOf(states)) {
+            disks.add(new Disk(open(load.cluster(), node, states)));
+        }
         List<TopicPartition> all = new ArrayList<>(WatchedTransactions.partitions(WatchedTransactions.OUTPUT));
         all.add(new TopicPartition(
                 GROUP_METADATA_TOPIC_NAME, ShardHash.partitionOf(load.groupId(), FaultCluster.GROUP_SHARDS)));
         for (TopicPartition partition : all) {
-            partitions.computeIfAbsent(partition, none -> new ArrayList<>()).add(open(load.cluster(), node, partition));
+            for (int node : load.cluster().replicasOf(partition)) {
+                partitions
+                        .computeIfAbsent(partition, none -> new ArrayList<>())
+                        .add(open(load.cluster(), node, partition));
+            }
         }
     }
 

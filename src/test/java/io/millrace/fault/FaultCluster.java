@@ -13,6 +13,7 @@ import io.millrace.testkit.Clients;
 import io.millrace.testkit.ClusterEntrance;
 import io.millrace.testkit.FatJarCluster;
 import io.millrace.testkit.FatJarNode;
+import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.NetworkNamespaces;
 import io.millrace.testkit.NodePlace;
 import io.millrace.testkit.TestBroker;
@@ -32,9 +33,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 
-/** Nodes in networks of their own, with one topic on all of them that everybody watches. Owned by the thread that runs the faults. */
+/** Nodes in networks of their own, with one topic that everybody watches. Owned by the thread that runs the faults. */
 public final class FaultCluster implements AutoCloseable {
     private static final int THREE = 3;
     public static final String TOPIC = "watched";
@@ -44,6 +47,15 @@ public final class FaultCluster implements AutoCloseable {
 
     /** The number of log directories of each broker, which share its disk. */
     private static final int LOG_DIRS = Integer.getInteger("millrace.fault.log.dirs", 1);
+
+    /** The replication factor if it is below the number of brokers, and otherwise 0. */
+    private static final int REPLICAS = Integer.getInteger("millrace.fault.replicas", 0);
+
+    /** Whether each partition is on only some of the brokers. */
+    static final boolean SPARSE = REPLICAS > 0;
+
+    private static final double NORMAL_FAILURE_TIMEOUT_SECONDS = 5;
+    private static final String FAILURE_TIMEOUT = "millrace_failure_detection_timeout_seconds ";
 
     static final int GROUP_SHARDS = 3;
     static final int TRANSACTION_SHARDS = 3;
@@ -109,6 +121,9 @@ public final class FaultCluster implements AutoCloseable {
             settings.put("cluster.ca", authority().toString());
             settings.put("replication.transport", TRANSPORT);
         }
+        if (Balancing.ENABLED) {
+            settings.putAll(Balancing.SETTINGS);
+        }
         settings.putAll(ConfigOverrides.fromSystemProperties());
         this.nodes = new FatJarCluster(home, places, settings);
         for (int node = 1; node <= size; node++) {
@@ -168,14 +183,14 @@ public final class FaultCluster implements AutoCloseable {
         return IntStream.rangeClosed(1, size).boxed().toList();
     }
 
-    /** The replication factor of a topic that is on all nodes. */
+    /** The replication factor of the watched topics. */
     public short replicas() {
-        return (short) size;
+        return (short) (SPARSE ? REPLICAS : size);
     }
 
     /** How many replicas of such a topic have to be in sync for acks=all. */
     public String majority() {
-        return Integer.toString(size / 2 + 1);
+        return Integer.toString(replicas() / 2 + 1);
     }
 
     NetworkNamespaces networks() {
@@ -272,6 +287,38 @@ public final class FaultCluster implements AutoCloseable {
                 .id();
     }
 
+    /** Returns the brokers that have a replica of a partition, its preferred leader first. */
+    List<Integer> replicasOf(TopicPartition partition) {
+        try (Admin admin = admin()) {
+            return Await.until(
+                            partition + " is described",
+                            PATIENCE,
+                            () -> describe(admin, partition.topic()),
+                            any -> true)
+                    .get(partition.partition())
+                    .replicas()
+                    .stream()
+                    .map(Node::id)
+                    .toList();
+        }
+    }
+
+    /** Returns by how much the brokers have lengthened their failure detection timeout, at most. */
+    Duration failureDetectionBackoff() {
+        double seconds = NORMAL_FAILURE_TIMEOUT_SECONDS;
+        for (String http : https()) {
+            String metrics = Await.until(
+                            http + " serves metrics", PATIENCE, () -> new HttpProbe(http).get("/metrics"), any -> true)
+                    .body();
+            for (String line : metrics.lines()
+                    .filter(each -> each.startsWith(FAILURE_TIMEOUT))
+                    .toList()) {
+                seconds = Math.max(seconds, Double.parseDouble(line.substring(FAILURE_TIMEOUT.length())));
+            }
+        }
+        return Duration.ofSeconds(Math.round(seconds - NORMAL_FAILURE_TIMEOUT_SECONDS));
+    }
+
     int controller() throws Exception {
         try (Admin admin = admin()) {
             return admin.describeCluster().controller().get().id();
@@ -299,13 +346,17 @@ public final class FaultCluster implements AutoCloseable {
                     patience,
                     () -> describe(admin, topic),
                     described -> described.stream()
-                            .allMatch(partition -> partition.isr().size()
-                                            == partition.replicas().size()
-                                    && partition.leader() != null));
+                            .allMatch(partition -> isFullyReplicated(partition) && partition.leader() != null));
         } catch (AssertionError never) {
             System.out.println(lastWords());
             throw never;
         }
+    }
+
+    /** A replica that the balancer is adding need not have caught up. */
+    private boolean isFullyReplicated(TopicPartitionInfo partition) {
+        int assigned = partition.replicas().size();
+        return partition.isr().size() >= (Balancing.ENABLED ? Math.min(assigned, replicas()) : assigned);
     }
 
     /** Writes what all nodes said into a file beside them. */
@@ -342,15 +393,19 @@ public final class FaultCluster implements AutoCloseable {
     List<Violation> compareReplicas() throws IOException {
         List<Violation> differences = new ArrayList<>();
         for (int partition = 0; partition < partitions; partition++) {
-            differences.addAll(compareReplicas(TOPIC + "-" + partition));
+            differences.addAll(compareReplicas(new TopicPartition(TOPIC, partition)));
         }
         return differences;
     }
 
-    private List<Violation> compareReplicas(String partition) throws IOException {
+    private List<Violation> compareReplicas(TopicPartition compared) throws IOException {
+        String partition = compared.toString();
         Map<Integer, Path> replicas = new TreeMap<>();
-        for (int node = 1; node <= size; node++) {
+        for (int node : replicasOf(compared)) {
             replicas.put(node, replica(node, partition));
+        }
+        if (replicas.size() != replicas()) {
+            return List.of(new Violation(Violation.Kind.LOST, partition, "it is assigned to " + replicas.keySet()));
         }
         try {
             return Await.until(

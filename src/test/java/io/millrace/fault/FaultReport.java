@@ -4,6 +4,7 @@ import io.millrace.fault.history.Outages;
 import io.millrace.fault.history.Verdict;
 import io.millrace.fault.history.Violation.Kind;
 import io.millrace.testkit.Slack;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,12 +23,11 @@ final class FaultReport {
         final List<Long> recoveriesMs = new ArrayList<>();
         final Aim aim = new Aim();
 
+        /** The longest silence that exceeded its limit; 0 if none did. */
+        long tooLongMs;
+
         Row(long silenceMaxMs) {
             this.silenceMaxMs = silenceMaxMs;
-        }
-
-        boolean isTooLong() {
-            return Outages.percentile(silencesMs, 100) > silenceMaxMs;
         }
     }
 
@@ -35,15 +35,24 @@ final class FaultReport {
         this.verdict = verdict;
     }
 
+    /** Adds a strike on brokers with the normal failure detection timeout. */
+    void add(Fault fault, long silenceMs, long recoveryMs) {
+        add(fault, silenceMs, recoveryMs, Duration.ZERO);
+    }
+
     /**
      * Adds a strike.
      *
      * @param silenceMs longest time that a partition acknowledged nothing
      * @param recoveryMs from when it was put right until all replicas were in sync
+     * @param backoff by how much the brokers had lengthened their failure detection timeout before the strike
      */
-    void add(Fault fault, long silenceMs, long recoveryMs) {
+    void add(Fault fault, long silenceMs, long recoveryMs, Duration backoff) {
         Row row = rows.computeIfAbsent(
                 fault.name(), name -> new Row(Slack.of(fault.silenceMax()).toMillis()));
+        if (silenceMs > row.silenceMaxMs + backoff.toMillis()) {
+            row.tooLongMs = Math.max(row.tooLongMs, silenceMs);
+        }
         row.silencesMs.add(silenceMs);
         row.recoveriesMs.add(recoveryMs);
         row.aim.add(fault.aim());
@@ -59,9 +68,9 @@ final class FaultReport {
         List<String> complaints = new ArrayList<>(further);
         verdict.examples().forEach(violation -> complaints.add(violation.toString()));
         rows.forEach((name, row) -> {
-            if (row.isTooLong()) {
+            if (row.tooLongMs > 0) {
                 complaints.add("%s: a partition was silent for %.1f s, more than %.1f s"
-                        .formatted(name, Outages.percentile(row.silencesMs, 100) / 1e3, row.silenceMaxMs / 1e3));
+                        .formatted(name, row.tooLongMs / 1e3, row.silenceMaxMs / 1e3));
             }
             if (row.aim.missedAlways()) {
                 complaints.add(name + ": it never struck at the state that it is for, so it has shown nothing");

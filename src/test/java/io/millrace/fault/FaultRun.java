@@ -2,6 +2,7 @@ package io.millrace.fault;
 
 import io.millrace.fault.history.Verdict;
 import io.millrace.testkit.Await;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ final class FaultRun {
     private final List<Struck> struck = new ArrayList<>();
 
     /** A fault that struck, with the times at which it did, was put right, and left no trace any more. */
-    private record Struck(Fault fault, long beganMs, long healedMs, long inSyncMs, long endedMs) {}
+    private record Struck(Fault fault, long beganMs, long healedMs, long inSyncMs, long endedMs, Duration backoff) {}
 
     FaultRun(FaultCluster cluster, WatchedLoad load, RandomGenerator random) {
         this.cluster = cluster;
@@ -32,6 +33,11 @@ final class FaultRun {
     /** Lets a fault strike while records flow, puts it right, and returns when the cluster is whole again. */
     void strike(Fault fault) throws Exception {
         load.awaitFlow(FLOW_RECORDS);
+        Duration backoff = cluster.failureDetectionBackoff();
+        if (!backoff.isZero()) {
+            System.out.printf(
+                    "failure detection has backed off, so %d s more silence is allowed%n", backoff.toSeconds());
+        }
         System.out.printf("%tT %s%n", Instant.now().atZone(ZoneId.systemDefault()), fault.name());
         long beganMs = WatchedLoad.nowMs();
         Fault.Remedy remedy = fault.strike().on(cluster, random);
@@ -41,7 +47,7 @@ final class FaultRun {
         cluster.awaitFullIsr();
         long inSyncMs = WatchedLoad.nowMs();
         load.awaitFlow(FLOW_RECORDS);
-        struck.add(new Struck(fault, beganMs, healedMs, inSyncMs, WatchedLoad.nowMs()));
+        struck.add(new Struck(fault, beganMs, healedMs, inSyncMs, WatchedLoad.nowMs(), backoff));
         System.out.printf(
                 "%s: struck %.1f s ago, in sync %.1f s after it was put right%n",
                 fault.name(), (WatchedLoad.nowMs() - beganMs) / 1e3, (inSyncMs - healedMs) / 1e3);
@@ -59,7 +65,10 @@ final class FaultRun {
         FaultReport report = new FaultReport(verdict);
         for (Struck one : struck) {
             report.add(
-                    one.fault(), load.longestSilenceMs(one.beganMs(), one.endedMs()), one.inSyncMs() - one.healedMs());
+                    one.fault(),
+                    load.longestSilenceMs(one.beganMs(), one.endedMs()),
+                    one.inSyncMs() - one.healedMs(),
+                    one.backoff());
         }
         return report;
     }

@@ -1,6 +1,7 @@
 package io.millrace.fault;
 
 import io.millrace.fault.FaultCluster.Gear;
+import io.millrace.fault.churn.ChurnTopic;
 import io.millrace.fault.history.JepsenHistory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -173,13 +174,20 @@ public final class FaultSuite {
         Collections.shuffle(shuffled, random); // Runs that end early do not all leave out the same.
         Deque<String> first = new ArrayDeque<>(shuffled);
         List<String> complaints = new ArrayList<>();
+        Balancing balancing = new Balancing(cluster);
         while (!enough.getAsBoolean() && (!first.isEmpty() || WatchedLoad.nowMs() < endMs)) {
             String name = first.isEmpty() ? names.get(random.nextInt(names.size())) : first.removeFirst();
             Fault fault = fault(name, load.transactions());
             try {
-                run.strike(fault);
+                if (readsReplicaFiles(name)) {
+                    balancing.whilePaused(topic -> true, () -> run.strike(fault));
+                } else {
+                    balancing.beforeFault(random);
+                    run.strike(fault);
+                }
                 cluster.noteReplays();
-                load.expectNothingForgotten(name);
+                balancing.whilePaused(
+                        topic -> topic.startsWith(ChurnTopic.PREFIX), () -> load.expectNothingForgotten(name));
             } catch (Exception | AssertionError failed) {
                 // It fails the run. What hours before it and after it did to the records is still worth a verdict.
                 failed.printStackTrace(System.out);
@@ -193,9 +201,16 @@ public final class FaultSuite {
             complaints.add("no startup replayed a write-ahead log, so the power cuts did not test it");
         }
         complaints.addAll(new Vitals(cluster).watch(calm, enough));
+        balancing.pause(topic -> true);
+        complaints.addAll(balancing.summarize());
         FaultReport report = run.finish(load.stopAndJudge());
         complaints.forEach(report::complain);
         return report;
+    }
+
+    /** Whether a fault follows or corrupts the files of certain replicas, which must then stay on their brokers. */
+    private static boolean readsReplicaFiles(String name) {
+        return TRANSACTION_FAULTS.containsKey(name) || name.startsWith("lost-segment") || name.equals("flipped-bit");
     }
 
     private static String firstLine(Throwable failed) {

@@ -11,6 +11,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * A node that was away while much was written, and has to copy it all without keeping the watched partitions from going on.
@@ -28,7 +29,7 @@ final class LaggingFollower {
         return new Fault(name, Duration.ZERO, Duration.ofSeconds(10), (cluster, random) -> {
             String topic = TOPIC.formatted(random.nextInt(Integer.MAX_VALUE));
             create(cluster, topic);
-            int away = 1 + random.nextInt(cluster.size());
+            int away = cluster.replicasOf(new TopicPartition(topic, 0)).get(random.nextInt(cluster.replicas()));
             cluster.node(away).kill();
             write(cluster, topic, megabytes);
             return () -> {

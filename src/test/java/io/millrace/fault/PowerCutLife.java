@@ -70,7 +70,11 @@ final class PowerCutLife implements AutoCloseable {
     /** Runs the load until it has done everything at least twice with the write-ahead logs in use, however slow the machine is. */
     void load(HttpNode node, Path directory, ChurnHistory history, ChurnTotals totals, long seed) {
         ChurnTarget target = new ChurnTarget(
-                node.bootstrap(), List.of(PowerCuts.logDirectories(directory)), ROUND, () -> timeOf(diary.size()));
+                node.bootstrap(),
+                List.of(PowerCuts.logDirectories(directory)),
+                (short) 1,
+                ROUND,
+                () -> timeOf(diary.size()));
         ChurnLoad load = new ChurnLoad(target, history, totals, seed);
         try (load) {
             loadBegun = diary.size();

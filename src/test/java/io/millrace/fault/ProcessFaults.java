@@ -30,7 +30,9 @@ final class ProcessFaults {
 
     /** As many are killed at once as the others can do without: one of three, two of five, three of seven. */
     static Fault killMinority() {
-        return new Fault("kill -9 a minority", BRIEFLY, Duration.ofSeconds(20), (cluster, random) -> {
+        // A minority of the brokers can hold most replicas of a partition, which then waits for their restart.
+        Duration silenceMax = Duration.ofSeconds(FaultCluster.SPARSE ? 60 : 20);
+        return new Fault("kill -9 a minority", BRIEFLY, silenceMax, (cluster, random) -> {
             List<Integer> killed = order(cluster, random).subList(0, (cluster.size() - 1) / 2);
             for (int node : killed) {
                 cluster.node(node).process().destroy();
@@ -66,7 +68,11 @@ final class ProcessFaults {
     }
 
     /** The last one may be away for long: the others have to lead everything without it. */
-    static void startAllButOneFirst(FaultCluster cluster, List<Integer> order) throws Exception {
+    static void startAllButOneFirst(FaultCluster cluster, List<Integer> stopped) throws Exception {
+        List<Integer> order = new ArrayList<>(stopped);
+        if (FaultCluster.SPARSE) {
+            Collections.reverse(order); // The broker that stopped last may be the only member of an ISR.
+        }
         List<Integer> first = order.subList(0, Math.max(order.size() - 1, 1));
         cluster.start(first);
         for (int partition = 0; partition < cluster.partitions(); partition++) {

@@ -47,7 +47,9 @@ final class TransactionParts {
             if (leader != node) {
                 return leader;
             }
-            List<Integer> others = load.cluster().othersThan(node);
+            List<Integer> others = load.cluster().replicasOf(led).stream()
+                    .filter(other -> other != node)
+                    .toList();
             List<Integer> replicas = List.of(others.get(0), others.get(1), node);
             admin.alterPartitionReassignments(Map.of(led, Optional.of(new NewPartitionReassignment(replicas))))
                     .all()

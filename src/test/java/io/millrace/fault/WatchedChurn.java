@@ -30,6 +30,7 @@ final class WatchedChurn implements AutoCloseable {
         this.target = new ChurnTarget(
                 cluster.bootstrap(),
                 cluster.nodeIds().stream().map(cluster::logDirs).toList(),
+                cluster.replicas(),
                 ROUND,
                 System::nanoTime);
         this.load = start();

@@ -4,24 +4,29 @@ import io.millrace.fault.history.LogBatches;
 import io.millrace.fault.history.Violation;
 import io.millrace.fault.history.Violation.Kind;
 import io.millrace.testkit.Await;
+import io.millrace.testkit.Clients;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 
 /** The result of checking running brokers against a {@link ChurnHistory}, through clients and in their log directories. */
 public record ChurnCheck(ChurnContents contents, List<Violation> violations) {
     /**
-     * Checks brokers that each have a replica of every partition.
+     * Checks brokers whose replicas of these topics are not being moved.
      *
      * @param brokers the log directories of each broker
      */
@@ -34,24 +39,54 @@ public record ChurnCheck(ChurnContents contents, List<Violation> violations) {
             contents = ChurnContents.read(bootstrap);
             found = history.check(contents, time);
         }
-        return new ChurnCheck(contents, found.isEmpty() ? awaitFiles(contents, brokers) : found);
+        return new ChurnCheck(
+                contents,
+                found.isEmpty()
+                        ? awaitFiles(contents, assignment(contents, bootstrap, brokers.size()), brokers)
+                        : found);
     }
 
     private static boolean isOfCompaction(Violation violation) {
         return violation.kind() == Kind.RESURRECTED && violation.partition().startsWith(ChurnTopic.COMPACTED.topic());
     }
 
+    /** Returns the IDs of the brokers that each partition is assigned to. */
+    private static Map<TopicPartition, List<Integer>> assignment(
+            ChurnContents contents, String bootstrap, int brokers) {
+        Map<TopicPartition, List<Integer>> assignment = new HashMap<>();
+        if (brokers == 1) {
+            contents.partitions().keySet().forEach(partition -> assignment.put(partition, List.of(1)));
+            return assignment;
+        }
+        Set<String> topics = contents.partitions().keySet().stream()
+                .map(TopicPartition::topic)
+                .collect(Collectors.toSet());
+        try (Admin admin = Clients.admin(bootstrap)) {
+            Await.until(
+                            "the topics are described",
+                            Await.PATIENCE,
+                            () -> admin.describeTopics(topics).allTopicNames().get(),
+                            any -> true)
+                    .forEach((name, topic) -> topic.partitions()
+                            .forEach(partition -> assignment.put(
+                                    new TopicPartition(name, partition.partition()),
+                                    partition.replicas().stream().map(Node::id).toList())));
+        }
+        return assignment;
+    }
+
     /** Brokers delete directories, finish moves and catch up in the background. */
-    private static List<Violation> awaitFiles(ChurnContents contents, List<List<Path>> brokers) {
+    private static List<Violation> awaitFiles(
+            ChurnContents contents, Map<TopicPartition, List<Integer>> assignment, List<List<Path>> brokers) {
         List<Violation> latest = new ArrayList<>();
         try {
             Await.until("the log directories hold one identical replica of each partition", () -> {
                 List<Violation> found = new ArrayList<>();
-                for (List<Path> logDirs : brokers) {
-                    found.addAll(checkDirectories(contents, logDirs));
+                for (int broker = 1; broker <= brokers.size(); broker++) {
+                    found.addAll(checkDirectories(assignment, broker, brokers.get(broker - 1)));
                 }
                 if (found.isEmpty() && brokers.size() > 1) {
-                    found.addAll(compareReplicas(contents, brokers));
+                    found.addAll(compareReplicas(contents, assignment, brokers));
                 }
                 latest.clear();
                 latest.addAll(found);
@@ -65,10 +100,12 @@ public record ChurnCheck(ChurnContents contents, List<Violation> violations) {
         return latest;
     }
 
-    private static List<Violation> checkDirectories(ChurnContents contents, List<Path> logDirs) throws IOException {
+    private static List<Violation> checkDirectories(
+            Map<TopicPartition, List<Integer>> assignment, int broker, List<Path> logDirs) throws IOException {
         List<Violation> found = new ArrayList<>();
-        Set<String> expected = contents.partitions().keySet().stream()
-                .map(TopicPartition::toString)
+        Set<String> expected = assignment.entrySet().stream()
+                .filter(assigned -> assigned.getValue().contains(broker))
+                .map(assigned -> assigned.getKey().toString())
                 .collect(Collectors.toCollection(HashSet::new));
         for (Path logDir : logDirs) {
             try (Stream<Path> children = Files.list(logDir)) {
@@ -85,7 +122,8 @@ public record ChurnCheck(ChurnContents contents, List<Violation> violations) {
     }
 
     /** Leaves out the topics that each replica cleans at its own pace. */
-    private static List<Violation> compareReplicas(ChurnContents contents, List<List<Path>> brokers)
+    private static List<Violation> compareReplicas(
+            ChurnContents contents, Map<TopicPartition, List<Integer>> assignment, List<List<Path>> allBrokers)
             throws IOException {
         List<Violation> found = new ArrayList<>();
         for (TopicPartition partition : contents.partitions().keySet()) {
@@ -93,6 +131,9 @@ public record ChurnCheck(ChurnContents contents, List<Violation> violations) {
                     .contains(partition.topic())) {
                 continue;
             }
+            List<List<Path>> brokers = Objects.requireNonNull(assignment.get(partition)).stream()
+                    .map(broker -> allBrokers.get(broker - 1))
+                    .toList();
             long start = contents.of(partition).logStartOffset();
             Map<Long, ByteBuffer> first = batches(partition, start, brokers.get(0));
             for (List<Path> other : brokers.subList(1, brokers.size())) {

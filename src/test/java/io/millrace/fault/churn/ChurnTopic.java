@@ -18,7 +18,7 @@ public enum ChurnTopic {
     RECREATED(4, 300);
 
     static final int RETENTION_BYTES = 4_000;
-    static final String PREFIX = "churn-";
+    public static final String PREFIX = "churn-";
 
     private final int partitions;
     private final int roundsPerSegment;
