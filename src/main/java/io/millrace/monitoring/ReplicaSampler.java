@@ -11,34 +11,47 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Divides this broker's replicas into the shards of the ISR map, and describes the shards that have changed. A replica
  * stays in its shard, so creating or deleting one changes only that shard. Confined to one task at a time.
  *
- * <p>An unchanged replica costs a few reads of published state and no allocation. Log compaction and moves between log
- * directories publish nothing, so each sample also describes a twelfth of the shards unconditionally.
+ * <p>Replicas mark their shard when they change, so a sample does not visit idle ones. What changes without a mark,
+ * such as the start of the log in remote storage, is found by a refresh of each shard every five minutes.
  */
 public final class ReplicaSampler {
     static final int REPLICAS_PER_SHARD = 256;
-    static final int SAMPLES_PER_REFRESH = 12;
+    static final int SAMPLES_PER_REFRESH = 60;
 
     private final HostedPartitions partitions;
     private final List<Path> logDirs;
     private final IsrMapWriter writer;
     private final List<Shard> shards = new ArrayList<>();
     private long partitionsVersion = -1;
-    private long imageVersion = -1;
     private long samples;
     private long lastSampleNanos;
 
     private static final class Shard {
         final List<SampledReplica> replicas = new ArrayList<>();
         final int[] replicasByLogDir;
-        boolean resized;
+        final AtomicBoolean changed = new AtomicBoolean();
+        final Runnable markChanged = () -> {
+            if (!changed.get()) {
+                changed.set(true);
+            }
+        };
+        boolean changedBefore;
 
         Shard(int logDirs) {
             this.replicasByLogDir = new int[logDirs];
+        }
+
+        /** A mark counts for two samples: rates must return to zero, and a mark can precede its change. */
+        boolean takeChange() {
+            boolean wasChanged = changedBefore;
+            changedBefore = changed.getAndSet(false);
+            return wasChanged || changedBefore;
         }
     }
 
@@ -58,15 +71,13 @@ public final class ReplicaSampler {
         }
         // The first sample has no interval to compute rates from.
         double perSecond = samples == 0 ? 0 : 1e9 / Math.max(1, nowNanos - lastSampleNanos);
-        boolean isNewImage = image.version() != imageVersion;
         for (int index = 0; index < shards.size(); index++) {
             Shard shard = shards.get(index);
             boolean isDue = index % SAMPLES_PER_REFRESH == samples % SAMPLES_PER_REFRESH;
-            if (isDue || shard.resized || hasChanged(shard, image, isNewImage)) {
+            if (shard.takeChange() || isDue) {
                 writer.stage(index, describe(shard, image, perSecond));
             }
         }
-        imageVersion = image.version();
         lastSampleNanos = nowNanos;
         samples++;
     }
@@ -74,15 +85,6 @@ public final class ReplicaSampler {
     /** Returns the number of replicas that the samples have found in a log directory. */
     public int replicasIn(int logDir) {
         return shards.stream().mapToInt(shard -> shard.replicasByLogDir[logDir]).sum();
-    }
-
-    private static boolean hasChanged(Shard shard, ClusterImage image, boolean isNewImage) {
-        for (SampledReplica replica : shard.replicas) {
-            if (replica.hasChanged() || (isNewImage && replica.hasChangedIn(image))) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private List<ReplicaReport> describe(Shard shard, ClusterImage image, double perSecond) {
@@ -93,7 +95,6 @@ public final class ReplicaSampler {
             shard.replicasByLogDir[logDir]++;
             reports.add(replica.sample(image, logDir, perSecond));
         }
-        shard.resized = false;
         return reports;
     }
 
@@ -102,7 +103,9 @@ public final class ReplicaSampler {
         List<HostedPartition> hosted = partitions.all();
         Set<HostedPartition> unassigned = new HashSet<>(hosted);
         for (Shard shard : shards) {
-            shard.resized |= shard.replicas.removeIf(replica -> !unassigned.remove(replica.hosted()));
+            if (shard.replicas.removeIf(replica -> !unassigned.remove(replica.hosted()))) {
+                shard.markChanged.run();
+            }
         }
         int index = 0;
         for (HostedPartition partition : hosted) {
@@ -113,8 +116,10 @@ public final class ReplicaSampler {
                 if (index == shards.size()) {
                     shards.add(new Shard(logDirs.size()));
                 }
-                shards.get(index).replicas.add(new SampledReplica(partition));
-                shards.get(index).resized = true;
+                Shard shard = shards.get(index);
+                shard.replicas.add(new SampledReplica(partition));
+                partition.onChange(shard.markChanged);
+                shard.markChanged.run();
             }
         }
     }

@@ -17,17 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A local replica, and enough of its last sample to detect a change. Confined to the {@link ReplicaSampler}. */
+/** A local replica, and its traffic at the last sample. Confined to the {@link ReplicaSampler}. */
 final class SampledReplica {
-    private static final int NOT_REGISTERED = -1;
-
     private final HostedPartition hosted;
-    private @Nullable PartitionSnapshot snapshot;
     private Load totals = Load.NONE;
-    private int partitionEpoch = NOT_REGISTERED;
-
-    /** Whether the last sample had traffic or lag, which can end without any other change. */
-    private boolean wasActive;
 
     SampledReplica(HostedPartition hosted) {
         this.hosted = hosted;
@@ -35,16 +28,6 @@ final class SampledReplica {
 
     HostedPartition hosted() {
         return hosted;
-    }
-
-    @SuppressWarnings("ReferenceEquality") // The owner publishes a new snapshot only on a change.
-    boolean hasChanged() {
-        return wasActive || hosted.snapshot() != snapshot || hosted.traffic().bytesOut() != totals.bytesOut();
-    }
-
-    /** Returns whether the partition's replicas or ISR differ from those of the last sample. */
-    boolean hasChangedIn(ClusterImage image) {
-        return epochOf(registration(image)) != partitionEpoch;
     }
 
     /** @param perSecond converts the traffic since the last sample to a rate */
@@ -58,10 +41,6 @@ final class SampledReplica {
         Load before = totals;
         Counts counts = hosted.traffic().counts();
         Load after = new Load(counts.recordsIn(), counts.bytesIn(), counts.bytesOut());
-        snapshot = now;
-        partitionEpoch = epochOf(registration);
-        wasActive = !after.equals(before)
-                || leadership.filter(SampledReplica::hasLag).isPresent();
         totals = after.equals(before) ? before : after; // Replicas without traffic share one instance.
         return new ReplicaReport(
                 new PartitionId(hosted.topicId(), hosted.topicPartition().partition()),
@@ -96,19 +75,11 @@ final class SampledReplica {
         return followers;
     }
 
-    private static boolean hasLag(Leadership leadership) {
-        return leadership.followers().stream().anyMatch(follower -> follower.lag() > 0);
-    }
-
     private @Nullable PartitionRegistration registration(ClusterImage image) {
         TopicRegistration topic = image.topicsById().get(hosted.topicId());
         int partition = hosted.topicPartition().partition();
         return topic == null || partition >= topic.partitions().size()
                 ? null
                 : topic.partitions().get(partition);
-    }
-
-    private static int epochOf(@Nullable PartitionRegistration registration) {
-        return registration == null ? NOT_REGISTERED : registration.partitionEpoch();
     }
 }

@@ -68,6 +68,7 @@ public final class HostedPartition {
 
     private ChangeFeed<HostedPartition>.@Nullable Entry changeEntry;
 
+    private volatile Runnable changeListener = () -> {};
     private volatile PartitionSnapshot snapshot;
     private volatile FollowerPosition followerPosition = FollowerPosition.NONE;
 
@@ -205,6 +206,15 @@ public final class HostedPartition {
         if (changeEntry != null) {
             changeEntry.markChanged();
         }
+        changeListener.run();
+    }
+
+    /**
+     * Sets the only listener that runs when the partition's state or traffic may be changing. It runs on the produce and
+     * fetch paths, so it must only set a flag.
+     */
+    public void onChange(Runnable listener) {
+        changeListener = listener;
     }
 
     /** See {@link HostedPartitions#faulty}. */

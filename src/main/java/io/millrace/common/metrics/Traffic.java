@@ -26,10 +26,6 @@ public final class Traffic {
         bytesOut.add(bytes);
     }
 
-    public long bytesOut() {
-        return bytesOut.sum();
-    }
-
     /** Returns the current counts. */
     public Counts counts() {
         return new Counts(
