@@ -8,6 +8,7 @@ import { Link } from '../lib/router.js';
 import { CopyButton, Panel } from '../components/parts.js';
 import { partitionLink } from './links.js';
 import { useNoQuorum } from '../lib/live.js';
+import { REPORTED, ReportAge } from '../components/ReportAge.js';
 
 const NAMED = 5;
 
@@ -58,7 +59,7 @@ const PHASES = {
 
 /** Why a running broker is not ready, and what to do. Renders nothing for a healthy broker. */
 export function Unready({ broker: { id, state } }) {
-  const health = useLoad((signal) => get('/admin/health', {}, signal), [], { everyMs: 5_000 }).value;
+  const health = useLoad((signal) => get('/admin/health', REPORTED, signal), [], { everyMs: 5_000 }).value;
   const silent = state === 'ACTIVE' && health?.unanswered.includes(id);
   const reasons = health?.brokers.find(({ broker }) => broker === id)?.reasons.filter(({ good }) => !good) ?? [];
   const phase = PHASES[state];
@@ -67,7 +68,7 @@ export function Unready({ broker: { id, state } }) {
     ${silent && html`<p>The broker is registered as active, but does not respond to status requests. It may be hung, or partitioned from the broker that serves this console. If this lasts for a minute, restart it:</p><${Command} text="systemctl restart millrace" />`}
     ${phase && html`<p>${phase}</p>`}
     ${reasons.filter(({ name }) => !phase || name !== 'registration').map(({ name, detail }) => html`<div key=${name}><p><strong>${name}</strong>: ${detail}.</p><p class="quiet">${ADVICE[name] ?? 'Check the broker log for details.'}</p></div>`)}
-    <p class="quiet">Broker log: <code>journalctl -u millrace</code></p></section></div><//>`;
+    <p class="quiet">Broker log: <code>journalctl -u millrace</code></p><${ReportAge} of=${health?.brokers.filter(({ broker }) => broker === id)} /></section></div><//>`;
 }
 
 const Command = ({ text }) => html`<div class="command"><code>${text}</code><${CopyButton} text=${text} what="The command" /></div>`;

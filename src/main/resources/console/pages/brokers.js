@@ -8,6 +8,7 @@ import { Table } from '../components/Table.js';
 import { Badge, Meter, PageHead } from '../components/parts.js';
 import { ClusterUnseen, Problem } from '../components/states.js';
 import { BalancerPanel } from './balancer.js';
+import { REPORTED, ReportAge } from '../components/ReportAge.js';
 import { brokerLink } from './links.js';
 
 const WORTH_SAYING_HOURS = 24 * 14;
@@ -30,7 +31,7 @@ export function BrokerState({ broker, silent }) {
 /** All brokers with their state, leader and replica counts, and disk usage. */
 export default function BrokersPage() {
   const cluster = useCluster();
-  const disks = useLoad((signal) => get('/admin/disks', {}, signal), [], { everyMs: 10_000 });
+  const disks = useLoad((signal) => get('/admin/disks', REPORTED, signal), [], { everyMs: 10_000 });
   if (!cluster) return html`<${Page}><${PageHead} title="Brokers" /><${ClusterUnseen} /><//>`;
   const { brokers } = cluster;
   const silent = (id) => disks.value?.unanswered.includes(id);
@@ -44,7 +45,7 @@ export default function BrokersPage() {
     { key: 'disk', title: 'Disk', width: '200px', cell: ({ id }) => html`<${BrokerDisks} disks=${disks.value?.disks.filter(({ broker }) => broker === id)} unknown=${silent(id)} />` },
   ];
   return html`<${Page}>
-    <${PageHead} title="Brokers" about=${plural(brokers.length, 'broker')} />
+    <${PageHead} title="Brokers" about=${plural(brokers.length, 'broker')}><${ReportAge} of=${disks.value?.disks} /><//>
     <${Problem} error=${disks.error} />
     <${Table} label="Brokers" columns=${columns} rows=${brokers} rowKey=${({ id }) => id} />
     <${BalancerPanel} />

@@ -12,6 +12,7 @@ import { Page } from '../components/Page.js';
 import { Table } from '../components/Table.js';
 import { Figure, PageHead, Panel } from '../components/parts.js';
 import { ClusterUnseen, Loaded } from '../components/states.js';
+import { REPORTED, ReportAge } from '../components/ReportAge.js';
 import { BrokerDisks, BrokerState } from './brokers.js';
 import { brokerHref } from './links.js';
 import { Traffic, useTraffic } from './overview-traffic.js';
@@ -24,7 +25,7 @@ export default function OverviewPage() {
     // This is the landing page. Users who cannot describe the cluster are redirected to the topics.
     if (refusal) navigate('/console/topics', { replace: true });
   }, [refusal]);
-  const disks = useLoad((signal) => get('/admin/disks', {}, signal), [], { everyMs: 15_000 });
+  const disks = useLoad((signal) => get('/admin/disks', REPORTED, signal), [], { everyMs: 15_000 });
   const alerts = useAlerts();
   if (refusal) return html`<${Page} />`;
   if (!cluster) return html`<${Page}><${PageHead} title="Overview" /><${ClusterUnseen} what="Loading cluster status" /><//>`;
@@ -32,7 +33,7 @@ export default function OverviewPage() {
   return html`<${Page}>
     <${PageHead} title="Overview" about=${`${plural(brokers.length, 'broker')}, ${plural(counts.topics, 'topic')}, ${plural(counts.partitions, 'partition')}`} />
     <${Loaded} from=${alerts} what="Loading alerts">${(found) => html`<${Standing} found=${found} cluster=${cluster} />`}<//>
-    <${Panel} title="Brokers"><${Table} bare label="Brokers" columns=${brokerColumns(disks.value)} rows=${brokers} rowKey=${({ id }) => id} /><//>
+    <${Panel} title="Brokers" actions=${html`<${ReportAge} of=${disks.value?.disks} />`}><${Table} bare label="Brokers" columns=${brokerColumns(disks.value)} rows=${brokers} rowKey=${({ id }) => id} /><//>
     <${Now} cluster=${cluster} />
   <//>`;
 }

@@ -8,6 +8,7 @@ import { Page } from '../components/Page.js';
 import { Table } from '../components/Table.js';
 import { Badge, ChangeButton, Choice, Figure, Meter, Nodes, PageHead, Panel } from '../components/parts.js';
 import { Empty, Failed, Loaded, Loading, Problem } from '../components/states.js';
+import { REPORTED, ReportAge } from '../components/ReportAge.js';
 import { brokerLink, messagesButton, messagesHref, partitionHref, topicLink } from './links.js';
 import { CancelMoveDialog, ElectDialog, RecreateDialog, UncleanElectDialog } from './partition-changes.js';
 import { ReassignDialog } from './reassign.js';
@@ -18,7 +19,7 @@ export default function PartitionPage({ params: { topic, partition } }) {
   const [dialog, setDialog] = useState('');
   const load = useLoad(
     async (signal) => {
-      const [registered, described] = await Promise.all([get(path`/admin/topics/${topic}`, {}, signal), get(path`/admin/topics/${topic}/replicas`, {}, signal)]);
+      const [registered, described] = await Promise.all([get(path`/admin/topics/${topic}`, {}, signal), get(path`/admin/topics/${topic}/replicas`, REPORTED, signal)]);
       const here = ({ partition: number }) => String(number) === partition;
       return { count: registered.partitions.length, registered: registered.partitions.find(here), replicas: described.partitions.find(here)?.replicas ?? [] };
     },
@@ -97,7 +98,7 @@ function Replicas({ registered, replicas }) {
     { key: 'size', title: 'Size', number: true, width: '110px', cell: ({ size_bytes: size }) => bytes(size) },
     { key: 'directory', title: 'Log directory', cell: ({ directory }) => html`<code>${directory}</code>` },
   ];
-  return html`<${Panel} title="Replicas"><${Table} bare label="Replicas" columns=${columns} rows=${rows} rowKey=${({ broker }) => broker} /><//>`;
+  return html`<${Panel} title="Replicas" actions=${html`<${ReportAge} of=${replicas} />`}><${Table} bare label="Replicas" columns=${columns} rows=${rows} rowKey=${({ broker }) => broker} /><//>`;
 }
 
 const SEGMENT_COLUMNS = [

@@ -10,6 +10,7 @@ import { SearchBox } from '../components/SearchBox.js';
 import { Table, VirtualTable } from '../components/Table.js';
 import { ChangeButton, Choice, Nodes, PageHead } from '../components/parts.js';
 import { Empty, Failed, Incomplete, Loaded, Loading, Problem } from '../components/states.js';
+import { REPORTED, ReportAge } from '../components/ReportAge.js';
 import { partitionLink } from './links.js';
 import { ElectDialog } from './partition-changes.js';
 import { ReassignDialog } from './reassign.js';
@@ -111,9 +112,9 @@ const HOT_COLUMNS = [
 ];
 
 function Hottest() {
-  const load = useLoad((signal) => get('/admin/hot-partitions', { limit: HOTTEST }, signal), [], { everyMs: 5_000 });
+  const load = useLoad((signal) => get('/admin/hot-partitions', { limit: HOTTEST, ...REPORTED }, signal), [], { everyMs: 5_000 });
   return html`<${Loaded} from=${load} what="Loading partition traffic">${({ partitions, unanswered }) => html`<${Incomplete} unanswered=${unanswered} what="Partitions" />${
     partitions.length === 0
       ? !unanswered.length && html`<${Empty} icon="check" title="No traffic">No records were produced or consumed in the last few seconds.<//>`
-      : html`<${Table} low=${false} label="Busiest partitions" columns=${HOT_COLUMNS} rows=${partitions} rowKey=${id} />`}`}<//>`;
+      : html`<${ReportAge} of=${partitions} /><${Table} low=${false} label="Busiest partitions" columns=${HOT_COLUMNS} rows=${partitions} rowKey=${id} />`}`}<//>`;
 }

@@ -6,6 +6,7 @@ import { bytes, count, orUnknown } from '../lib/format.js';
 import { sorted, VirtualTable } from '../components/Table.js';
 import { Badge, Nodes } from '../components/parts.js';
 import { Problem } from '../components/states.js';
+import { REPORTED, ReportAge } from '../components/ReportAge.js';
 import { partitionLink } from './links.js';
 import { TopicStore } from './topic-store.js';
 
@@ -48,7 +49,7 @@ function row(registered, described) {
 /** The partitions of one topic. */
 export function TopicPartitions({ topic, registered, tiered }) {
   const [sort, setSort] = useState({ by: 'partition', down: false });
-  const load = useLoad((signal) => get(path`/admin/topics/${topic}/replicas`, {}, signal), [topic], { everyMs: 5_000 });
+  const load = useLoad((signal) => get(path`/admin/topics/${topic}/replicas`, REPORTED, signal), [topic], { everyMs: 5_000 });
   const rows = useMemo(() => {
     const described = new Map(load.value?.partitions.map((each) => [each.partition, each]) ?? []);
     return sorted(registered.map((partition) => row(partition, described.get(partition.partition))), sort, COLUMNS);
@@ -56,5 +57,6 @@ export function TopicPartitions({ topic, registered, tiered }) {
   const columns = registered.some(({ remote }) => remote) ? [...COLUMNS, REMOTE] : COLUMNS;
   return html`<${Problem} error=${load.error} />
     ${tiered && html`<${TopicStore} topic=${topic} />`}
+    <${ReportAge} of=${load.value?.partitions.flatMap(({ replicas }) => replicas)} />
     <${VirtualTable} label="Partitions of ${topic}" columns=${columns} pages=${localPages(rows)} rowKey=${({ partition }) => partition} sort=${sort} onSort=${setSort} />`;
 }

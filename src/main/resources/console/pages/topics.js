@@ -13,6 +13,7 @@ import { SearchBox } from '../components/SearchBox.js';
 import { VirtualTable } from '../components/Table.js';
 import { Badge, ChangeButton, PageHead } from '../components/parts.js';
 import { Empty, Failed, Loading, Problem } from '../components/states.js';
+import { REPORTED, ReportAge } from '../components/ReportAge.js';
 import { topicHref, topicLink } from './links.js';
 import { CreateTopicDialog } from './topic-create.js';
 import { ConfigureTopicsDialog, DeleteTopicsDialog, EmptyTopicsDialog } from './topics-changes.js';
@@ -41,7 +42,7 @@ function TopicState({ topic }) {
 }
 
 async function ask(query, page, signal) {
-  const { total, topics } = await get('/admin/topics', { ...query, page, page_size: PAGE_SIZE }, signal);
+  const { total, topics } = await get('/admin/topics', { ...query, ...REPORTED, page, page_size: PAGE_SIZE }, signal);
   return { total, rows: topics };
 }
 
@@ -78,6 +79,7 @@ export default function TopicsPage() {
     <div class="bar">
       <${SearchBox} label="Search topics" value=${search} onSearch=${(text) => setQuery({ search: text })} />
       <label class="check"><input type="checkbox" checked=${internal === 'true'} onChange=${(event) => setQuery({ internal: event.currentTarget.checked && 'true' })} />Show internal topics</label>
+      <${ReportAge} of=${pages.total ? [pages.rowAt(0)] : []} />
       ${chosen.size > 0 && html`<span class="push bar"><span>${plural(chosen.size, 'topic')} selected</span>
         <button type="button" class="link" onClick=${() => setChosen(new Set())}>Clear selection</button>
         <${ChangeButton} onClick=${() => setDialog('configure')}>Edit config<//>

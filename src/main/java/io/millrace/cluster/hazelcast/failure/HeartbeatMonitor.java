@@ -1,6 +1,5 @@
 package io.millrace.cluster.hazelcast.failure;
 
-import java.util.List;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
@@ -8,6 +7,7 @@ import com.hazelcast.instance.impl.Node;
 import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
 import io.millrace.common.Clock;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -65,7 +65,8 @@ public final class HeartbeatMonitor {
         long intervalMs = FailureDetector.CHECK_INTERVAL_MS;
         node.getNodeEngine()
                 .getExecutionService()
-                .scheduleWithRepetition(CLUSTER_EXECUTOR, this::checkOrLog, intervalMs, intervalMs, TimeUnit.MILLISECONDS);
+                .scheduleWithRepetition(
+                        CLUSTER_EXECUTOR, this::checkOrLog, intervalMs, intervalMs, TimeUnit.MILLISECONDS);
     }
 
     /** Returns the factor by which the heartbeat and election timeouts are currently lengthened. */
