@@ -15,7 +15,7 @@ import { toast } from '../components/Toasts.js';
 import { Badge, ChangeButton, PageHead } from '../components/parts.js';
 import { Empty, Loaded } from '../components/states.js';
 import { DeliveryDialog } from './alert-delivery.js';
-import { Findings, Since } from '../components/Findings.js';
+import { Findings, HotKeys, Since } from '../components/Findings.js';
 import { nextStep } from './next-steps.js';
 
 const MUTES = [['1', 'For 1 hour'], ['8', 'For 8 hours'], ['168', 'For 1 week'], ['', 'Permanently']];
@@ -33,8 +33,8 @@ const Severity = ({ alert: { severity, muted } }) => html`<${Badge} tone=${muted
 const columns = (change, phone) => [
   { key: 'severity', title: 'Severity', spare: true, width: '96px', cell: (alert) => html`<${Severity} alert=${alert} />` },
   { key: 'message', title: 'Description', least: 200, cell: (alert) => (phone
-    ? html`<div class="deed anywhere"><span><${Severity} alert=${alert} /> <${Since} alert=${alert} /></span>${alert.message}<${Next} alert=${alert} /></div>`
-    : alert.message) },
+    ? html`<div class="deed anywhere"><span><${Severity} alert=${alert} /> <${Since} alert=${alert} /></span><span>${alert.message}<${HotKeys} keys=${alert.keys} /></span><${Next} alert=${alert} /></div>`
+    : html`${alert.message}<${HotKeys} keys=${alert.keys} />`) },
   { key: 'next', title: 'Suggested action', spare: true, width: '170px', cell: (alert) => html`<${Next} alert=${alert} />` },
   { key: 'since', title: 'Duration', spare: true, width: '130px', cell: (alert) => html`<${Since} alert=${alert} />` },
   { key: 'mute', title: 'Mute', hidden: true, stays: true, width: '110px', cell: (alert) => (alert.muted

@@ -1,5 +1,5 @@
 // The suggested action for each kind of alert, and the page for it.
-import { brokerHref, groupHref } from './links.js';
+import { brokerHref, groupHref, partitionHref } from './links.js';
 
 const PARTITIONS = {
   offline_partitions: ['Elect a leader', '/console/partitions?state=leaderless'],
@@ -8,10 +8,11 @@ const PARTITIONS = {
 };
 
 /** {label, href}, or null if the console offers no action. */
-export function nextStep({ name, broker, group, link, waits_for: away = [] }) {
+export function nextStep({ name, broker, group, link, topic, partition, waits_for: away = [] }) {
   if (away.length === 1) return { label: `Recover broker ${away[0]}`, href: brokerHref(away[0]) };
   if (away.length > 1) return { label: 'Recover brokers', href: '/console/brokers' };
   if (PARTITIONS[name]) return { label: PARTITIONS[name][0], href: PARTITIONS[name][1] };
+  if (name === 'hot_partition') return { label: 'View partition', href: partitionHref({ topic, partition }) };
   if (group) return { label: 'View group', href: groupHref(group) };
   if (link) return { label: 'View mirror', href: '/console/mirrors' };
   if (/^disk_/.test(name)) return { label: 'Free up space', href: `${brokerHref(broker)}?tab=log-dirs` };

@@ -1,6 +1,7 @@
 package io.millrace.server;
 
 import io.millrace.common.Clock;
+import io.millrace.common.config.AlertConfig;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.SecurityProtocol;
 import io.millrace.common.metrics.Traffic.Counts;
@@ -31,6 +32,7 @@ import io.millrace.http.alert.AlertAggregator;
 import io.millrace.http.alert.AlertNotifier;
 import io.millrace.http.alert.AlertResource;
 import io.millrace.http.alert.AlertSource;
+import io.millrace.http.alert.HotPartitionAlerts;
 import io.millrace.http.alert.LocalAlertDetector;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.RoutedOffsets;
@@ -44,6 +46,7 @@ import io.millrace.metadata.access.AccessService;
 import io.millrace.metadata.service.QuotaService;
 import io.millrace.metadata.service.UserService;
 import io.millrace.monitoring.BrokerDiagnostics;
+import io.millrace.monitoring.HotPartitionDetector;
 import io.millrace.monitoring.NodeTotals;
 import io.millrace.monitoring.UnavailablePartitions;
 import io.millrace.partition.service.ReadSource;
@@ -212,7 +215,8 @@ final class AdminRouteWiring {
             ScatterGather allBrokers,
             Supplier<List<HealthCheck>> health,
             BooleanSupplier isServing) {
-        List<AlertSource> sources = new ArrayList<>();
+        HotPartitionAlerts hotPartitions = startHotPartitionAlerts(vertx, allBrokers);
+        List<AlertSource> sources = new ArrayList<>(List.of(hotPartitions));
         features.forEach(feature -> sources.addAll(feature.alerts()));
         LocalAlertDetector detector = new LocalAlertDetector(
                 services.groupDiagnostics(),
@@ -239,7 +243,20 @@ final class AdminRouteWiring {
         AlertNotifier notifier = new AlertNotifier(
                 vertx, aggregator, services.configs(), services.cluster(), clock, clock::nowMs, isReporter, intervalMs);
         notifier.start();
-        new AlertResource(aggregator, notifier, mutatingServices.configs(), clock::nowMs).addTo(routes);
+        new AlertResource(aggregator, notifier, hotPartitions, mutatingServices.configs(), clock::nowMs).addTo(routes);
+    }
+
+    private HotPartitionAlerts startHotPartitionAlerts(Vertx vertx, ScatterGather allBrokers) {
+        HotPartitionDetector detector = new HotPartitionDetector(diagnostics, config.nodeId());
+        vertx.setPeriodic(config.groups().alerts().checkIntervalMs(), tick -> {
+            AlertConfig alerts = services.configs().effective().alerts();
+            detector.check(
+                    services.cluster().image(),
+                    alerts.hotPartitionBytesPerSecond(),
+                    alerts.afterMs(),
+                    clock.monotonicMs());
+        });
+        return new HotPartitionAlerts(detector, allBrokers, services.staleAclError());
     }
 
     /** Routes for users and permissions. */

@@ -16,17 +16,13 @@ import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.ReportedState;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.proxy.TopicViews;
+import io.millrace.http.records.RecordKeyJson;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.monitoring.BrokerDiagnostics;
 import io.millrace.monitoring.KeyRanking.Ranking;
-import io.millrace.monitoring.RecordKey;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -141,8 +137,9 @@ public final class ReplicaResource {
     private static JsonObject toJson(Ranking ranking) {
         JsonArray keys = new JsonArray();
         ranking.keys()
-                .forEach(counted -> keys.add(
-                        toJson(counted.item()).put("records", counted.count()).put("error", counted.error())));
+                .forEach(counted -> keys.add(RecordKeyJson.of(counted.item())
+                        .put("records", counted.count())
+                        .put("error", counted.error())));
         return new JsonObject()
                 .put("from_offset", ranking.fromOffset())
                 .put("to_offset", ranking.toOffset())
@@ -150,25 +147,5 @@ public final class ReplicaResource {
                 .put("records_without_key", ranking.withoutKey())
                 .put("bytes", ranking.bytes())
                 .put("keys", keys);
-    }
-
-    /** Renders the key as base64, and also as text if it is valid UTF-8. */
-    private static JsonObject toJson(RecordKey key) {
-        ByteBuffer prefix = key.prefix();
-        byte[] bytes = new byte[prefix.remaining()];
-        prefix.get(bytes);
-        String text = null;
-        try {
-            text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
-        } catch (CharacterCodingException binary) {
-            // Not UTF-8, so only base64 is returned.
-        }
-        return new JsonObject()
-                .put("key", text)
-                .put("key_base64", Base64.getEncoder().encodeToString(bytes))
-                .put("key_cut", key.truncated());
     }
 }

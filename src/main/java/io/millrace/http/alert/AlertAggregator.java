@@ -96,6 +96,10 @@ public final class AlertAggregator {
             responded = List.copyOf(responded);
         }
 
+        Findings withAlerts(List<JsonObject> changed) {
+            return new Findings(timeMs, changed, pending, notices, unresponsive, responded);
+        }
+
         ApiReply reply() {
             return ApiReply.json(new JsonObject()
                     .put("time_ms", timeMs)

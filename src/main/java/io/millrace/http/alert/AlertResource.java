@@ -34,6 +34,7 @@ public final class AlertResource {
 
     private final AlertAggregator aggregator;
     private final AlertNotifier notifier;
+    private final HotPartitionAlerts hotPartitions;
     private final ConfigService configs;
     private final LongSupplier nowMs;
 
@@ -44,18 +45,20 @@ public final class AlertResource {
      * @param nowMs the wall clock
      */
     public AlertResource(
-            AlertAggregator aggregator, AlertNotifier notifier, ConfigService configs, LongSupplier nowMs) {
+            AlertAggregator aggregator,
+            AlertNotifier notifier,
+            HotPartitionAlerts hotPartitions,
+            ConfigService configs,
+            LongSupplier nowMs) {
         this.aggregator = aggregator;
         this.notifier = notifier;
+        this.hotPartitions = hotPartitions;
         this.configs = configs;
         this.nowMs = nowMs;
     }
 
     public void addTo(RouteTable.Builder routes) {
-        routes.get(
-                        "/admin/alerts",
-                        onCluster(DESCRIBE),
-                        request -> aggregator.findings().map(AlertAggregator.Findings::reply))
+        routes.get("/admin/alerts", onCluster(DESCRIBE), this::list)
                 .get("/admin/alerts/receivers", onCluster(DESCRIBE), request -> receivers())
                 .post("/admin/alerts/test", onCluster(ALTER), request -> test())
                 .post("/admin/alerts/mutes", onCluster(ALTER), this::mute)
@@ -63,6 +66,14 @@ public final class AlertResource {
                         .with("subject", text())
                         .with("hours", number()))
                 .delete("/admin/alerts/mutes", onCluster(ALTER), this::unmute, "alert", "subject");
+    }
+
+    private Future<ApiReply> list(ApiRequest request) {
+        return aggregator
+                .findings()
+                .compose(found -> hotPartitions
+                        .forCaller(found.alerts(), request)
+                        .map(alerts -> found.withAlerts(alerts).reply()));
     }
 
     private Future<ApiReply> receivers() {

@@ -10,7 +10,7 @@ import java.util.Map;
  * @param subject additional fields that tell this alert from others of its kind
  * @param isFailure whether it is critical and raised only once it has lasted; otherwise it is a warning, raised at once
  */
-public record LocalAlert(String kind, String message, Map<String, String> subject, boolean isFailure) {
+public record LocalAlert(String kind, String message, Map<String, ?> subject, boolean isFailure) {
 
     /** Creates a warning about the object that the field {@code subjectField} names. */
     public static LocalAlert warning(String kind, String message, String subjectField, String subject) {

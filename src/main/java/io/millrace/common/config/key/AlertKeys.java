@@ -24,6 +24,14 @@ final class AlertKeys {
                         "The time that a broker can be down, or a partition offline or under-replicated, before an"
                                 + " alert is raised. Set it higher than the duration of a restart."),
                 broker(
+                                "alert.hot.partition.bytes.per.second",
+                                LONG,
+                                "10485760",
+                                atLeast(0),
+                                "The produce rate above which a partition raises the hot_partition alert, if it also receives"
+                                        + " four times the mean of the other partitions of its topic. 0 disables the alert.")
+                        .dynamic(),
+                broker(
                                 "alert.muted",
                                 LIST,
                                 "",
