@@ -40,7 +40,6 @@ class BalancerIT {
             "balance.interval.ms", "1000",
             "balance.imbalance.delay.ms", "0",
             "balance.cooldown.ms", "2000",
-            "balance.dead.broker.delay.ms", "2000",
             "balance.disk.high.percent", "100",
             "balance.disk.low.percent", "99",
             "min.insync.replicas", "2");
@@ -53,32 +52,33 @@ class BalancerIT {
             cluster.start(1, 2, 3);
             cluster.createTopics(new NewTopic(TOPIC, PARTITIONS, (short) 3));
             try (SequencedLoad load = new SequencedLoad(
-                    SequencedLoad.Kind.IDEMPOTENT, cluster.bootstrap(), TOPIC, PARTITIONS, 200, 100_000_000)) {
+                    SequencedLoad.Kind.IDEMPOTENT, cluster.bootstrap(), TOPIC, PARTITIONS, 200, 200_000_000)) {
                 Await.until("records are acknowledged", () -> load.acknowledged() > PARTITIONS);
 
                 fourth.start();
                 HttpProbe http = new HttpProbe(fourth.http());
                 awaitPartitions(admin, "broker 4 has its share", all -> replicasOn(all, 4) >= 8 && ledBy(all, 4) >= 2);
-                JsonObject settled = awaitIdle(http);
-                Await.passing(Duration.ofSeconds(4));
-                assertThat(history(http))
-                        .as("the moves after two cooldowns")
-                        .isEqualTo(settled.getJsonObject("history"));
+                JsonObject settled = awaitNoMoreMoves(http);
+                assertThat(moves(settled))
+                        .filteredOn(move -> move.getString("kind").equals("replica"))
+                        .as("replica moves, of which a quarter of all replicas are needed")
+                        .hasSizeBetween(8, PARTITIONS);
 
+                String delay = "{\"configs\":{\"balance.dead.broker.delay.ms\":\"2s\"}}";
+                assertThat(http.send("PATCH", "/admin/cluster/configs", "application/json", delay)
+                                .status())
+                        .isEqualTo(200);
                 int controller = settled.getInteger("answered_by");
-                assertThat(controller)
-                        .as("the controller, which is killed next")
-                        .isBetween(1, 3);
                 cluster.node(controller).process().kill();
                 awaitPartitions(
                         admin,
                         "the dead broker's replicas are replaced",
                         all -> replicasOn(all, controller) == 0
                                 && all.stream().allMatch(one -> one.isr().size() == 3));
-                awaitIdle(http);
+                Await.slowlyUntil("the new controller is idle", TIMEOUT, () -> isIdle(status(http)));
 
-                assertThat(moves(history(http)))
-                        .containsAll(moves(settled.getJsonObject("history")))
+                assertThat(moves(status(http)))
+                        .containsAll(moves(settled))
                         .anyMatch(move -> move.getString("reason").equals("broker_down"));
                 try (ChildProcess command = InProcessCommand.run("balance", "--http", fourth.http())) {
                     assertThat(command.awaitExit(TIMEOUT)).isZero();
@@ -100,32 +100,41 @@ class BalancerIT {
         return node;
     }
 
-    private static JsonObject awaitIdle(HttpProbe http) {
-        return Await.until(
-                "the balancer is idle",
-                TIMEOUT,
-                () -> http.get("/admin/balance?limit=1000").json(),
-                status -> "idle".equals(status.getString("state")));
+    /** Returns the status once the balancer has been idle for two cooldowns. One that never settles times out. */
+    private static JsonObject awaitNoMoreMoves(HttpProbe http) {
+        Await.slowlyUntil("the balancer makes no more moves", TIMEOUT, () -> {
+            JsonObject before = status(http);
+            if (!isIdle(before)) {
+                return false;
+            }
+            Await.passing(Duration.ofSeconds(4));
+            JsonObject after = status(http);
+            return isIdle(after) && moves(after).equals(moves(before));
+        });
+        return Await.until("the controller responds", TIMEOUT, () -> status(http), BalancerIT::isIdle);
     }
 
-    private static JsonObject history(HttpProbe http) {
-        return http.get("/admin/balance?limit=1000").json().getJsonObject("history");
+    private static JsonObject status(HttpProbe http) {
+        return http.get("/admin/balance?limit=1000").json();
     }
 
-    private static List<JsonObject> moves(JsonObject list) {
-        return list.getJsonArray("moves").stream().map(JsonObject.class::cast).toList();
+    private static boolean isIdle(JsonObject status) {
+        return "idle".equals(status.getString("state"));
+    }
+
+    private static List<JsonObject> moves(JsonObject status) {
+        return status.getJsonObject("history").getJsonArray("moves").stream()
+                .map(JsonObject.class::cast)
+                .toList();
     }
 
     private static void awaitPartitions(Admin admin, String what, Predicate<List<TopicPartitionInfo>> wanted) {
-        Await.until(
-                what,
-                TIMEOUT,
-                () -> Objects.requireNonNull(admin.describeTopics(List.of(TOPIC))
-                                .allTopicNames()
-                                .get()
-                                .get(TOPIC))
-                        .partitions(),
-                all -> all.stream().allMatch(one -> one.replicas().size() == 3) && wanted.test(all));
+        Await.slowlyUntil(what, TIMEOUT, () -> {
+            var topics = admin.describeTopics(List.of(TOPIC)).allTopicNames().get();
+            List<TopicPartitionInfo> all =
+                    Objects.requireNonNull(topics.get(TOPIC)).partitions();
+            return all.stream().allMatch(one -> one.replicas().size() == 3) && wanted.test(all);
+        });
     }
 
     private static long replicasOn(List<TopicPartitionInfo> partitions, int broker) {

@@ -1,11 +1,11 @@
 package io.millrace.feature.balancer.runtime;
 
 import io.millrace.cluster.isrmap.IsrMap;
-import io.millrace.cluster.isrmap.LogDirReport;
 import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.BalanceConfig;
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.feature.balancer.runtime.BalancerMetrics.Gauges;
 import io.millrace.feature.balancer.runtime.BrokerTracker.Underloaded;
 import io.millrace.feature.balancer.runtime.MoveDecisions.Committed;
 import io.millrace.metadata.ChangeKind;
@@ -13,18 +13,16 @@ import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.metadata.balance.BalanceSettings.Mode;
-import io.millrace.metadata.controller.placement.RebalanceProposal;
 import io.millrace.metadata.move.MoveRegistration;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.internal.ContextInternal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +41,7 @@ public final class Balancer {
     private final Dependencies uses;
     private final ContextInternal context;
     private final WorkerExecutor worker;
+    private final UnderloadedBrokers underloaded;
 
     private boolean stepping;
     private volatile boolean stopped;
@@ -58,7 +57,6 @@ public final class Balancer {
 
     private @Nullable BalanceConfig roundConfig;
     private Optional<Headline> error = Optional.empty();
-    private List<Integer> loggedUnderloaded = List.of();
     private @Nullable Future<Round> preview;
 
     /** What the balancer is built from. Immutable. */
@@ -76,6 +74,7 @@ public final class Balancer {
         this.uses = uses;
         this.context = (ContextInternal) vertx.getOrCreateContext();
         this.worker = vertx.createSharedWorkerExecutor("millrace-balancer", 1);
+        this.underloaded = new UnderloadedBrokers(uses.brokers(), uses.isrMap());
     }
 
     /** Starts the balancer and returns the action that stops it. */
@@ -94,7 +93,7 @@ public final class Balancer {
         ClusterImage image = uses.cluster().image();
         if (!isController(image)) {
             reset();
-            uses.metrics().set(BalancerMetrics.Gauges.NONE);
+            uses.metrics().set(Gauges.NONE);
             return;
         }
         BalanceConfig config = config(image);
@@ -181,16 +180,7 @@ public final class Balancer {
     private void onCommitted(Committed committed) {
         for (MoveRegistration move : committed.moves()) {
             move.end().ifPresent(end -> uses.metrics().recordEnd(move, end.result()));
-            log.info(
-                    "Balancer move of {}-{} from {} to {} ({}) {}",
-                    move.topic(),
-                    move.partition().partition(),
-                    move.from(),
-                    move.to(),
-                    move.explanation(),
-                    move.end()
-                            .map(end -> (end.result() + " " + end.message()).strip())
-                            .orElse("STARTED"));
+            log.info("{}", Moves.describe(move));
         }
         if (committed.rejections().isEmpty()) {
             error = Optional.empty();
@@ -209,30 +199,10 @@ public final class Balancer {
     }
 
     private void publish(ClusterImage image, BalanceConfig config) {
-        List<Underloaded> underloaded = underloaded(image, config);
-        underloaded.stream()
-                .filter(broker -> !loggedUnderloaded.contains(broker.broker()))
-                .forEach(broker -> log.info("{} Run 'millrace balance' to preview the moves.", broker.message()));
-        loggedUnderloaded = underloaded.stream().map(Underloaded::broker).toList();
-        uses.metrics()
-                .set(new BalancerMetrics.Gauges(
-                        headline(image, config).state(),
-                        image.moves().inFlight().size(),
-                        underloaded.size()));
-    }
-
-    /** A broker that is draining or cordoned is meant to have few replicas. */
-    private List<Underloaded> underloaded(ClusterImage image, BalanceConfig config) {
-        if (RoundPlanner.mode(config) == Mode.ON) {
-            return List.of();
-        }
-        List<Integer> eligible = RebalanceProposal.candidates(image).stream()
-                .filter(id -> uses.isrMap()
-                        .summary(id)
-                        .map(report -> !report.status().logDirs().stream().allMatch(LogDirReport::cordoned))
-                        .orElse(true))
-                .toList();
-        return uses.brokers().underloaded(eligible);
+        List<Underloaded> found = underloaded.find(image, RoundPlanner.mode(config));
+        underloaded.logNew(found);
+        int inFlight = image.moves().inFlight().size();
+        uses.metrics().set(new Gauges(headline(image, config).state(), inFlight, found.size()));
     }
 
     private Headline headline(ClusterImage image, BalanceConfig config) {
@@ -253,8 +223,7 @@ public final class Balancer {
 
     /** Returns the state, with a preview if the balancer is off. Callable from any thread. */
     public Future<BalancerStatus> status() {
-        Context caller = context.owner().getOrCreateContext();
-        var reply = ((ContextInternal) caller).<BalancerStatus>promise();
+        Promise<BalancerStatus> reply = context.owner().getOrCreateContext().promise();
         context.runOnContext(arrived ->
                 context.succeededFuture().compose(ready -> statusHere()).onComplete(reply));
         return reply.future();
@@ -270,15 +239,11 @@ public final class Balancer {
                 config,
                 headline.state(),
                 headline.message(),
-                underloaded(image, config),
+                underloaded.find(image, RoundPlanner.mode(config)),
                 image.moves(),
                 round.map(Round::lags).orElse(Map.of()),
                 off,
-                round.stream()
-                        .flatMap(plan -> Stream.concat(
-                                off ? plan.starting().stream() : Stream.empty(), plan.deferred().stream()))
-                        .map(move -> Moves.registration(move, 0))
-                        .toList(),
+                round.map(plan -> plan.notStarted(off)).orElse(List.of()),
                 round.map(Round::waits).orElse(List.of())));
     }
 

@@ -14,8 +14,8 @@ record Headline(State state, String message) {
             new Headline(State.STANDALONE, "This broker is standalone, so there is nothing to balance.");
     static final Headline NOT_CONTROLLER = new Headline(
             State.UNKNOWN,
-            "The balancer runs on the controller, which did not respond. The plan is unknown, and the moves may be"
-                    + " out of date. Run 'millrace cluster status' to check the controller.");
+            "The balancer runs on the controller, which did not respond or runs an older version. The plan is unknown,"
+                    + " and the moves may be out of date. Run 'millrace cluster status' to check the controller.");
     static final Headline NOT_COMMITTED = new Headline(
             State.WAITING, "The balancer failed to commit its moves and will retry. See the controller's log.");
     static final Headline REJECTED =

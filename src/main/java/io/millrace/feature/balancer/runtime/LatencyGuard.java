@@ -34,7 +34,11 @@ final class LatencyGuard {
         idleRounds = moving ? 0 : Math.min(MAX_IDLE_ROUNDS, idleRounds + 1);
         if (idleRounds == MAX_IDLE_ROUNDS) {
             baselineMs.keySet().retainAll(p99Ms.keySet());
-            p99Ms.forEach((broker, now) -> baselineMs.merge(broker, now, (before, same) -> (before + now) / 2));
+            p99Ms.forEach((broker, now) -> {
+                if (now > 0) {
+                    baselineMs.merge(broker, now, (before, latest) -> (before + latest) / 2);
+                }
+            });
             return Optional.empty();
         }
         for (Map.Entry<Integer, Double> now : new TreeMap<>(p99Ms).entrySet()) {

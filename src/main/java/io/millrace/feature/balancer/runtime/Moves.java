@@ -2,6 +2,7 @@ package io.millrace.feature.balancer.runtime;
 
 import io.millrace.metadata.balance.Move;
 import io.millrace.metadata.move.MoveRegistration;
+import io.millrace.metadata.move.MoveRegistration.End;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -36,6 +37,23 @@ final class Moves {
                 move.sizeBytes(),
                 reason(move.reason()),
                 move.explanation());
+    }
+
+    /** Describes a move for the log. */
+    static String describe(MoveRegistration move) {
+        return "Move of %s-%d from %s to %s %s. %s"
+                .formatted(
+                        move.topic(),
+                        move.partition().partition(),
+                        move.from(),
+                        move.to(),
+                        move.end()
+                                .map(end -> end.result().name().toLowerCase(Locale.ROOT))
+                                .orElse("started"),
+                        move.end()
+                                .map(End::message)
+                                .filter(text -> !text.isEmpty())
+                                .orElse(move.explanation()));
     }
 
     private static int replacedOrFirst(List<Integer> replicas, List<Integer> others) {

@@ -8,6 +8,7 @@ import io.millrace.metadata.move.MoveRegistration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The result of one round of planning. Immutable.
@@ -27,4 +28,12 @@ record Round(
         Map<MoveRegistration, String> cancellations,
         List<Wait> waits,
         Optional<String> pause,
-        Map<MoveRegistration, Long> lags) {}
+        Map<MoveRegistration, Long> lags) {
+
+    /** Returns the planned moves that have not started: all of them in a preview. */
+    List<MoveRegistration> notStarted(boolean preview) {
+        return Stream.concat(preview ? starting.stream() : Stream.empty(), deferred.stream())
+                .map(move -> Moves.registration(move, 0))
+                .toList();
+    }
+}

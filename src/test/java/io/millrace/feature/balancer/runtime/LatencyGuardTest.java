@@ -24,6 +24,8 @@ class LatencyGuardTest {
     @Test
     void doesNotPauseForLatencyThatWasAlreadyHigh() {
         guard.check(SLOW, false);
+        guard.check(Map.of(1, 0.0, 2, 0.0), false);
+        guard.check(Map.of(1, 0.0, 2, 0.0), false);
 
         assertThat(guard.check(SLOW, true)).isEmpty();
     }
