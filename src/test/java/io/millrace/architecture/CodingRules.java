@@ -28,6 +28,8 @@ final class CodingRules {
             "coordinator.group.service.GroupMonitor",
             "coordinator.group.service.RaisedAlerts",
             "coordinator.runtime.LoadedShard",
+            "feature.balancer.runtime.Balancer",
+            "feature.balancer.runtime.RecentMoves",
             "feature.iceberg.IcebergWiring",
             "feature.iceberg.http.TableKeys",
             "feature.iceberg.runtime.OrphanFileCleaner",
