@@ -14,7 +14,7 @@ public record LogDirReports(NodeHistory history, LowDiskSpaceState lowSpace) {
                 directory.path().toString(),
                 directory.totalBytes(),
                 directory.usableBytes(),
-                false,
+                directory.cordoned(),
                 directory.offlineReason(),
                 replicas,
                 DiskForecast.hoursLeft(history, index, directory.usableBytes()),
@@ -23,7 +23,11 @@ public record LogDirReports(NodeHistory history, LowDiskSpaceState lowSpace) {
 
     public LogDirReport of(LogDirDescription directory, int index) {
         LogDirState state = new LogDirState(
-                directory.path(), directory.totalBytes(), directory.usableBytes(), directory.offlineReason());
+                directory.path(),
+                directory.totalBytes(),
+                directory.usableBytes(),
+                directory.offlineReason(),
+                directory.cordoned());
         return of(state, index, directory.replicas().size());
     }
 }

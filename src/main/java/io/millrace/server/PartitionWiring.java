@@ -12,6 +12,7 @@ import io.millrace.partition.housekeeping.Housekeeping;
 import io.millrace.partition.housekeeping.PartitionAccounting;
 import io.millrace.partition.housekeeping.PartitionOwnerScaler;
 import io.millrace.partition.housekeeping.ReplicaMoves;
+import io.millrace.partition.logdir.CordonListener;
 import io.millrace.partition.retention.PartitionHold;
 import java.util.List;
 import java.util.Optional;
@@ -67,6 +68,8 @@ final class PartitionWiring {
                 (image, topic) -> EffectiveConfigs.ofTopic(EffectiveConfigs.ofBroker(config, image), topic),
                 holds);
         metadata.subscribe(new PartitionAccounting(broker.heap().account(HeapUse.PARTITIONS), broker.nodeId()));
+        metadata.subscribe(
+                new CordonListener(broker.vertx(), config, broker.resources().logs(), metadata.controller()));
         metadata.subscribe(hosting);
         metadata.subscribe(new PartitionOwnerScaler(
                 owners, image -> EffectiveConfigs.ofBroker(config, image).partitionInstances()));

@@ -103,6 +103,7 @@ public final class BrokerConfig {
                     "Invalid value for log.dirs: it must contain at least one directory and no empty entries.");
         }
         return RemoteStoreConfig.validationError(values)
+                .or(() -> cordonedLogDirs().validationError())
                 .or(() -> Listener.validationError(values.list("listeners"), values.list("advertised.listeners")))
                 .or(() -> ProtocolMap.validationError(protocolMap()));
     }
@@ -154,6 +155,11 @@ public final class BrokerConfig {
         return values.list("log.dirs").stream()
                 .map(dir -> Path.of((String) dir))
                 .toList();
+    }
+
+    public CordonedLogDirs cordonedLogDirs() {
+        return new CordonedLogDirs(
+                values.list(CordonedLogDirs.KEY).stream().map(String::valueOf).toList(), logDirs());
     }
 
     /** The metadata log directory of an imported Kafka installation. If empty, it is one of {@link #logDirs}. */

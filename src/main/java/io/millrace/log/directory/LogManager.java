@@ -57,6 +57,7 @@ public final class LogManager implements AutoCloseable {
     private final ReentrantLock checkpointLock = new ReentrantLock();
 
     private final LogMoves moves;
+    private volatile Set<Path> cordoned = Set.of();
 
     private LogManager(
             LogEnvironment environment,
@@ -199,7 +200,12 @@ public final class LogManager implements AutoCloseable {
         return moves;
     }
 
-    /** Creates the log in the online directory with the fewest partitions, or returns the existing log. */
+    /** Sets the directories, by absolute path, in which no new logs are created. */
+    public void cordon(Set<Path> directories) {
+        cordoned = Set.copyOf(directories);
+    }
+
+    /** Creates the log in the uncordoned online directory with the fewest partitions, or returns the existing log. */
     public PartitionLog create(TopicPartition topicPartition, TopicId topicId, TopicConfig config) throws IOException {
         PartitionLog present = logs.get(topicPartition);
         if (present != null) {
@@ -233,13 +239,17 @@ public final class LogManager implements AutoCloseable {
 
     /**
      * Picks a directory and counts the log before it is created, so that concurrent creations do not all pick the same
-     * one.
+     * one. If all are cordoned, the replica was assigned before that, and still needs a directory.
      */
     private LogDirectory reserveDirectory() {
+        List<LogDirectory> open = online.stream()
+                .filter(directory -> !cordoned.contains(directory.path()))
+                .toList();
+        List<LogDirectory> candidates = open.isEmpty() ? online : open;
         while (true) {
-            LogDirectory emptiest = online.get(0);
+            LogDirectory emptiest = candidates.get(0);
             int fewest = Integer.MAX_VALUE;
-            for (LogDirectory directory : online) {
+            for (LogDirectory directory : candidates) {
                 int count = directory.partitionCount().get();
                 if (count < fewest) {
                     emptiest = directory;
@@ -312,17 +322,19 @@ public final class LogManager implements AutoCloseable {
         return configured;
     }
 
-    private static LogDirState stateOf(LogDirectory directory) {
+    private LogDirState stateOf(LogDirectory directory) {
+        boolean isCordoned = cordoned.contains(directory.path());
         File place = directory.path().toFile();
         long totalBytes = place.getTotalSpace();
         if (totalBytes > 0) {
-            return new LogDirState(directory.path(), totalBytes, place.getUsableSpace(), Optional.empty());
+            return new LogDirState(directory.path(), totalBytes, place.getUsableSpace(), Optional.empty(), isCordoned);
         }
         try { // Reads the mount table, and throws with the cause if the directory is unavailable.
             FileStore store = Files.getFileStore(directory.path());
-            return new LogDirState(directory.path(), store.getTotalSpace(), store.getUsableSpace(), Optional.empty());
+            return new LogDirState(
+                    directory.path(), store.getTotalSpace(), store.getUsableSpace(), Optional.empty(), isCordoned);
         } catch (IOException unreadable) {
-            return new LogDirState(directory.path(), -1, -1, Optional.of(unreadable.toString()));
+            return new LogDirState(directory.path(), -1, -1, Optional.of(unreadable.toString()), isCordoned);
         }
     }
 
@@ -458,5 +470,11 @@ public final class LogManager implements AutoCloseable {
      *
      * @param offlineReason why it is not usable; empty while it is online
      */
-    public record LogDirState(Path path, long totalBytes, long usableBytes, Optional<String> offlineReason) {}
+    public record LogDirState(
+            Path path, long totalBytes, long usableBytes, Optional<String> offlineReason, boolean cordoned) {
+        /** Describes a directory that is not cordoned. */
+        public LogDirState(Path path, long totalBytes, long usableBytes, Optional<String> offlineReason) {
+            this(path, totalBytes, usableBytes, offlineReason, false);
+        }
+    }
 }

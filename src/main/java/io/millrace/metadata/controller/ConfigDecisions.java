@@ -23,6 +23,7 @@ import io.millrace.metadata.controller.AlterConfig.BrokerTarget;
 import io.millrace.metadata.controller.AlterConfig.ClientMetricsTarget;
 import io.millrace.metadata.controller.AlterConfig.GroupTarget;
 import io.millrace.metadata.controller.AlterConfig.TopicTarget;
+import io.millrace.metadata.controller.placement.Cordons;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -176,7 +177,8 @@ final class ConfigDecisions {
                                 + " cleanup.policy=delete on every tiered topic first.");
             }
         }
-        return after.map(overrides -> new BrokerConfigChanged(nodeId, overrides));
+        return after.flatMap(overrides -> Cordons.alter(image, startup, nodeId, overrides))
+                .map(overrides -> new BrokerConfigChanged(nodeId, overrides));
     }
 
     /**

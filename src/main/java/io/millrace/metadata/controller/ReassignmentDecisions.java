@@ -6,6 +6,7 @@ import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.MetadataChange.PartitionChanged;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.controller.placement.Cordons;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -80,6 +81,12 @@ final class ReassignmentDecisions {
         String complaint = validationError(image, target);
         if (!complaint.isEmpty()) {
             return Outcome.refused(Reason.INVALID_REPLICA_ASSIGNMENT, complaint);
+        }
+        for (int added : without(target, partition.replicas())) {
+            if (Cordons.isCordoned(image, added)) {
+                return Outcome.refused(
+                        Reason.INVALID_REPLICA_ASSIGNMENT, "Cannot add a replica: " + Cordons.rejection(added));
+            }
         }
         List<Integer> settled = without(partition.replicas(), partition.adding());
         if (!anyCount && target.size() != settled.size()) {

@@ -80,7 +80,12 @@ public final class HostedLogDirService implements LogDirService {
 
     private static LogDirDescription description(LogDirState directory, List<ReplicaInfo> replicas) {
         return new LogDirDescription(
-                directory.path(), directory.totalBytes(), directory.usableBytes(), directory.offlineReason(), replicas);
+                directory.path(),
+                directory.totalBytes(),
+                directory.usableBytes(),
+                directory.offlineReason(),
+                replicas,
+                directory.cordoned());
     }
 
     @Override
@@ -90,7 +95,7 @@ public final class HostedLogDirService implements LogDirService {
     }
 
     private Future<Outcome<Path>> alter(ReplicaMove move) {
-        Optional<OperationError> refusal = validateTarget(move.target());
+        Optional<OperationError> refusal = validateTarget(move.topicPartition(), move.target());
         if (refusal.isPresent()) {
             return Future.succeededFuture(new Outcome.Refused<>(refusal.get()));
         }
@@ -109,13 +114,20 @@ public final class HostedLogDirService implements LogDirService {
                         "Failed to move " + partition + " to " + move.target() + ": " + failure.getMessage())));
     }
 
-    private Optional<OperationError> validateTarget(Path target) {
+    private Optional<OperationError> validateTarget(TopicPartition partition, Path target) {
         Optional<LogDirState> directory = logs.directories().stream()
                 .filter(candidate -> candidate.path().equals(target))
                 .findFirst();
         if (directory.isEmpty()) {
             return Optional.of(new OperationError(
                     OperationError.Reason.LOG_DIR_NOT_FOUND, target + " is not in this broker's log.dirs"));
+        }
+        // Naming the directory that a replica is in cancels its move, and adds nothing there.
+        if (directory.get().cordoned()
+                && logs.log(partition).filter(log -> isIn(target, log)).isEmpty()) {
+            return Optional.of(new OperationError(
+                    OperationError.Reason.INVALID_REPLICA_ASSIGNMENT,
+                    target + " is cordoned. Choose another directory, or change cordoned.log.dirs."));
         }
         return directory
                 .get()

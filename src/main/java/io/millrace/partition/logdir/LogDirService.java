@@ -33,9 +33,24 @@ public interface LogDirService {
      * @param offlineReason why it is not usable; empty while it is online
      */
     record LogDirDescription(
-            Path path, long totalBytes, long usableBytes, Optional<String> offlineReason, List<ReplicaInfo> replicas) {
+            Path path,
+            long totalBytes,
+            long usableBytes,
+            Optional<String> offlineReason,
+            List<ReplicaInfo> replicas,
+            boolean cordoned) {
         public LogDirDescription {
             replicas = List.copyOf(replicas);
+        }
+
+        /** Describes a directory that is not cordoned. */
+        public LogDirDescription(
+                Path path,
+                long totalBytes,
+                long usableBytes,
+                Optional<String> offlineReason,
+                List<ReplicaInfo> replicas) {
+            this(path, totalBytes, usableBytes, offlineReason, replicas, false);
         }
     }
 

@@ -1,4 +1,4 @@
-/** Describes the log directories of this broker, and moves replicas between them. */
+/** Describes and cordons the log directories of this broker, and moves replicas between them. */
 @NullMarked
 package io.millrace.partition.logdir;
 

@@ -51,6 +51,14 @@ public final class NodeKeys {
                         any(),
                         "The comma-separated list of directories in which partition data is stored."),
                 broker(
+                                "cordoned.log.dirs",
+                                LIST,
+                                "",
+                                any(),
+                                "The directories of log.dirs in which no new replicas are placed, or * for all. A broker"
+                                        + " whose directories are all cordoned is assigned no new replicas. Set it for a single broker.")
+                        .dynamic(),
+                broker(
                                 "metadata.log.dir",
                                 STRING,
                                 "",

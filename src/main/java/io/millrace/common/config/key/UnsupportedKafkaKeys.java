@@ -55,10 +55,7 @@ record UnsupportedKafkaKeys(String reason, List<String> names) {
                             "group.consumer.assignors")),
             new UnsupportedKafkaKeys(
                     "this option is not supported",
-                    List.of(
-                            "cordoned.log.dirs",
-                            "group.coordinator.rebalance.protocols",
-                            "transaction.two.phase.commit.enable")),
+                    List.of("group.coordinator.rebalance.protocols", "transaction.two.phase.commit.enable")),
             new UnsupportedKafkaKeys(
                     "it is an internal Kafka config",
                     List.of(

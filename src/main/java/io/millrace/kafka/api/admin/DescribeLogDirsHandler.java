@@ -23,7 +23,7 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * DescribeLogDirs (key 35), versions 1-5: v3 adds a top-level error, v4 the volume size (KIP-827), v5 whether a
- * directory is cordoned (KIP-1066), which is not supported here. A null topic list means all topics.
+ * directory is cordoned (KIP-1066). A null topic list means all topics.
  */
 final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequestData, DescribeLogDirsResponseData> {
     private final LogDirService logDirs;
@@ -70,6 +70,7 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequestD
                         Collectors.mapping(DescribeLogDirsHandler::partition, Collectors.toList())));
         return result.setTotalBytes(directory.totalBytes())
                 .setUsableBytes(directory.usableBytes())
+                .setIsCordoned(directory.cordoned())
                 .setTopics(topics.entrySet().stream()
                         .map(topic -> new DescribeLogDirsTopic()
                                 .setName(topic.getKey())

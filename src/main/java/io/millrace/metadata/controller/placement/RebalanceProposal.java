@@ -36,10 +36,10 @@ public record RebalanceProposal(List<Move> moves) {
         }
     }
 
-    /** Returns the brokers eligible for new replicas: those that are up and not draining. */
+    /** Returns the brokers eligible for new replicas: those that are up and neither draining nor cordoned. */
     public static List<Integer> candidates(ClusterImage image) {
         return image.brokers().values().stream()
-                .filter(broker -> broker.active() && !broker.draining())
+                .filter(broker -> broker.active() && !broker.draining() && !Cordons.isCordoned(image, broker.nodeId()))
                 .map(BrokerRegistration::nodeId)
                 .sorted()
                 .toList();

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * <p>Leaders are assigned round-robin from a starting point derived from the topic name, so a dry run matches the real
  * assignment if nothing changes in between. The other replicas are the next brokers on the ring, preferring racks that
  * have no replica yet. Inactive brokers are used only if there are too few active ones, and start outside the ISR.
+ * Draining and cordoned brokers are not used.
  */
 public final class ReplicaPlacement {
     private final Map<Integer, BrokerRegistration> registered;
@@ -31,11 +32,16 @@ public final class ReplicaPlacement {
     private final List<BrokerRegistration> ring;
 
     private final List<BrokerRegistration> spare;
+    private final List<Integer> cordoned;
 
     public ReplicaPlacement(ClusterImage image) {
         registered = image.brokers();
+        cordoned = registered.keySet().stream()
+                .filter(node -> Cordons.isCordoned(image, node))
+                .sorted()
+                .toList();
         List<BrokerRegistration> candidates = registered.values().stream()
-                .filter(broker -> !broker.draining())
+                .filter(broker -> !broker.draining() && !cordoned.contains(broker.nodeId()))
                 .sorted(Comparator.comparingInt(BrokerRegistration::nodeId))
                 .toList();
         ring = interleaveRacks(
@@ -50,8 +56,11 @@ public final class ReplicaPlacement {
             return Outcome.refused(
                     Reason.INVALID_REPLICATION_FACTOR,
                     ("Replication factor %d is larger than the number of available brokers: %d registered, %d"
-                                    + " ready for new partitions.")
-                            .formatted(replicationFactor, registered.size(), ring.size()));
+                                            + " ready for new partitions.")
+                                    .formatted(replicationFactor, registered.size(), ring.size())
+                            + (cordoned.isEmpty()
+                                    ? ""
+                                    : " Brokers " + cordoned + " are cordoned; see their cordoned.log.dirs."));
         }
         List<PartitionRegistration> placed = new ArrayList<>(count);
         for (int partition = firstPartition; partition < firstPartition + count; partition++) {
@@ -144,6 +153,9 @@ public final class ReplicaPlacement {
         for (int replica : replicas) {
             if (!registered.containsKey(replica)) {
                 return "broker " + replica + " is not registered.";
+            }
+            if (cordoned.contains(replica)) {
+                return Cordons.rejection(replica);
             }
             if (!seen.add(replica)) {
                 return "broker " + replica + " is listed more than once.";
