@@ -117,7 +117,9 @@ public final class BalancePlanner {
             }
             if (hysteresis.isBalancing() && loadKnown) {
                 explainRemainder();
-                hysteresis.planned(fleet, levels, input.nowMs(), isMoving());
+                if (!draft.hasWork() && hasWholeWindow()) {
+                    hysteresis.idle(fleet, levels, input.nowMs());
+                }
             } else if (!isMoving()) {
                 explain(
                         Cause.OBSERVING,
@@ -126,17 +128,20 @@ public final class BalancePlanner {
             }
         }
 
+        private boolean hasWholeWindow() {
+            return history.observedMs() >= input.settings().loadWindowMs();
+        }
+
         private boolean isMoving() {
-            return draft.hasMoves() || !input.inFlight().isEmpty();
+            return draft.hasWork() || !input.inFlight().isEmpty();
         }
 
         void level(boolean byLoad, SearchBackoff backoff) {
+            new TopicSpread(fleet, levels, draft, backoff).plan();
             for (Measure measure : Measure.ALL) {
-                if (measure == Measure.REPLICAS) {
-                    new TopicSpread(fleet, levels, draft, backoff).plan();
-                }
                 if (levels.matters(measure) && (byLoad || !measure.isLoad())) {
-                    new Leveling(measure, fleet, levels, fullDirs, draft, backoff).plan();
+                    Tolerance tolerance = hysteresis.tolerance(measure, fleet, levels, hasWholeWindow());
+                    new Leveling(measure, tolerance, fleet, levels, fullDirs, draft, backoff).plan();
                 }
             }
         }

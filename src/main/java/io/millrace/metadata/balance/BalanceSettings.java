@@ -11,7 +11,7 @@ package io.millrace.metadata.balance;
  * @param stopPercent how close to the mean balancing brings the brokers; well below {@code startPercent}
  * @param minGainPercent how far below the source's former load, in percent of the mean, a move must leave its target
  * @param minBytesPerSecond a lower mean traffic per broker counts as this much, so that small differences are ignored
- * @param persistMs how long an imbalance, or a jump in a partition's load, must last before it counts
+ * @param persistMs how long an imbalance must last before it counts; a jump in a partition's load takes twice as long
  * @param loadWindowMs the period over which load is averaged, and for which balancing continues once it has started
  * @param cooldownMs how long a partition is left alone after a move, unless it must move
  * @param maxMovesPerBroker how many replicas a broker may receive at a time, and how many it may send

@@ -2,6 +2,7 @@ package io.millrace.metadata.balance;
 
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.balance.BrokerReport.LogDir;
+import io.millrace.metadata.controller.placement.Cordons;
 import java.util.Arrays;
 import java.util.List;
 
@@ -24,6 +25,9 @@ final class Broker {
     final Transfers sending;
     final Transfers receiving;
 
+    /** Whether one of its partitions has another replica in its rack. */
+    boolean sharesRack;
+
     /** Whether a replica has just been removed. Its size is subtracted, but the report may be without it already. */
     boolean deleting;
 
@@ -38,7 +42,8 @@ final class Broker {
         BrokerReport report = input.reports().get(id);
         this.fresh = report != null && report.ageMs() <= input.settings().maxReportAgeMs();
         this.disks = new Disks(report != null && fresh ? report : NO_REPORT);
-        this.cordoned = !disks.logDirs().isEmpty() && disks.logDirs().stream().allMatch(LogDir::cordoned);
+        this.cordoned = Cordons.isCordoned(input.image(), id)
+                || (!disks.logDirs().isEmpty() && disks.logDirs().stream().allMatch(LogDir::cordoned));
         this.capacityBytes = disks.capacityBytes();
         this.sending = new Transfers(input.settings());
         this.receiving = new Transfers(input.settings());

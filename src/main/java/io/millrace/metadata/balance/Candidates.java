@@ -4,14 +4,14 @@ import java.util.Arrays;
 import java.util.function.IntToDoubleFunction;
 
 /**
- * The partitions that a broker could give up, best first. Past the best few dozen, it skips ever more of them, so that
- * a broker with 30,000 replicas offers about 500 that cover the whole range. Confined to one plan.
+ * The partitions that a broker could give up, best first. Past the best ones it skips ever more, which bounds the
+ * search and still covers the whole range. Confined to one plan.
  */
 final class Candidates {
     /** The score of a partition that is not a candidate. */
     static final double UNFIT = -1;
 
-    private static final int STRIDE_GROWTH = 64;
+    private final int strideGrowth;
 
     /** Each entry has the score's bits above the partition's index, which sorts like the score. */
     private final long[] entries;
@@ -19,8 +19,19 @@ final class Candidates {
     private final int count;
     private int rank;
 
-    /** Ranks a broker's replicas by a score that is either {@link #UNFIT} or not negative. */
-    Candidates(Broker broker, IntToDoubleFunction scoreOfPartition) {
+    /** Ranks a broker's replicas for an optional move. Of 30,000 replicas, about 130 are offered. */
+    static Candidates sample(Broker broker, IntToDoubleFunction scoreOfPartition) {
+        return new Candidates(broker, 16, scoreOfPartition);
+    }
+
+    /** Ranks a broker's replicas for a required move. Of 30,000 replicas, about 2,400 are offered. */
+    static Candidates thorough(Broker broker, IntToDoubleFunction scoreOfPartition) {
+        return new Candidates(broker, 512, scoreOfPartition);
+    }
+
+    /** A score is either {@link #UNFIT} or not negative. */
+    private Candidates(Broker broker, int strideGrowth, IntToDoubleFunction scoreOfPartition) {
+        this.strideGrowth = strideGrowth;
         entries = new long[broker.hostedCount()];
         int found = 0;
         for (int at = 0; at < entries.length; at++) {
@@ -49,7 +60,7 @@ final class Candidates {
 
     int next() {
         int partition = (int) entries[count - 1 - rank];
-        rank += 1 + rank / STRIDE_GROWTH;
+        rank += 1 + rank / strideGrowth;
         return partition;
     }
 }

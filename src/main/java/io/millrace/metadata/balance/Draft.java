@@ -36,8 +36,9 @@ final class Draft {
         return counts.getOrDefault(kind, 0) >= MAX_MOVES_OF_A_KIND;
     }
 
-    boolean hasMoves() {
-        return !moves.isEmpty();
+    /** Returns whether the plan has moves, or moves that wait for others. */
+    boolean hasWork() {
+        return !moves.isEmpty() || waitsForMoves;
     }
 
     void move(Kind kind, int partition, Broker from, Broker to, Reason reason, String explanation) {

@@ -126,13 +126,6 @@ final class Evacuation {
     private double cost(int partition, Broker from, Broker to) {
         double cost = fleet.usesRack(partition, to.rack, from) ? 1e6 : 0;
         cost += fleet.topicReplicas(partition, to) >= fleet.maxTopicReplicas(partition) ? 1e3 : 0;
-        for (Measure measure : Measure.ALL) {
-            if (measure.kind() == Kind.REPLICA && levels.matters(measure)) {
-                // The growth of the squared level, which weighs each measure by what the partition adds to it.
-                double step = levels.step(measure, partition, to);
-                cost += step * (2 * levels.level(measure, to) + step);
-            }
-        }
-        return cost;
+        return cost + levels.cost(partition, to);
     }
 }

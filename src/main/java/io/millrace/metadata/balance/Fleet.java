@@ -40,6 +40,9 @@ final class Fleet {
     private final BitSet movedLeaders = new BitSet();
     private final Map<TopicOnBroker, Integer> plannedReplicas = new HashMap<>();
 
+    /** By rack, the broker on which {@link #count} has last seen a replica. */
+    private final @Nullable Broker[] lastInRack;
+
     private record TopicOnBroker(int firstPartition, int broker) {}
 
     Fleet(BalanceInput input, LoadHistory history) {
@@ -50,11 +53,13 @@ final class Fleet {
                 .sorted(Comparator.comparingInt(BrokerRegistration::nodeId))
                 .forEach(broker -> {
                     int id = broker.nodeId();
+                    int next = brokers.size();
                     int rack = broker.rack()
-                            .map(name -> racks.computeIfAbsent(name, first -> id))
-                            .orElse(id);
+                            .map(name -> racks.computeIfAbsent(name, first -> next))
+                            .orElse(next);
                     brokers.put(id, new Broker(broker, rack, input));
                 });
+        lastInRack = new Broker[brokers.size()];
         eligible = brokers.values().stream().filter(Broker::eligible).toList();
         for (int partition = 0; partition < partitions.count(); partition++) {
             count(partition);
@@ -74,6 +79,12 @@ final class Fleet {
         for (int at = 0; at < target.size(); at++) {
             Broker broker = brokers.get(target.get(at));
             if (broker != null) {
+                Broker neighbor = lastInRack[broker.rack];
+                if (neighbor != null && neighbor.hosted(neighbor.hostedCount() - 1) == partition) {
+                    neighbor.sharesRack = true;
+                    broker.sharesRack = true;
+                }
+                lastInRack[broker.rack] = broker;
                 broker.host(partition);
                 broker.add(Measure.REPLICAS, 1);
                 broker.add(Measure.WRITES, writes);

@@ -1,9 +1,12 @@
 package io.millrace.metadata.balance;
 
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Decides when the cluster is being balanced, and when it is left alone. Not thread-safe.
@@ -17,11 +20,11 @@ final class Hysteresis {
     private final Map<Key, Double> acceptedLevels = new HashMap<>();
     private Map<Key, Long> beyondSinceMs = Map.of();
     private final SearchBackoff backoff = new SearchBackoff();
+    private final Map<Measure, Set<Integer>> filling = new EnumMap<>(Measure.class);
     private long acceptedTopicExcess;
     private List<Integer> eligible = List.of();
     private boolean balancing;
     private long startedMs;
-    private long lastMoveMs;
 
     private record Key(Measure measure, int broker) {}
 
@@ -59,6 +62,30 @@ final class Hysteresis {
         return found;
     }
 
+    /**
+     * Returns the tolerance while balancing.
+     *
+     * @param wholeWindow whether load has been observed for a whole window. Until then a difference may be due to the
+     *     time of day, and only a large one is worth copying data for.
+     */
+    Tolerance tolerance(Measure measure, Fleet fleet, Levels levels, boolean wholeWindow) {
+        double start = fleet.settings.startPercent() / 100.0;
+        double level = measure == Measure.WRITES && !wholeWindow ? start : fleet.settings.stopPercent() / 100.0;
+        Tolerance before = new Tolerance(level, filling.getOrDefault(measure, Set.of()));
+        if (!measure.isCount()) {
+            return before; // Only a measure without noise can be evened out more closely.
+        }
+        Set<Integer> low = new HashSet<>();
+        for (Broker broker : fleet.eligible) {
+            double now = levels.level(measure, broker);
+            if (now < -start || (before.filling().contains(broker.id) && now < -before.below(broker))) {
+                low.add(broker.id);
+            }
+        }
+        filling.put(measure, low);
+        return new Tolerance(level, low);
+    }
+
     /** Starts balancing if an imbalance has lasted long enough. Replica counts have no noise and start it at once. */
     void observe(Fleet fleet, Levels levels, long nowMs) {
         List<Integer> nowEligible =
@@ -87,15 +114,14 @@ final class Hysteresis {
         beyondSinceMs = start ? Map.of() : since;
         balancing = start;
         startedMs = nowMs;
-        lastMoveMs = nowMs;
     }
 
-    /** Ends balancing once the window is over and nothing has moved for a while. */
-    void planned(Fleet fleet, Levels levels, long nowMs, boolean moving) {
-        lastMoveMs = moving ? nowMs : lastMoveMs;
-        if (moving
-                || nowMs - startedMs < fleet.settings.loadWindowMs()
-                || nowMs - lastMoveMs < fleet.settings.persistMs()) {
+    /**
+     * Notes that a plan has found nothing to do. That ends balancing after a window, and a cooldown in which the
+     * partitions that moved last can move again.
+     */
+    void idle(Fleet fleet, Levels levels, long nowMs) {
+        if (nowMs - startedMs < fleet.settings.loadWindowMs() + fleet.settings.cooldownMs()) {
             return;
         }
         balancing = false;

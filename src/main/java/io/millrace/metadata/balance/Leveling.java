@@ -15,12 +15,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Evens out one measure: moves partitions from the highest brokers to the lowest, while one of the two is outside the
- * stop threshold. Each move leaves its target below where its source was, so the moves come to an end. Confined to one
+ * tolerance. Each move leaves its target below where its source was, so the moves come to an end. Confined to one
  * plan.
  */
 final class Leveling {
-    /** Counts have no noise, so they are evened out to this fraction of the stop threshold. */
-    private static final double COUNT_PRECISION = 0.25;
 
     /** Keeps rounding from turning a move that only swaps two counts into a gain. */
     private static final double EPSILON = 1e-9;
@@ -34,25 +32,32 @@ final class Leveling {
     private final FullDirs fullDirs;
     private final Draft draft;
     private final SearchBackoff backoff;
-    private final double tolerance;
+    private final Tolerance tolerance;
     private final double minGain;
     private final Comparator<Broker> byLevel;
     private final List<Broker> lowestFirst;
     private final Map<Integer, Candidates> candidates = new HashMap<>();
 
-    /** The sources that have moved a partition, or that wait for a transfer to end. */
+    /** The sources for which a move was found, even if it has to wait. The next plan searches them again. */
     private final Set<Integer> productive = new HashSet<>();
 
     private final List<Broker> sources = new ArrayList<>();
 
-    Leveling(Measure measure, Fleet fleet, Levels levels, FullDirs fullDirs, Draft draft, SearchBackoff backoff) {
+    Leveling(
+            Measure measure,
+            Tolerance tolerance,
+            Fleet fleet,
+            Levels levels,
+            FullDirs fullDirs,
+            Draft draft,
+            SearchBackoff backoff) {
         this.backoff = backoff;
         this.measure = measure;
         this.fleet = fleet;
         this.levels = levels;
         this.fullDirs = fullDirs;
         this.draft = draft;
-        this.tolerance = fleet.settings.stopPercent() / 100.0 * (measure.isCount() ? COUNT_PRECISION : 1);
+        this.tolerance = tolerance;
         this.minGain = EPSILON + (measure.isCount() ? 0 : fleet.settings.minGainPercent() / 100.0);
         this.byLevel = Comparator.comparingDouble(this::level);
         this.lowestFirst = new ArrayList<>(fleet.eligible);
@@ -66,7 +71,7 @@ final class Leveling {
         sources.removeIf(broker -> measure == Measure.DISK && broker.disks.expectsData());
         while (!sources.isEmpty() && !draft.isFull(measure.kind())) {
             Broker from = sources.get(sources.size() - 1);
-            if (!isUneven(from, lowestFirst.get(0))) {
+            if (lowestFirst.stream().noneMatch(to -> isUneven(from, to))) {
                 return;
             }
             if (moveOne(from)) {
@@ -75,7 +80,7 @@ final class Leveling {
             } else {
                 sources.remove(from);
                 if (!productive.contains(from.id)) {
-                    backoff.foundNothing(measure.reason(), from);
+                    backoff.exhausted(measure.reason(), from);
                 }
             }
         }
@@ -85,8 +90,18 @@ final class Leveling {
         return levels.level(measure, broker);
     }
 
+    /** Two brokers that are close to each other are even, also if their rack keeps both far from the mean. */
     private boolean isUneven(Broker from, Broker to) {
-        return (level(from) > tolerance || level(to) < -tolerance) && level(from) - level(to) > minGain;
+        double gap = level(from) - level(to);
+        return gap > tolerance.below(to) && (isHigh(from) || isLow(to));
+    }
+
+    private boolean isHigh(Broker broker) {
+        return level(broker) > tolerance.level();
+    }
+
+    private boolean isLow(Broker broker) {
+        return level(broker) < -tolerance.below(broker);
     }
 
     private boolean moveOne(Broker from) {
@@ -137,11 +152,11 @@ final class Leveling {
         double minStep = hasHotPartition(from) ? minGain : 0;
         double gap = level(from) - level(lowestFirst.get(0));
         double maxStep = gap - minGain;
-        double wanted = Math.min(Math.max(level(from), tolerance / 2), gap / 2);
-        return new Candidates(from, partition -> {
+        double wanted = Math.min(Math.max(level(from), tolerance.level() / 2), gap / 2);
+        return Candidates.sample(from, partition -> {
             if (!contributes(partition, from)
                     || !fleet.isSettled(partition, measure.kind())
-                    || levels.isNegligible(measure, partition)) {
+                    || !levels.isWorthMoving(measure, partition)) {
                 return Candidates.UNFIT;
             }
             double step = levels.step(measure, partition, from);
@@ -182,7 +197,7 @@ final class Leveling {
     private boolean improves(int partition, Broker from, Broker to) {
         double source = level(from) - levels.step(measure, partition, from);
         double target = level(to) + levels.step(measure, partition, to);
-        boolean drainsSource = !measure.isCount() && level(from) <= tolerance && source < Math.min(-tolerance, target);
+        boolean drainsSource = !measure.isCount() && !isHigh(from) && source < Math.min(-tolerance.level(), target);
         return target <= level(from) - minGain
                 && source >= level(to) + minGain
                 && !drainsSource
@@ -229,11 +244,15 @@ final class Leveling {
                 continue;
             }
             skip = tried++ / STRIDE_GROWTH;
-            // Waiting for a low broker is cheaper than moving the replica twice.
-            if (!isUneven(from, to) || (lowerIsBusy && level(to) >= -tolerance)) {
+
+            if (level(from) - level(to) <= tolerance.narrowest()
+                    || (level(to) >= -tolerance.narrowest() && (lowerIsBusy || !isHigh(from)))) {
                 return null;
             }
-            if (!(measure == Measure.DISK && to.deleting)
+            // Waiting for a low broker is cheaper than moving the replica twice.
+            if ((!lowerIsBusy || isLow(to))
+                    && isUneven(from, to)
+                    && !(measure == Measure.DISK && to.deleting)
                     && improves(partition, from, to)
                     && !fleet.hasReplica(partition, to)
                     && to.disks.freeBytesBelow(fleet.settings.diskLowPercent()) >= bytes

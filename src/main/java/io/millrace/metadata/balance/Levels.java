@@ -12,10 +12,13 @@ final class Levels {
     /** Below this fraction of an average partition's weight, a partition does not count for a measure. */
     private static final double NEGLIGIBLE = 0.1;
 
+    /** Below this fraction, a partition is not moved for the sake of that measure. */
+    private static final double WORTH_MOVING = 0.5;
+
     private final Fleet fleet;
     private final double[] means = new double[Measure.ALL.size()];
     private final double[] scales = new double[Measure.ALL.size()];
-    private final double[] minWeights = new double[Measure.ALL.size()];
+    private final double[] meanWeights = new double[Measure.ALL.size()];
 
     Levels(Fleet fleet) {
         this.fleet = fleet;
@@ -41,7 +44,7 @@ final class Levels {
         scales[at] = Math.max(means[at], floor);
         double movable = measure == Measure.DISK ? replicaBytes() : total;
         boolean matters = replicas > 0 && movable / units >= scales[at] * fleet.settings.minGainPercent() / 100;
-        minWeights[at] = matters ? NEGLIGIBLE * movable / replicas : Double.POSITIVE_INFINITY;
+        meanWeights[at] = matters ? movable / replicas : Double.POSITIVE_INFINITY;
     }
 
     /** Disk usage includes the files of other programs, which no move changes. */
@@ -56,11 +59,15 @@ final class Levels {
 
     /** Returns whether the partitions have enough of this measure for moves to make a difference. */
     boolean matters(Measure measure) {
-        return !fleet.eligible.isEmpty() && Double.isFinite(minWeights[measure.index()]);
+        return !fleet.eligible.isEmpty() && Double.isFinite(meanWeights[measure.index()]);
     }
 
     boolean isNegligible(Measure measure, int partition) {
-        return fleet.partitions.weight(measure, partition) <= minWeights[measure.index()];
+        return fleet.partitions.weight(measure, partition) <= NEGLIGIBLE * meanWeights[measure.index()];
+    }
+
+    boolean isWorthMoving(Measure measure, int partition) {
+        return fleet.partitions.weight(measure, partition) >= WORTH_MOVING * meanWeights[measure.index()];
     }
 
     double level(Measure measure, Broker broker) {
@@ -87,6 +94,18 @@ final class Levels {
             }
         }
         return false;
+    }
+
+    /** Returns by how much one more replica raises the broker's squared levels. The lowest suits the replica best. */
+    double cost(int partition, Broker to) {
+        double cost = 0;
+        for (Measure measure : Measure.ALL) {
+            if (measure.kind() == Move.Kind.REPLICA && matters(measure)) {
+                double step = step(measure, partition, to);
+                cost += step * (2 * level(measure, to) + step);
+            }
+        }
+        return cost;
     }
 
     /** For example {@code Broker 1 has 40 replicas}. */

@@ -6,18 +6,22 @@ import java.util.Arrays;
  * The average share that each partition of one topic has in the cluster's load. Not thread-safe.
  *
  * <p>A share is averaged over a whole window, normally a day, so that neither noise nor a daily cycle looks like an
- * imbalance. So that a partition that becomes hot is not noticed a day late, the average restarts when the samples
- * have stayed above twice or below half of it for a while.
+ * imbalance. It is the plain mean of the last two half windows, because an exponential average would still follow the
+ * cycle a little. So that a partition that becomes hot is not noticed a day late, the average restarts when the samples
+ * have stayed above four times or below a quarter of it for twice the persistence time. Topics that peak at different hours differ by less.
  */
 final class LoadShares {
-    private static final float JUMP_FACTOR = 2;
+    private static final float JUMP_FACTOR = 4;
 
     private static final int SAMPLE = 0;
     private static final int AVERAGE = 1;
     private static final int AVERAGED_MS = 2;
     private static final int JUMP_AVERAGE = 3;
     private static final int JUMP_MS = 4;
-    private static final int FIELDS = 5;
+    private static final int HALF = 5;
+    private static final int HALF_MS = 6;
+    private static final int PREVIOUS_HALF = 7;
+    private static final int FIELDS = 8;
 
     /** Marks a sample that the last update has not received, or has folded into the existing average. */
     private static final float NONE = -1;
@@ -64,26 +68,48 @@ final class LoadShares {
         if (cells[at + AVERAGED_MS] == 0) {
             return restart(at, share, stepMs);
         }
+        float halfWindowMs = (float) settings.loadWindowMs() / 2;
         boolean jumped = share > average * JUMP_FACTOR || share < average / JUMP_FACTOR;
-        if (!jumped || share > average != cells[at + JUMP_AVERAGE] > average) {
+        boolean sameDirection = (share > average) == (cells[at + JUMP_AVERAGE] > average);
+        if (cells[at + JUMP_MS] > 0 && !(jumped && sameDirection)) {
+            // It was only a burst. Its samples were held back, so that nothing moves because of half a jump.
+            accumulate(at, cells[at + JUMP_AVERAGE], cells[at + JUMP_MS], halfWindowMs);
             cells[at + JUMP_MS] = 0;
         }
-        if (jumped) {
-            cells[at + JUMP_MS] += stepMs;
-            cells[at + JUMP_AVERAGE] += (share - cells[at + JUMP_AVERAGE]) * (stepMs / cells[at + JUMP_MS]);
-            if (cells[at + JUMP_MS] >= (float) settings.persistMs()) {
-                return restart(at, cells[at + JUMP_AVERAGE], cells[at + JUMP_MS]);
-            }
+        if (!jumped) {
+            accumulate(at, share, stepMs, halfWindowMs);
+            return false;
         }
-        float averagedMs = Math.min(cells[at + AVERAGED_MS], (float) settings.loadWindowMs()) + stepMs;
-        cells[at + AVERAGED_MS] = averagedMs;
-        cells[at + AVERAGE] += (share - average) * (stepMs / averagedMs);
-        return false;
+        cells[at + JUMP_MS] += stepMs;
+        cells[at + JUMP_AVERAGE] += (share - cells[at + JUMP_AVERAGE]) * (stepMs / cells[at + JUMP_MS]);
+        return cells[at + JUMP_MS] >= 2f * settings.persistMs()
+                && restart(at, cells[at + JUMP_AVERAGE], cells[at + JUMP_MS]);
+    }
+
+    private void accumulate(int at, float share, float stepMs, float halfWindowMs) {
+        float halfMs = cells[at + HALF_MS] + stepMs;
+        float half = cells[at + HALF] + (share - cells[at + HALF]) * (stepMs / halfMs);
+        float previous = cells[at + PREVIOUS_HALF];
+        boolean growing = cells[at + AVERAGED_MS] < 2 * halfWindowMs;
+        if (growing) {
+            cells[at + AVERAGED_MS] += stepMs;
+            cells[at + AVERAGE] += (share - cells[at + AVERAGE]) * (stepMs / cells[at + AVERAGED_MS]);
+        }
+        boolean complete = halfMs >= halfWindowMs;
+        if (complete && !growing) {
+            cells[at + AVERAGE] = (previous + half) / 2;
+        }
+        cells[at + PREVIOUS_HALF] = complete ? half : previous;
+        cells[at + HALF] = half;
+        cells[at + HALF_MS] = complete ? 0 : halfMs;
     }
 
     private boolean restart(int at, float share, float averagedMs) {
         cells[at + AVERAGE] = share;
         cells[at + AVERAGED_MS] = averagedMs;
+        cells[at + HALF] = share;
+        cells[at + PREVIOUS_HALF] = share;
+        cells[at + HALF_MS] = averagedMs;
         cells[at + JUMP_MS] = 0;
         return true;
     }
@@ -94,6 +120,8 @@ final class LoadShares {
         for (int at = 0; at < cells.length; at += FIELDS) {
             if (cells[at + SAMPLE] != RESTARTED) {
                 cells[at + AVERAGE] *= (float) factor;
+                cells[at + HALF] *= (float) factor;
+                cells[at + PREVIOUS_HALF] *= (float) factor;
                 sum += cells[at + AVERAGE];
             }
         }

@@ -53,12 +53,13 @@ public record Move(
         SAME_RACK,
         /** The source's log directory is cordoned. */
         CORDONED,
+        /** The source has too many of the topic's replicas. */
+        TOPIC_SPREAD,
         /** The source's disks are fuller than the target's. */
         DISK_USAGE,
         /** The source's replicas receive more data than the target's. */
         REPLICA_LOAD,
-        /** The source has too many of the topic's replicas. */
-        TOPIC_SPREAD,
+
         /** The source has more replicas than the target. */
         REPLICA_COUNT,
         /** The partition alone has more traffic than an average broker, and the target has less other traffic. */

@@ -54,7 +54,7 @@ final class RequiredMoves {
                 .distinct()
                 .toArray();
         fleet.brokers().stream()
-                .filter(broker -> serves(broker) && broker.registration.rack().isPresent())
+                .filter(broker -> serves(broker) && broker.sharesRack)
                 .forEach(broker -> separateRacks(broker, racks));
         fleet.brokers().stream().filter(RequiredMoves::serves).forEach(this::emptyCordoned);
     }
@@ -122,7 +122,7 @@ final class RequiredMoves {
                                 Measure.DISK.format((double) logDir.usedBytes() / logDir.capacityBytes()),
                                 fleet.settings.diskHighPercent(),
                                 fleet.settings.diskLowPercent());
-        Candidates candidates = new Candidates(broker, partition -> {
+        Candidates candidates = Candidates.thorough(broker, partition -> {
             double bytes = fleet.partitions.weight(Measure.DISK, partition);
             boolean helps = bytes >= excess * MIN_RELIEF
                     && !fleet.isMoving(partition)
@@ -170,7 +170,7 @@ final class RequiredMoves {
 
     /** Moves small replicas first, because each of them restores a partition sooner. */
     private void evacuate(Broker broker, Reason reason, String why, IntPredicate mustLeave) {
-        Candidates candidates = new Candidates(
+        Candidates candidates = Candidates.thorough(
                 broker,
                 partition ->
                         fleet.isMoving(partition) || !mustLeave.test(partition) ? Candidates.UNFIT : score(partition));

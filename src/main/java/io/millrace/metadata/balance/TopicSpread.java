@@ -3,7 +3,6 @@ package io.millrace.metadata.balance;
 import io.millrace.common.text.Amounts;
 import io.millrace.metadata.balance.Move.Kind;
 import io.millrace.metadata.balance.Move.Reason;
-import java.util.Comparator;
 import java.util.Optional;
 
 /** Moves replicas off brokers that have more than {@link Fleet#maxTopicReplicas} of a topic. Confined to one plan. */
@@ -45,7 +44,7 @@ final class TopicSpread {
     void plan() {
         for (Broker from : fleet.eligible) {
             if (!backoff.skips(Reason.TOPIC_SPREAD, from) && excess(fleet, from) > 0 && !thinOut(from)) {
-                backoff.foundNothing(Reason.TOPIC_SPREAD, from);
+                backoff.exhausted(Reason.TOPIC_SPREAD, from);
             }
         }
     }
@@ -53,14 +52,18 @@ final class TopicSpread {
     /** Returns whether a replica has moved, or can move once a transfer has ended. */
     private boolean thinOut(Broker from) {
         boolean found = draft.isFull(Kind.REPLICA);
-        Candidates candidates = new Candidates(
+        Candidates candidates = Candidates.sample(
                 from,
                 partition -> isSurplus(partition, from)
                         ? 1 / (1 + fleet.partitions.weight(Measure.DISK, partition))
                         : Candidates.UNFIT);
         while (candidates.hasNext() && !draft.isFull(Kind.REPLICA)) {
             int partition = candidates.next();
-            if (isSurplus(partition, from)) {
+            Broker leader = fleet.leaderOf(partition);
+            if (leader == null || !leader.sending.admits(fleet.partitions.sizeBytes(partition))) {
+                draft.waitForMovesInFlight();
+                found = true;
+            } else if (isSurplus(partition, from)) {
                 Optional<Broker> target = target(partition, from);
                 target.ifPresent(to -> move(partition, from, to));
                 found |= target.isPresent();
@@ -74,24 +77,29 @@ final class TopicSpread {
                 && fleet.topicReplicas(partition, broker) > fleet.maxTopicReplicas(partition);
     }
 
+    /** Prefers a broker that stays within the limit, and among those the least loaded one. */
     private Optional<Broker> target(int partition, Broker from) {
         int atSource = fleet.topicReplicas(partition, from);
+        int limit = fleet.maxTopicReplicas(partition);
+        long bytes = fleet.partitions.sizeBytes(partition);
         int[] closedRacks = fleet.closedRacks(partition, from);
-        return fleet.eligible.stream()
-                .filter(to -> !to.isInOneOf(closedRacks)
-                        && !levels.unbalancesHigher(Measure.REPLICAS, partition, from, to)
-                        && fleet.topicReplicas(partition, to) + 1 < atSource
-                        && !fleet.hasReplica(partition, to)
-                        && to.disks.freeBytesBelow(fleet.settings.diskLowPercent())
-                                >= fleet.partitions.sizeBytes(partition))
-                .min(Comparator.<Broker>comparingInt(to -> fleet.topicReplicas(partition, to))
-                        .thenComparingDouble(to -> to.amount(Measure.REPLICAS)));
+        Broker best = null;
+        double lowestCost = Double.POSITIVE_INFINITY;
+        for (Broker to : fleet.eligible) {
+            int after = to.isInOneOf(closedRacks) ? atSource : fleet.topicReplicas(partition, to) + 1;
+            if (after < atSource
+                    && !fleet.hasReplica(partition, to)
+                    && to.disks.freeBytesBelow(fleet.settings.diskLowPercent()) >= bytes) {
+                double cost = Math.max(0, after - limit) * 1e3 + levels.cost(partition, to);
+                best = cost < lowestCost ? to : best;
+                lowestCost = Math.min(cost, lowestCost);
+            }
+        }
+        return Optional.ofNullable(best);
     }
 
     private void move(int partition, Broker from, Broker to) {
-        long bytes = fleet.partitions.sizeBytes(partition);
-        Broker leader = fleet.leaderOf(partition);
-        if (leader == null || !leader.sending.admits(bytes) || !to.receiving.admits(bytes)) {
+        if (!to.receiving.admits(fleet.partitions.sizeBytes(partition))) {
             draft.waitForMovesInFlight();
             return;
         }

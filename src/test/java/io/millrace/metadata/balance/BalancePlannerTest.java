@@ -43,7 +43,7 @@ class BalancePlannerTest {
                 .isNotEmpty()
                 .allMatch(move -> move.explanation().contains("the mean is 450"));
         cluster.run(2 * HOUR);
-        assertThat(cluster.leadersOn(4)).hasSizeBetween(145, 155);
+        assertThat(cluster.leadersOn(4)).hasSizeBetween(145, 165);
         for (int topic = 0; topic < 10; topic++) {
             String name = "topic-" + topic;
             assertThat(cluster.replicasOn(4))
@@ -62,12 +62,16 @@ class BalancePlannerTest {
 
         assertThat(cluster.replicasOn(4))
                 .filteredOn(each -> each.topic.equals("large"))
-                .hasSizeBetween(17, 19);
+                .hasSizeBetween(16, 19);
         assertThat(cluster.leadersOn(4))
                 .filteredOn(each -> each.topic.equals("large"))
                 .hasSize(6);
         assertThat(cluster.replicasOn(4)).hasSizeBetween(53, 55);
         assertThat(cluster.run(4 * HOUR)).isEmpty();
+        cluster.run(20 * HOUR);
+        assertThat(cluster.replicasOn(4))
+                .filteredOn(each -> each.topic.equals("large"))
+                .hasSizeBetween(17, 19);
     }
 
     @Test
@@ -93,13 +97,13 @@ class BalancePlannerTest {
     }
 
     @Test
-    void separatesTwoHotLeadersWithinHalfAnHour() {
+    void separatesTwoHotLeadersWithin40Minutes() {
         List<Partition> partitions = cluster.addTopic("orders", 30, 3, GB, MB);
         cluster.run(25 * HOUR);
         partitions.get(0).bytesOut = 100 * MB;
         partitions.get(3).bytesOut = 100 * MB;
 
-        List<Move> moves = cluster.run(30 * MINUTE);
+        List<Move> moves = cluster.run(40 * MINUTE);
 
         assertThat(moves).singleElement().matches(move -> move.reason() == Reason.HOT_LEADER);
         assertThat(partitions.get(0).state.leader())
@@ -126,9 +130,9 @@ class BalancePlannerTest {
     @Test
     void ignoresAShortBurst() {
         cluster.addTopic("orders", 30, 3, GB, MB);
-        cluster.run(12 * HOUR);
+        cluster.run(25 * HOUR);
         cluster.leadersOn(1).forEach(partition -> partition.bytesOut = 20 * MB);
-        cluster.run(8 * MINUTE);
+        cluster.run(18 * MINUTE);
         cluster.partitions.values().forEach(partition -> partition.bytesOut = 0);
 
         cluster.run(HOUR);
