@@ -63,7 +63,7 @@ export function UncleanElectDialog({ partition, onDone, onClose }) {
  * running an unclean election there.
  */
 export function RecreateDialog({ partition, onDone, onClose }) {
-  const ready = useCluster((cluster) => cluster.brokers.filter(({ state, draining }) => state === 'ACTIVE' && !draining).map(({ id: broker }) => broker)) ?? [];
+  const ready = useCluster((cluster) => cluster.brokers.filter(({ state, draining, cordoned }) => state === 'ACTIVE' && !draining && !cordoned).map(({ id: broker }) => broker)) ?? [];
   const [broker, setBroker] = useState(String(ready[0] ?? ''));
   return html`<${PlanDialog} title="Recreate ${id(partition)}" action="Recreate and accept data loss" confirm=${id(partition)} ready=${broker !== ''} inputs=${[broker]} onDone=${onDone} onClose=${onClose}
     worth=${changed}

@@ -59,7 +59,7 @@ const full = (disks) => [...new Set(disks.map(({ broker }) => broker))].filter((
  * broker is to be vacated, full brokers are included.
  */
 function targets(brokers, disks, off, copies) {
-  const ready = brokers.filter(({ id: broker, state, draining }) => state === 'ACTIVE' && !draining && String(broker) !== String(off)).map(({ id: broker }) => broker);
+  const ready = brokers.filter(({ id: broker, state, draining, cordoned }) => state === 'ACTIVE' && !draining && !cordoned && String(broker) !== String(off)).map(({ id: broker }) => broker);
   const left = full(disks).filter((broker) => ready.includes(broker));
   const roomy = ready.filter((broker) => !left.includes(broker));
   return off !== undefined || roomy.length >= copies ? { brokers: roomy, left } : { brokers: ready, left: [] };

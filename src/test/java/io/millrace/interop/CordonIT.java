@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.FatJarCluster;
+import io.millrace.testkit.HttpProbe;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +47,8 @@ class CordonIT {
                 assertThatThrownBy(() -> create(admin, new NewTopic("manual", Map.of(0, List.of(2)))))
                         .hasCauseInstanceOf(InvalidReplicaAssignmentException.class);
 
+                assertThat(cordonedBrokers(cluster)).containsExactly(2);
+
                 cordon(admin, first);
                 cluster.createTopics(new NewTopic("both", 4, (short) 2));
 
@@ -58,6 +62,15 @@ class CordonIT {
                 admin.alterReplicaLogDirs(move).all().get();
             }
         }
+    }
+
+    private static List<Integer> cordonedBrokers(FatJarCluster cluster) {
+        return new HttpProbe(cluster.node(2).http())
+                .get("/admin/brokers").json().getJsonArray("brokers").stream()
+                        .map(JsonObject.class::cast)
+                        .filter(broker -> broker.getBoolean("cordoned"))
+                        .map(broker -> broker.getInteger("id"))
+                        .toList();
     }
 
     private static void create(Admin admin, NewTopic topic) throws Exception {

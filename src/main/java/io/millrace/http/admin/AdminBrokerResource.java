@@ -19,6 +19,7 @@ import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.controller.AlterConfig;
+import io.millrace.metadata.controller.placement.Cordons;
 import io.millrace.metadata.service.ConfigService;
 import io.millrace.monitoring.QuorumStatus;
 import io.millrace.partition.logdir.LogDirService;
@@ -169,6 +170,7 @@ public final class AdminBrokerResource {
                 .put("id", broker.nodeId())
                 .put("state", unreachable ? UNREACHABLE : broker.state().name())
                 .put("draining", broker.draining())
+                .put("cordoned", Cordons.isCordoned(image, broker.nodeId()))
                 .put("rack", broker.rack().orElse(null))
                 .put("broker_epoch", broker.brokerEpoch())
                 .put("controller", status.isController(image, broker.nodeId()))
