@@ -3,6 +3,7 @@ package io.millrace.server;
 import io.millrace.common.metrics.MetricsSource;
 import io.millrace.feature.BrokerContext;
 import io.millrace.feature.BrokerResources.ClusterResources;
+import io.millrace.server.bootstrap.StrayLogs;
 import io.millrace.server.member.BrokerLifecycle;
 import io.millrace.server.member.MajorityMonitor;
 import io.millrace.server.member.MetadataStallWatchdog;
@@ -31,6 +32,11 @@ final class ClusterWiring {
         processPauseDetector.start(broker.vertx());
         this.majority = new MajorityMonitor(clusterResources.membership(), metadata.controller(), processPauseDetector);
         metadata.subscribe(majority);
+        metadata.subscribe(StrayLogs.inFirstImage(
+                broker.vertx(),
+                broker.nodeId(),
+                broker.resources().logs(),
+                () -> broker.resources().store().state().deletedTopics().keySet()));
         this.replication = new ReplicationWiring(broker, metadata.controller(), open, clusterResources, majority);
         StaleAclGuard rights = new StaleAclGuard(
                 broker.vertx(),

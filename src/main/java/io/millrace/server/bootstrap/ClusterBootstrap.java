@@ -17,7 +17,6 @@ import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.ClusterStore;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.DeletedTopicCleared;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.BrokerDecisions;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.RegisterBroker;
@@ -133,37 +132,16 @@ public final class ClusterBootstrap {
 
     private void removeStrays(LogManager logs) throws IOException {
         ClusterState state = store.state();
-        for (PartitionLog found : List.copyOf(logs.logs())) {
-            if (!found.topicId().equals(TopicId.ZERO)) {
-                remove(logs, state, found);
-            }
-        }
-        logs.fsyncDeletions();
-        commits.commit(now -> new Decision<>(cleared(now), true));
-    }
-
-    private void remove(LogManager logs, ClusterState state, PartitionLog bootstrap) throws IOException {
-        Optional<TopicRegistration> topic = state.image().topic(bootstrap.topicId());
-        boolean givenAway = topic.isPresent() && !isAssignedHere(topic.get(), bootstrap);
-        if (givenAway || state.deletedTopics().containsKey(bootstrap.topicId())) {
-            log.info(
-                    "Removed {}, which was deleted or reassigned while this broker was down",
-                    bootstrap.topicPartition());
-            logs.delete(bootstrap.topicPartition());
-        } else if (topic.isEmpty()) {
+        for (PartitionLog unknown : StrayLogs.remove(
+                config.nodeId(), logs, state.image(), state.deletedTopics().keySet())) {
             log.warn(
                     "Ignoring {} in {}: its topic ID {} has never existed in this cluster. The files are left"
                             + " unchanged",
-                    bootstrap.topicPartition(),
-                    bootstrap.directory(),
-                    bootstrap.topicId());
+                    unknown.topicPartition(),
+                    unknown.directory(),
+                    unknown.topicId());
         }
-    }
-
-    private boolean isAssignedHere(TopicRegistration topic, PartitionLog bootstrap) {
-        int partition = bootstrap.topicPartition().partition();
-        return partition < topic.partitions().size()
-                && topic.partitions().get(partition).replicas().contains(config.nodeId());
+        commits.commit(now -> new Decision<>(cleared(now), true));
     }
 
     private List<MetadataChange> cleared(ClusterState state) {
