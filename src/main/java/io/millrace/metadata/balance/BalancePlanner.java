@@ -4,6 +4,7 @@ import io.millrace.common.text.Amounts;
 import io.millrace.metadata.balance.BalancePlan.Cause;
 import io.millrace.metadata.balance.BalanceSettings.Mode;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Plans the balancer's next moves. It remembers load averages, full disks and whether balancing has started, so one
@@ -43,7 +44,7 @@ public final class BalancePlanner {
         Round round = new Round(input);
         if (round.planRequired() && (hysteresis.isBalancing() || hysteresis.wouldStart(round.fleet, round.levels))) {
             round.level(true, new SearchBackoff());
-            round.explainRemainder();
+            round.explainRemainder(measure -> true);
         }
         return round.draft.plan();
     }
@@ -115,16 +116,9 @@ public final class BalancePlanner {
             if (hysteresis.isBalancing()) {
                 level(loadKnown, hysteresis.backoff());
             }
-            if (hysteresis.isBalancing() && loadKnown) {
-                explainRemainder();
-                if (!draft.hasWork() && hasWholeWindow()) {
-                    hysteresis.idle(fleet, levels, input.nowMs());
-                }
-            } else if (!isMoving()) {
-                explain(
-                        Cause.OBSERVING,
-                        "Balancing starts if this lasts for "
-                                + Amounts.duration(input.settings().persistMs()) + ".");
+            explainRemainder(measure -> hysteresis.isBalancing() && (loadKnown || !measure.isLoad()));
+            if (hysteresis.isBalancing() && loadKnown && !draft.hasWork() && hasWholeWindow()) {
+                hysteresis.idle(fleet, levels, input.nowMs());
             }
         }
 
@@ -146,22 +140,23 @@ public final class BalancePlanner {
             }
         }
 
-        void explainRemainder() {
-            if (!isMoving()) {
-                explain(
-                        Cause.NO_USEFUL_MOVE,
-                        "No move improves this now: the partitions are too large or have moved recently, or racks, disk"
-                                + " space or other load rule out the targets.");
+        /** Explains the imbalances if nothing moves, depending on whether moves were searched for their measure. */
+        void explainRemainder(Predicate<Measure> searched) {
+            if (isMoving()) {
+                return;
             }
-        }
-
-        private void explain(Cause cause, String consequence) {
             for (Hysteresis.Imbalance imbalance : hysteresis.imbalances(fleet, levels)) {
+                Measure measure = imbalance.measure();
+                String consequence = searched.test(measure)
+                        ? "No move improves this now: the partitions are too large or have moved within balance.cooldown.ms, or racks, disk"
+                                + " space or other load rule out the targets."
+                        : "Balancing starts if this lasts for "
+                                + Amounts.duration(input.settings().persistMs()) + ".";
                 draft.waitFor(
-                        cause,
+                        searched.test(measure) ? Cause.NO_USEFUL_MOVE : Cause.OBSERVING,
                         imbalance.broker(),
-                        levels.describe(imbalance.measure(), imbalance.broker()) + "; "
-                                + levels.describeMean(imbalance.measure()) + ". " + consequence);
+                        levels.describe(measure, imbalance.broker()) + "; " + levels.describeMean(measure) + ". "
+                                + consequence);
             }
         }
     }

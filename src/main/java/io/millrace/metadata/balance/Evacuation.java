@@ -59,9 +59,16 @@ final class Evacuation {
                     stuck,
                     ("%s No broker can take its replicas. A target must be running, neither cordoned nor draining, lack"
                                     + " a replica of the partition, be in a suitable rack, and stay below %.0f%% disk usage."
-                                    + " Add such a broker or free disk space.")
-                            .formatted(why, maxDiskPercent(reason)));
+                                    + " Add such a broker or free disk space.%s")
+                            .formatted(why, maxDiskPercent(reason), otherDirectoryHint(from, reason)));
         }
+    }
+
+    private static String otherDirectoryHint(Broker from, Reason reason) {
+        boolean ofOneDirectory = reason == Reason.DISK_FULL || (reason == Reason.CORDONED && !from.cordoned);
+        return ofOneDirectory && from.disks.logDirs().size() > 1
+                ? " Or move the replicas to another log directory of the broker with kafka-reassign-partitions.sh."
+                : "";
     }
 
     private void block(Cause cause, Broker broker, int example, String explanation) {

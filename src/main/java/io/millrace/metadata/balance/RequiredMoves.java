@@ -86,12 +86,21 @@ final class RequiredMoves {
             draft.cancel(
                     move,
                     "Its target, broker %d, has been down for %s.".formatted(to.id, Amounts.duration(downMs(to))));
+        } else if ((to.cordoned || to.registration.draining()) && move.reason() != Reason.BROKER_DOWN) {
+            // A lost replica is restored first, and moves on afterward.
+            draft.cancel(move, "Its target, broker %d, is now cordoned or draining.".formatted(to.id));
+        } else if (!move.reason().required() && keepsDeadReplica(move)) {
+            draft.cancel(move, "Another replica is on a dead broker, and is replaced first.");
         } else if (fullDirs.blocks(to)) {
             draft.cancel(
                     move,
                     "A disk of its target, broker %d, has become more than %d%% full."
                             .formatted(to.id, fleet.settings.diskHighPercent()));
         }
+    }
+
+    private boolean keepsDeadReplica(Move move) {
+        return move.after().stream().map(fleet::broker).anyMatch(broker -> broker != null && isDead(broker));
     }
 
     private void replaceIfDead(Broker broker) {

@@ -152,6 +152,31 @@ class RequiredMovesTest {
     }
 
     @Test
+    void cancelsAMoveWhoseTargetIsCordoned() {
+        Partition partition = addTopic(1, 50 * GB).get(0);
+        cluster.node(1).cordonedDirs.add(0);
+        assertThat(cluster.run(MINUTE)).hasSize(1);
+        cluster.node(4).cordonedDirs.add(0);
+
+        cluster.run(HOUR);
+
+        assertThat(partition.state.replicas()).containsExactly(1, 2, 3);
+    }
+
+    @Test
+    void cancelsAnOptionalMoveThatWouldKeepADeadReplicaAndDropALiveOne() {
+        cluster.settings = BalanceSettings.defaults(Mode.ON);
+        cluster.addBroker(5, "a", 1000 * GB);
+        List<Partition> partitions = cluster.addTopic("orders", nCopies(4, List.of(2, 3, 4)), 150 * GB, 0);
+        assertThat(cluster.run(2 * MINUTE)).anyMatch(move -> move.kind() == Move.Kind.REPLICA && move.from() == 4);
+        cluster.stop(2);
+
+        cluster.run(20 * MINUTE);
+
+        assertThat(partitions).allMatch(one -> one.state.targetReplicas().contains(4));
+    }
+
+    @Test
     void movesNothingWhenOffButPreviewsTheMoves() {
         cluster.settings = BalanceSettings.defaults(Mode.OFF);
         addTopic(3, MB);

@@ -56,7 +56,9 @@ record Headline(State state, String message) {
         if (inFlight > 0) {
             return new Headline(State.MOVING, "The balancer is moving " + Amounts.count(inFlight, "replica") + ".");
         }
-        if (!round.starting().isEmpty() || !round.image().moves().inFlight().isEmpty()) {
+        if (!round.starting().isEmpty()
+                || !round.deferred().isEmpty()
+                || !round.image().moves().inFlight().isEmpty()) {
             return new Headline(State.MOVING, "The balancer is between two rounds of moves.");
         }
         if (round.waits().stream().anyMatch(wait -> wait.cause() != Cause.NO_USEFUL_MOVE)) {
@@ -67,6 +69,8 @@ record Headline(State state, String message) {
         }
         return new Headline(
                 State.IDLE,
-                round.waits().isEmpty() ? "The cluster is balanced." : "No move would improve the balance.");
+                round.waits().isEmpty()
+                        ? "The cluster is balanced."
+                        : "The cluster is uneven, but no move improves it now.");
     }
 }

@@ -33,6 +33,7 @@ final class RoundPlanner {
     private final BalancePlanner planner = new BalancePlanner();
     private final LatencyGuard latency = new LatencyGuard();
     private final MoveProgress progress = new MoveProgress();
+    private final ConfigAge configAge = new ConfigAge();
     private final RecentMoves recent;
     private boolean startedReplicaMoves;
 
@@ -81,11 +82,13 @@ final class RoundPlanner {
         }
 
         Optional<String> pause = latency.check(reports.produceP99Ms(), startedReplicaMoves || !inFlight.isEmpty());
+        configAge.observe(image.dynamicConfigs().brokers(), nowMs);
         List<Move> starting = new ArrayList<>();
         List<Move> deferred = new ArrayList<>();
         for (Move move : plan.moves()) {
             boolean starts = starting.size() < MAX_MOVES_PER_ROUND
-                    && (pause.isEmpty() || move.reason().required());
+                    && (pause.isEmpty() || move.reason().required())
+                    && (move.reason() != Move.Reason.CORDONED || hasCurrentReport(reports, move.from()));
             (starts ? starting : deferred).add(move);
         }
         startedReplicaMoves = starting.stream().anyMatch(move -> move.kind() == Move.Kind.REPLICA);
@@ -98,6 +101,12 @@ final class RoundPlanner {
                 plan.waits(),
                 pause.filter(reason -> !deferred.isEmpty()),
                 reports.lags());
+    }
+
+    private boolean hasCurrentReport(ClusterReports reports, int broker) {
+        return Optional.ofNullable(reports.brokers().get(broker))
+                .filter(report -> configAge.precedesReport(report.ageMs()))
+                .isPresent();
     }
 
     private static BalanceSettings settings(BalanceConfig config) {
