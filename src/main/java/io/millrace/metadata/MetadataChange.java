@@ -44,7 +44,7 @@ public sealed interface MetadataChange {
     /**
      * Deletes a topic. Its ID is retained until no log directory holds the topic.
      *
-     * @param holders the brokers that had replicas of it
+     * @param holders the brokers that may still have logs of it
      */
     record TopicDeleted(TopicId topicId, List<Integer> holders) implements MetadataChange {
         public TopicDeleted {

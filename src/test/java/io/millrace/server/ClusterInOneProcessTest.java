@@ -213,6 +213,40 @@ class ClusterInOneProcessTest {
     }
 
     @Test
+    void aDeletedTopicIsAlsoGoneFromADeadNodeWhoseReplicaWasReassignedBefore() throws Exception {
+        TopicPartition moved = new TopicPartition("moved", 0);
+        Path replica = dir.resolve("3").resolve(moved.toString());
+        try (Admin admin = Admin.create(client())) {
+            admin.createTopics(List.of(new NewTopic(moved.topic(), Map.of(0, List.of(1, 3)))))
+                    .all()
+                    .get();
+            Await.until("broker 3 has its replica", PATIENCE, () -> Files.exists(replica));
+            stop(3);
+            admin.alterPartitionReassignments(Map.of(moved, Optional.of(new NewPartitionReassignment(List.of(1, 2)))))
+                    .all()
+                    .get();
+            Await.until(
+                    "the replica has moved",
+                    PATIENCE,
+                    () -> cluster.state()
+                            .image()
+                            .topic(moved.topic())
+                            .orElseThrow()
+                            .replicaBrokers()
+                            .equals(List.of(1, 2)));
+            admin.deleteTopics(List.of(moved.topic())).all().get();
+        }
+
+        start(3);
+
+        assertThat(replica).doesNotExist();
+        Await.until(
+                "it is forgotten",
+                PATIENCE,
+                () -> cluster.state().deletedTopics().isEmpty());
+    }
+
+    @Test
     void aDeletedTopicIsGoneFromADeadNodeOnceItReturns() throws Exception {
         produce(0, 30);
         stop(3);

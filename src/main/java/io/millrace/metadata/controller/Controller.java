@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -100,10 +101,19 @@ public final class Controller {
             reply.add(outcome);
             if (outcome instanceof Outcome.Done<TopicRegistration> done) {
                 changes.addAll(SoftDeleteDecisions.softDelete(state, done.value()));
-                changes.add(new TopicDeleted(done.value().id(), done.value().replicaBrokers()));
+                changes.add(new TopicDeleted(done.value().id(), holders(state.image(), done.value())));
             }
         }
         return new Decision<>(changes, reply);
+    }
+
+    /** A broker that is down or starting can still have replicas that were reassigned in its absence. */
+    private static List<Integer> holders(ClusterImage image, TopicRegistration topic) {
+        Set<Integer> holders = new TreeSet<>(topic.replicaBrokers());
+        image.brokers().values().stream()
+                .filter(broker -> !broker.active())
+                .forEach(broker -> holders.add(broker.nodeId()));
+        return List.copyOf(holders);
     }
 
     /** Adds partitions to topics. The reply has one outcome per command, in order. */

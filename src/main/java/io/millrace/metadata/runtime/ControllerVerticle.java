@@ -68,6 +68,7 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
         this.backgroundTasks = backgroundTasks;
         this.publisher = new ImagePublisher(
                 nodeId,
+                backgroundTasks.isPresent(),
                 listeners,
                 ClusterState.empty(store.state().image().controllerId()).image());
     }

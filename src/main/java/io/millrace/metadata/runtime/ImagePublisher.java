@@ -26,18 +26,20 @@ final class ImagePublisher {
     private static final Logger LOG = LoggerFactory.getLogger(ImagePublisher.class);
 
     private final int nodeId;
+    private final boolean clustered;
     private final List<ImageListener> listeners;
     private final Set<MetadataChange> cleared = new LinkedHashSet<>();
     /**
-     * The deleted topics in the previous state. Empty before the first state, since startup handles older deletions.
+     * The deleted topics in the previous state. Empty before the first state.
      */
     private Optional<PersistentMap<TopicId, Set<Integer>>> deletedBefore = Optional.empty();
 
     private Future<Void> inProgress = Future.succeededFuture();
     private volatile ClusterImage image;
 
-    ImagePublisher(int nodeId, List<ImageListener> listeners, ClusterImage first) {
+    ImagePublisher(int nodeId, boolean clustered, List<ImageListener> listeners, ClusterImage first) {
         this.nodeId = nodeId;
+        this.clustered = clustered;
         this.listeners = new ArrayList<>(listeners);
         this.image = first;
     }
@@ -93,12 +95,22 @@ final class ImagePublisher {
             image = state.image();
             PersistentMap<TopicId, Set<Integer>> deleted = PersistentMap.copyOf(state.deletedTopics());
             if (allActed) {
-                deletedBefore.ifPresent(before -> recordCleared(before, deleted));
+                deletedBefore.ifPresentOrElse(
+                        before -> recordCleared(before, deleted), () -> recordClearedAtStartup(deleted));
             }
             deletedBefore = Optional.of(deleted);
             return null;
         });
         return inProgress;
+    }
+
+    /** A cluster goes on deleting topics while this broker starts. A listener removes their logs with the first image. */
+    private void recordClearedAtStartup(PersistentMap<TopicId, Set<Integer>> deleted) {
+        deleted.forEach((id, holders) -> {
+            if (clustered && holders.contains(nodeId)) {
+                cleared.add(new DeletedTopicCleared(id, nodeId));
+            }
+        });
     }
 
     /** Includes topics that were created and deleted between two images, and so never existed on this broker. */
