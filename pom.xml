@@ -52,6 +52,8 @@
     <avro.version>1.12.2</avro.version>
     <!-- The line that uses the Jackson that Vert.x and Avro use. -->
     <jsonschema.version>2.0.8</jsonschema.version>
+    <snakeyaml.version>3.2</snakeyaml.version>
+    <fastcsv.version>4.1.0</fastcsv.version>
     <picocli.version>4.7.7</picocli.version>
     <jose4j.version>0.9.7</jose4j.version>
     <!-- Named again in http.console.BrowserLibraries, as paths. -->
@@ -303,6 +305,18 @@
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-exposition-textformats</artifactId>
       <version>${prometheus.version}</version>
+    </dependency>
+    <!-- YAML 1.2 with line numbers, for declared resources. -->
+    <dependency>
+      <groupId>org.snakeyaml</groupId>
+      <artifactId>snakeyaml-engine</artifactId>
+      <version>${snakeyaml.version}</version>
+    </dependency>
+    <!-- CSV input of the produce command. -->
+    <dependency>
+      <groupId>de.siegmar</groupId>
+      <artifactId>fastcsv</artifactId>
+      <version>${fastcsv.version}</version>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
