@@ -14,6 +14,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RetriableException;
 
 /** Which nodes have a part in the transactions of a load. Stateless but for the load. */
 final class TransactionParts {
@@ -54,13 +55,24 @@ final class TransactionParts {
             admin.alterPartitionReassignments(Map.of(led, Optional.of(new NewPartitionReassignment(replicas))))
                     .all()
                     .get();
-            admin.electLeaders(ElectionType.PREFERRED, Set.of(led)).all().get();
             return Await.until(
-                    "somebody else than node " + node + " leads " + led,
+                    "a broker other than " + node + " leads " + led,
                     PATIENCE,
-                    () -> load.leader(admin, led).id(),
+                    () -> electPreferred(admin, led),
                     now -> now != node);
         }
+    }
+
+    /** Returns the leader after an election. A broker that has just restarted or been isolated cannot be elected yet. */
+    private int electPreferred(Admin admin, TopicPartition partition) throws Exception {
+        Optional<Throwable> error = admin.electLeaders(ElectionType.PREFERRED, Set.of(partition))
+                .partitions()
+                .get()
+                .getOrDefault(partition, Optional.empty());
+        if (error.isPresent() && !(error.get() instanceof RetriableException)) {
+            throw new AssertionError("the preferred leader election for " + partition + " failed", error.get());
+        }
+        return load.leader(admin, partition).id();
     }
 
     /** The node that has a part now; that of any partition, where each has a leader. */
