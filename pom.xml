@@ -863,6 +863,21 @@
                       </mapper>
                     </data>
                     <data>
+                      <src>src/package/debian/completion/millrace</src>
+                      <dst>/usr/share/bash-completion/completions/millrace</dst>
+                      <type>file</type>
+                    </data>
+                    <data>
+                      <src>src/package/debian/completion/_millrace</src>
+                      <dst>/usr/share/zsh/vendor-completions/_millrace</dst>
+                      <type>file</type>
+                    </data>
+                    <data>
+                      <src>src/package/debian/completion/millrace.fish</src>
+                      <dst>/usr/share/fish/vendor_completions.d/millrace.fish</dst>
+                      <type>file</type>
+                    </data>
+                    <data>
                       <src>src/package/debian/copyright</src>
                       <type>file</type>
                       <mapper>

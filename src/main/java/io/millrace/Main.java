@@ -25,6 +25,7 @@ public final class Main {
 
     public static void main(String[] args) {
         System.exit(CommandWiring.runner(Console.system(), Main::startNode, SystemClock.INSTANCE)
+                .withProfiles(System.getenv())
                 .run(RawArguments.of(args)));
     }
 

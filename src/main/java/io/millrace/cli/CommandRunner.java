@@ -4,12 +4,16 @@ import io.millrace.cli.acl.AclCommand;
 import io.millrace.cli.bench.BenchCommand;
 import io.millrace.cli.client.ClientConfigErrors;
 import io.millrace.cli.client.ClientOptions;
+import io.millrace.cli.client.ProfileSelection;
+import io.millrace.cli.client.ProfileStore;
 import io.millrace.cli.client.QuorumProbe;
 import io.millrace.cli.cluster.ClusterCommand;
 import io.millrace.cli.cluster.NodeCommand;
 import io.millrace.cli.cluster.PartitionCommand;
+import io.millrace.cli.completion.CompletionCommand;
 import io.millrace.cli.group.GroupCommand;
 import io.millrace.cli.group.GroupSubcommand;
+import io.millrace.cli.profile.ProfileCommand;
 import io.millrace.cli.quota.QuotaCommand;
 import io.millrace.cli.records.ConsumeCommand;
 import io.millrace.cli.records.DumpLogCommand;
@@ -35,6 +39,7 @@ import io.millrace.common.logging.LogSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -54,6 +59,8 @@ public final class CommandRunner {
     private final Console console;
     private final RootCommand root = new RootCommand();
     private final CommandTable commands = new CommandTable();
+    private ProfileStore profiles = new ProfileStore(Map.of());
+    private Optional<String> profileNote = Optional.empty();
 
     /** Creates a runner with the core commands and those that {@code moreCommands} adds. */
     public CommandRunner(CommandContext context, NodeStarter starter, Consumer<CommandTable> moreCommands) {
@@ -83,9 +90,22 @@ public final class CommandRunner {
         commands.add("transaction", () -> TransactionCommand.withSubcommands(console, clock));
         commands.add("bench", () -> new BenchCommand(console, clock));
         commands.add("dump-log", () -> new DumpLogCommand(console));
+        commands.add("profile", () -> ProfileCommand.withSubcommands(console, profiles));
+        commands.add(
+                "completion",
+                () -> new CompletionCommand(console, () -> commandLine().getCommandSpec()));
         commands.add("version", () -> new VersionCommand(console));
-        commands.add("load-classes", () -> new LoadClassesCommand(starter, this::run));
+        commands.add(
+                "load-classes",
+                () -> new LoadClassesCommand(
+                        starter, args -> withProfiles(Map.of()).run(args)));
         moreCommands.accept(commands);
+    }
+
+    /** Lets commands use the profiles that this environment locates. Until then, there are none. */
+    public CommandRunner withProfiles(Map<String, String> environment) {
+        profiles = new ProfileStore(environment);
+        return this;
     }
 
     /**
@@ -121,17 +141,23 @@ public final class CommandRunner {
 
     /** Returns the command name that follows any global options, or empty if there is no such command. */
     private Optional<String> commandName(String... args) {
-        return Arrays.stream(args)
-                .filter(argument ->
-                        !argument.startsWith("-") && LogLevel.of(argument).isEmpty())
-                .findFirst()
-                .filter(commands::contains);
+        int index = 0;
+        while (index < args.length && args[index].startsWith("-")) {
+            index += args[index].equals("--log-level") || args[index].equals(ProfileSelection.OPTION) ? 2 : 1;
+        }
+        return Arrays.stream(args).skip(index).findFirst().filter(commands::contains);
     }
 
     private int execute(ParseResult parsed) {
         boolean node = parsed.hasSubcommand()
                 && "start".equals(parsed.subcommand().commandSpec().name());
         LogSettings.apply(root.logLevel().or(this::logLevelFromEnv).orElse(node ? LogLevel.INFO : LogLevel.WARN));
+        try {
+            profileNote = ProfileSelection.apply(parsed, profiles, console);
+        } catch (CommandFailure unusable) {
+            printError(unusable.message());
+            return unusable.exitCode();
+        }
         return new CommandLine.RunLast().execute(parsed);
     }
 
@@ -200,6 +226,7 @@ public final class CommandRunner {
                 .orElseGet(() -> ClientConfigErrors.explain(e, command));
         printError(failure.lines().get(0));
         failure.lines().stream().skip(1).forEach(console::printErr);
+        profileNote.ifPresent(console::printErr);
         if (root.debug()) {
             console.printStackTrace(e);
         }

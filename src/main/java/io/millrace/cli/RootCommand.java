@@ -1,5 +1,6 @@
 package io.millrace.cli;
 
+import io.millrace.cli.client.ProfileSelection;
 import io.millrace.common.logging.LogLevel;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -45,6 +46,13 @@ final class RootCommand implements Runnable {
             description = "Log level: error, warn, info, debug or trace. Overrides the environment variable"
                     + " MILLRACE_LOG_LEVEL.")
     private Optional<LogLevel> logLevel = Optional.empty();
+
+    @Option(
+            names = ProfileSelection.OPTION,
+            paramLabel = "name",
+            description = "Connect with this profile. The option can also follow the command.")
+    @SuppressWarnings("UnusedVariable") // ProfileSelection reads it from the parse result.
+    private Optional<String> profile = Optional.empty();
 
     boolean debug() {
         return debug;

@@ -1,5 +1,6 @@
 package io.millrace.testkit;
 
+import io.millrace.cli.client.ProfileStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -45,15 +46,23 @@ public final class ChildProcess implements AutoCloseable {
 
     /** Starts {@code command}, of which {@code listener} is told each line of the standard output at once, on a thread for that. */
     public static ChildProcess start(String name, List<String> command, Consumer<String> listener) throws IOException {
-        return start(name, new ProcessBuilder(command), listener);
+        return start(name, builder(command), listener);
     }
 
     /** Starts {@code command} in a directory and with more environment variables. */
     public static ChildProcess start(String name, List<String> command, Path directory, Map<String, String> environment)
             throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
+        ProcessBuilder builder = builder(command).directory(directory.toFile());
         builder.environment().putAll(environment);
         return start(name, builder, line -> {});
+    }
+
+    /** The developer's own profiles must not point a command at a real cluster. */
+    private static ProcessBuilder builder(List<String> command) {
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().remove(ProfileStore.PROFILE_VARIABLE);
+        builder.environment().put(ProfileStore.DIRECTORY_VARIABLE, "/nonexistent");
+        return builder;
     }
 
     private static ChildProcess start(String name, ProcessBuilder builder, Consumer<String> listener)

@@ -21,7 +21,7 @@ import org.apache.kafka.common.config.ConfigException;
 import picocli.CommandLine.Option;
 
 /** Options shared by all commands that connect to a broker. Confined to its command. */
-public final class ClientOptions {
+public final class ClientOptions implements ConnectionOptions {
     private static final String SERVERS = CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG;
     private static final String DEFAULT_BOOTSTRAP = "127.0.0.1:9092";
     private static final int MAX_TIMEOUT_SECONDS = 86_400;
@@ -32,7 +32,7 @@ public final class ClientOptions {
             names = {"-b", "--bootstrap-server"},
             paramLabel = "host:port",
             description = "Comma-separated list of brokers to connect to. Default: bootstrap.servers from"
-                    + " --command-config, or " + DEFAULT_BOOTSTRAP + ".")
+                    + " --command-config or the profile, or " + DEFAULT_BOOTSTRAP + ".")
     private Optional<String> bootstrap = Optional.empty();
 
     @Option(
@@ -50,6 +50,33 @@ public final class ClientOptions {
             paramLabel = "key=value",
             description = "Kafka client config, such as linger.ms=5. Repeatable.")
     private Map<String, String> properties = new LinkedHashMap<>();
+
+    @Option(names = ProfileSelection.OPTION, paramLabel = "name", description = PROFILE_HELP)
+    @SuppressWarnings("UnusedVariable") // ProfileSelection reads it from the parse result.
+    private Optional<String> profileName = Optional.empty();
+
+    private Optional<Profile> profile = Optional.empty();
+
+    @Override
+    public Optional<String> conflictWith(Profile selected) {
+        return configFile
+                .map(file -> "--command-config " + file)
+                .or(() -> bootstrap
+                        .filter(servers -> !selected.hasBrokers(servers))
+                        .map(servers -> "--bootstrap-server " + servers))
+                .or(() -> ClientSettings.normalize(properties).keySet().stream()
+                        .filter(key -> key.startsWith("bootstrap.") || key.endsWith(".url"))
+                        .findFirst()
+                        .map(key -> "-X " + key));
+    }
+
+    @Override
+    public String use(Profile selected) {
+        String servers = bootstrap.orElseGet(selected::requireBootstrap);
+        profile = Optional.of(selected);
+        configFile = Optional.of(selected.file());
+        return servers;
+    }
 
     public String bootstrap() {
         return bootstrap
@@ -72,9 +99,16 @@ public final class ClientOptions {
         return merged;
     }
 
-    /** Returns an HTTP client for a broker or schema registry, with the same credentials and truststore. */
-    public BrokerHttpClient http(String address) {
-        return new BrokerHttpClient(address, userSettings());
+    /**
+     * Returns an HTTP client for a broker or schema registry, with the same credentials and truststore. Those of a
+     * profile apply only to the profile's own HTTP address.
+     *
+     * @param given the value of the command's {@code --http} option, which must have no default
+     */
+    public BrokerHttpClient http(Optional<String> given) {
+        String address = given.or(() -> profile.map(Profile::requireHttp)).orElse(NodeOptions.DEFAULT_ADDRESS);
+        boolean foreign = profile.filter(used -> !used.hasHttp(address)).isPresent();
+        return new BrokerHttpClient(address, foreign ? ClientSettings.normalize(properties) : userSettings());
     }
 
     /** Returns the user's settings: the file plus command-line overrides. */

@@ -1,5 +1,6 @@
 package io.millrace.cli.client;
 
+import io.millrace.common.text.Redaction;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -10,14 +11,15 @@ import picocli.CommandLine.Option;
  * The broker address and credentials for commands that use the HTTP API because the Kafka protocol lacks the operation.
  * Confined to its command.
  */
-public final class NodeOptions {
+public final class NodeOptions implements ConnectionOptions {
+    public static final String DEFAULT_ADDRESS = "127.0.0.1:8080";
+
     @Option(
             names = "--http",
             paramLabel = "host:port",
-            defaultValue = "127.0.0.1:8080",
             description = "HTTP address of any broker. Use https://NAME@host:port to be prompted for a password."
-                    + " Default: ${DEFAULT-VALUE}.")
-    private String address = "127.0.0.1:8080";
+                    + " Default: that of the profile, or " + DEFAULT_ADDRESS + ".")
+    private Optional<String> address = Optional.empty();
 
     @Option(
             names = "--command-config",
@@ -26,14 +28,35 @@ public final class NodeOptions {
                     + " the environment variable " + HttpCredentials.ENV_VARIABLE + "=NAME:PASSWORD.")
     private Optional<Path> configFile = Optional.empty();
 
+    @Option(names = ProfileSelection.OPTION, paramLabel = "name", description = PROFILE_HELP)
+    @SuppressWarnings("UnusedVariable") // ProfileSelection reads it from the parse result.
+    private Optional<String> profileName = Optional.empty();
+
     private @Nullable BrokerHttpClient httpClient;
+
+    @Override
+    public Optional<String> conflictWith(Profile profile) {
+        return configFile
+                .map(file -> "--command-config " + file)
+                .or(() -> address.filter(given -> !profile.hasHttp(given))
+                        .map(given -> "--http " + Redaction.ofAddress(given)));
+    }
+
+    @Override
+    public String use(Profile profile) {
+        String used = address.orElseGet(profile::requireHttp);
+        address = Optional.of(used);
+        configFile = Optional.of(profile.file());
+        return used;
+    }
 
     /** Returns the HTTP client. The first call creates it, and prompts for a password if only a user name was given. */
     public BrokerHttpClient httpClient() {
         BrokerHttpClient known = httpClient;
         if (known == null) {
             known = new BrokerHttpClient(
-                    address, configFile.map(ClientSettings::load).orElse(Map.of()));
+                    address.orElse(DEFAULT_ADDRESS),
+                    configFile.map(ClientSettings::load).orElse(Map.of()));
             httpClient = known;
         }
         return known;

@@ -1,6 +1,7 @@
 package io.millrace.cli.records;
 
 import io.millrace.cli.client.ClientOptions;
+import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.client.ReadPlan;
 import io.millrace.cli.client.StartPosition;
 import io.millrace.cli.client.Topics;
@@ -112,10 +113,9 @@ public final class ConsumeCommand implements Callable<Integer> {
     @Option(
             names = "--http",
             paramLabel = "host:port",
-            defaultValue = "127.0.0.1:8080",
             description = "Schema registry for --decode: the HTTP address of any broker, or of an external registry."
-                    + " Default: ${DEFAULT-VALUE}.")
-    private String http = "127.0.0.1:8080";
+                    + " Default: that of the profile, or " + NodeOptions.DEFAULT_ADDRESS + ".")
+    private Optional<String> http = Optional.empty();
 
     @Option(
             names = "--read-committed",

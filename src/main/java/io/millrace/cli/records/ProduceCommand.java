@@ -1,6 +1,7 @@
 package io.millrace.cli.records;
 
 import io.millrace.cli.client.ClientOptions;
+import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.client.ProducerOptions;
 import io.millrace.cli.client.Topics;
 import io.millrace.cli.terminal.CommandFailure;
@@ -95,10 +96,9 @@ public final class ProduceCommand implements Callable<Integer> {
     @Option(
             names = "--http",
             paramLabel = "host:port",
-            defaultValue = "127.0.0.1:8080",
             description = "Schema registry for --encode: the HTTP address of any broker, or of an external registry."
-                    + " Default: ${DEFAULT-VALUE}.")
-    private String http = "127.0.0.1:8080";
+                    + " Default: that of the profile, or " + NodeOptions.DEFAULT_ADDRESS + ".")
+    private Optional<String> http = Optional.empty();
 
     @Option(
             names = {"-H", "--header"},

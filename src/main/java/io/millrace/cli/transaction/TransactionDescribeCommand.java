@@ -60,7 +60,7 @@ final class TransactionDescribeCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException, ExecutionException {
         Table table = new Table(Stream.concat(COLUMNS.stream(), http.isPresent() ? Stream.of("owner") : Stream.empty())
                 .toArray(String[]::new));
-        Optional<BrokerHttpClient> node = http.map(client::http);
+        Optional<BrokerHttpClient> node = http.map(given -> client.http(http));
         try (Admin admin = client.admin()) {
             for (var described : KnownTransactions.describe(admin, ids).entrySet()) {
                 addTo(table, described.getKey(), described.getValue(), node);
