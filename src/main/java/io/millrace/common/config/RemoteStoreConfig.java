@@ -11,6 +11,8 @@ import java.util.regex.Pattern;
 /**
  * Typed remote storage configs for tiered storage. Immutable.
  *
+ * @param endpoint empty for the public endpoint of the cloud
+ * @param region empty if it comes from the environment or is the default
  * @param accessKey empty if it comes from a file or the environment
  * @param credentialsFile a credentials file in the format of the AWS tools
  * @param checksum whether uploads include a checksum
@@ -26,14 +28,15 @@ import java.util.regex.Pattern;
  * @param cacheBytes the size of the disk cache for remote reads
  */
 public record RemoteStoreConfig(
-        URI endpoint,
-        String region,
+        Optional<URI> endpoint,
+        Optional<String> region,
         String bucket,
         boolean pathStyle,
         String prefix,
         Optional<String> accessKey,
         Secret secretKey,
         Optional<Path> credentialsFile,
+        RemoteAccessConfig access,
         Optional<Path> truststore,
         Secret truststorePassword,
         boolean checksum,
@@ -56,21 +59,23 @@ public record RemoteStoreConfig(
         if (!isEnabled(values) || validationError(values).isPresent()) {
             return Optional.empty();
         }
-        String region = values.text("remote.store.region").orElse("us-east-1").trim();
         Optional<String> endpoint = optionalText(values, "remote.store.endpoint");
         String bucket = optionalText(values, "remote.store.bucket").orElseThrow();
         // The wildcard certificate of AWS covers one label of a host name, so it never covers a bucket with dots.
         boolean pathStyle = (endpoint.isEmpty() && !HOST_LABEL.matcher(bucket).matches())
                 || values.optionalFlag("remote.store.path.style").orElse(endpoint.isPresent());
         return Optional.of(new RemoteStoreConfig(
-                URI.create(endpoint.orElse("https://s3." + region + ".amazonaws.com")),
-                region,
+                endpoint.map(URI::create),
+                values.text("remote.store.region")
+                        .map(String::trim)
+                        .filter(region -> endpoint.isPresent() || !region.isEmpty()),
                 bucket,
                 pathStyle,
                 prefix(optionalText(values, "remote.store.prefix").orElse("")),
                 optionalText(values, "remote.store.access.key"),
                 values.secret("remote.store.secret.key"),
                 optionalText(values, "remote.store.credentials.file").map(Path::of),
+                RemoteAccessConfig.of(values),
                 optionalText(values, "remote.store.truststore.location").map(Path::of),
                 values.secret("remote.store.truststore.password"),
                 values.enumValue("remote.store.checksum").equals("crc32c"),
@@ -104,7 +109,7 @@ public record RemoteStoreConfig(
         return optionalText.isEmpty() || optionalText.endsWith("/") ? optionalText : optionalText + "/";
     }
 
-    private static Optional<String> optionalText(ConfigValues values, String key) {
+    static Optional<String> optionalText(ConfigValues values, String key) {
         return values.text(key).map(String::trim).filter(text -> !text.isEmpty());
     }
 
@@ -135,9 +140,9 @@ public record RemoteStoreConfig(
         }
         return optionalText(values, "remote.store.endpoint")
                 .filter(text -> !isAddress(text))
-                .map(
-                        text -> "Invalid value '" + text
-                                + "' for remote.store.endpoint: it must be an http:// or https:// URL with a host and no path.");
+                .map(text -> "Invalid value '" + text
+                        + "' for remote.store.endpoint: it must be an http:// or https:// URL with a host and no path.")
+                .or(() -> RemoteAccessConfig.validationError(values));
     }
 
     private static boolean isAddress(String text) {

@@ -23,7 +23,9 @@ final class RemoteKeys {
     private RemoteKeys() {}
 
     static List<ConfigKey> all() {
-        return Stream.of(store(), plugin(), work()).flatMap(List::stream).toList();
+        return Stream.of(store(), RemoteAccessKeys.all(), plugin(), work())
+                .flatMap(List::stream)
+                .toList();
     }
 
     private static List<ConfigKey> store() {
@@ -51,7 +53,13 @@ final class RemoteKeys {
                                         + " If not set, AWS S3 in remote.store.region is used.")
                         .withoutDefault()
                         .fallsBackTo(PLUGIN + "s3.endpoint.url"),
-                broker("remote.store.region", STRING, "us-east-1", any(), "The region of the bucket.")
+                broker(
+                                "remote.store.region",
+                                STRING,
+                                "us-east-1",
+                                any(),
+                                "The region of the bucket. If not set, a cloud identity uses AWS_REGION or AWS_DEFAULT_REGION, or else"
+                                        + " us-east-1. Static keys try us-east-1 first.")
                         .withoutDefault()
                         .fallsBackTo(PLUGIN + "s3.region"),
                 broker(

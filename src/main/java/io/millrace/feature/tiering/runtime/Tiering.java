@@ -6,6 +6,7 @@ import io.millrace.common.metrics.Exposition;
 import io.millrace.feature.tiering.backup.Steps;
 import io.millrace.feature.tiering.backup.TierCheck;
 import io.millrace.feature.tiering.format.ObjectNames;
+import io.millrace.feature.tiering.s3.CredentialSource;
 import io.millrace.feature.tiering.s3.ObjectStore;
 import io.millrace.feature.tiering.s3.RequestCounts;
 import io.millrace.feature.tiering.s3.RequestRate;
@@ -23,6 +24,7 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +64,7 @@ public final class Tiering {
 
     private final Dependencies dependencies;
     private final RemoteStoreConfig config;
-    private final StoreCredentials credentials;
+    private final CredentialSource credentials;
     private final ObjectStore uploads;
     private final ObjectStore downloads;
     private final ObjectStore slowDownloads;
@@ -107,14 +109,15 @@ public final class Tiering {
      * Creates the components without sending any requests.
      *
      * @param activeConfig supplies the current config, because rate limits can change at runtime
-     * @throws IOException if the read cache directory cannot be cleared or the truststore is unusable
+     * @throws IOException if the read cache directory cannot be cleared or the truststore, the proxy or the identity is unusable
      */
     public Tiering(Dependencies dependencies, Supplier<RemoteStoreConfig> activeConfig) throws IOException {
         this.dependencies = dependencies;
         this.activeConfig = activeConfig;
         this.config = activeConfig.get();
-        this.credentials = new StoreCredentials(config, dependencies.environment());
-        S3SettingsFactory ways = new S3SettingsFactory(config, credentials);
+        S3SettingsFactory ways = new S3SettingsFactory(
+                dependencies.vertx(), config, dependencies.environment(), dependencies.clock(), dependencies.random());
+        this.credentials = ways.credentials();
         this.health = new RemoteStorageHealth(dependencies.clock());
         this.files = new BlockingPool(dependencies.vertx(), "millrace-tier", 4);
         this.uploads = new ObjectStore(
@@ -192,10 +195,10 @@ public final class Tiering {
         return new RemoteStorageThrottle(dependencies.vertx(), dependencies.clock(), bytesPerSecond);
     }
 
-    /** Creates an S3 client for read-only use outside a running broker. */
+    /** Creates an S3 client for read-only use outside a running broker. Closing Vert.x closes its credential source. */
     public static ObjectStore reader(
             Vertx vertx, RemoteStoreConfig config, Map<String, String> environment, Clock clock) throws IOException {
-        S3SettingsFactory ways = new S3SettingsFactory(config, new StoreCredentials(config, environment));
+        S3SettingsFactory ways = new S3SettingsFactory(vertx, config, environment, clock, new SecureRandom());
         return new ObjectStore(
                 vertx, ways.settings(READ_CONNECTIONS, UPLOAD_ATTEMPTS, TransferThrottle.UNLIMITED), clock);
     }
@@ -215,10 +218,7 @@ public final class Tiering {
         check();
         checkTimer = dependencies.vertx().setPeriodic(CHECK_MS, ignored -> {
             requests.sample();
-            files.run(() -> {
-                credentials.refresh();
-                return null;
-            });
+            credentials.maintain();
             if (health.outage().isPresent()) {
                 check();
             } else {
@@ -242,7 +242,8 @@ public final class Tiering {
         control.runOnContext(ignored -> duplicateDetector.stop().onComplete(done -> left.complete()));
         return left.future()
                 .timeout(SHUTDOWN_REQUEST_SECONDS, TimeUnit.SECONDS)
-                .transform(done -> Future.join(uploads.close(), downloads.close(), slowDownloads.close()))
+                .transform(done ->
+                        Future.join(uploads.close(), downloads.close(), slowDownloads.close(), credentials.close()))
                 .transform(closed -> ended.timeout(STOP_SECONDS, TimeUnit.SECONDS))
                 .transform(done -> files.drain());
     }

@@ -9,6 +9,8 @@ import java.util.zip.CRC32C;
 public enum Checksums {
     /** Supported by AWS, MinIO and most others. */
     CRC32C,
+    /** The same checksum in the header of Google Cloud Storage. */
+    GOOGLE_CRC32C,
     /**
      * For object stores that reject the header. Records are then protected only by their own checksums, which are
      * verified on read.

@@ -4,16 +4,12 @@ import io.millrace.common.Clock;
 import io.millrace.feature.tiering.s3.ObjectBody.Part;
 import io.millrace.feature.tiering.s3.StoreFailure.Kind;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
+import java.util.Map;
 
 /**
  * An S3 client for one bucket. It writes whole objects, reads byte ranges, lists and deletes. Transient errors are
@@ -22,24 +18,18 @@ import java.util.function.Supplier;
  *
  * <p>A response is a success only if it passes {@link ResponseCheck}.
  *
- * <p>Thread-safe because its only state is the request counts and the closed flag. Futures complete on the caller's
+ * <p>Thread-safe because its {@link RequestSender} is. Futures complete on the caller's
  * context.
  */
 public final class ObjectStore {
     private static final int ERROR_BYTES = 64 << 10;
-    private static final int HEAD_BYTES = 4 << 10;
     private static final int LIST_BYTES = 8 << 20;
-    private static final long INITIAL_BACKOFF_MS = 200;
 
     /** The idle timeout, both for responses and for request bodies being sent. */
-    private static final int IDLE_TIMEOUT_MS = 60_000;
+    static final int IDLE_TIMEOUT_MS = 60_000;
 
-    private final Vertx vertx;
     private final StoreSettings settings;
-    private final Clock clock;
-    private final StoreClient client;
-    private final AtomicReference<RequestCounts> requests = new AtomicReference<>(RequestCounts.NONE);
-    private volatile boolean closed;
+    private final RequestSender sender;
 
     public ObjectStore(Vertx vertx, StoreSettings settings, Clock clock) {
         this(vertx, settings, clock, IDLE_TIMEOUT_MS);
@@ -47,10 +37,8 @@ public final class ObjectStore {
 
     /** Creates a client that aborts a request after {@code silenceMs} of inactivity, or five times that in total. */
     public ObjectStore(Vertx vertx, StoreSettings settings, Clock clock, int silenceMs) {
-        this.vertx = vertx;
         this.settings = settings;
-        this.clock = clock;
-        this.client = new StoreClient(vertx, settings, clock, silenceMs);
+        this.sender = new RequestSender(vertx, settings, clock, silenceMs);
     }
 
     /** A listed object with its size and its modification time as the object store reports it. */
@@ -64,27 +52,38 @@ public final class ObjectStore {
     public record Page(List<ListedObject> objects, String next, String now) {}
 
     public StoreAddress address() {
-        return settings.address();
+        return sender.address();
     }
 
     /** The requests sent so far. */
     public RequestCounts requests() {
-        return Objects.requireNonNull(requests.get());
+        return sender.requests();
     }
 
     // ---- writing
 
+    /** Writes an object in the default storage class. Other classes charge extra for small or short-lived objects. */
     public Future<Void> put(String key, Buffer bytes) {
-        return upload(key, ObjectBody.of(bytes));
+        return write(key, ObjectBody.of(bytes), Map.of());
     }
 
-    /** Writes an object, using a multipart upload if the body has several parts. */
+    /** Writes a segment in the configured storage class, using a multipart upload if the body has several parts. */
     public Future<Void> upload(String key, ObjectBody body) {
+        return write(key, body, settings.options().segmentHeaders());
+    }
+
+    /** The attributes of an object belong only on the request that creates it. S3 rejects them on parts and reads. */
+    private Future<Void> write(String key, ObjectBody body, Map<String, String> attributes) {
+        Map<String, String> encryption = settings.options().encryptionHeaders();
         if (body.parts().size() == 1) {
-            StoreRequest request = StoreRequest.of(HttpMethod.PUT, key);
+            StoreRequest request =
+                    StoreRequest.of(HttpMethod.PUT, key).with(encryption).with(attributes);
             return send(checked(request, body.parts().get(0)), body).compose(response -> confirm(key, body, response));
         }
-        StoreRequest begin = StoreRequest.of(HttpMethod.POST, key).withQuery("uploads", "");
+        StoreRequest begin = StoreRequest.of(HttpMethod.POST, key)
+                .withQuery("uploads", "")
+                .with(encryption)
+                .with(attributes);
         if (settings.checksums() == Checksums.CRC32C) {
             begin = begin.with("x-amz-checksum-algorithm", "CRC32C");
         }
@@ -155,14 +154,19 @@ public final class ObjectStore {
 
     private Future<Void> abort(String key, String id) {
         StoreRequest request = StoreRequest.of(HttpMethod.DELETE, key).withQuery("uploadId", id);
-        return sendOnce(request, ObjectBody.of(Buffer.buffer()), ResponseBodySink.buffer(0, ERROR_BYTES))
+        return settings.credentials()
+                .current()
+                .compose(credentials -> sender.sendOnce(
+                        credentials, request, ObjectBody.of(Buffer.buffer()), ResponseBodySink.buffer(0, ERROR_BYTES)))
                 .mapEmpty();
     }
 
     private StoreRequest checked(StoreRequest request, Part part) {
-        return settings.checksums() == Checksums.CRC32C
-                ? request.with("x-amz-checksum-crc32c", Checksums.base64(part.crc()))
-                : request;
+        return switch (settings.checksums()) {
+            case CRC32C -> request.with("x-amz-checksum-crc32c", Checksums.base64(part.crc()));
+            case GOOGLE_CRC32C -> request.with("x-goog-hash", "crc32c=" + Checksums.base64(part.crc()));
+            case NONE -> request;
+        };
     }
 
     // ---- reading
@@ -191,18 +195,17 @@ public final class ObjectStore {
     }
 
     private Future<Void> readNow(String key, long position, int length, byte[] into) {
-        return withRetries(
-                        () -> {
-                            ResponseBodySink responseBodySink = ResponseBodySink.into(into, length, ERROR_BYTES);
-                            return sendOnce(
-                                            range(key, position, length),
-                                            ObjectBody.of(Buffer.buffer()),
-                                            responseBodySink)
-                                    .compose(answer -> responseBodySink.count() == length
-                                            ? Future.succeededFuture(answer)
-                                            : Future.failedFuture(tooShort(key, answer)));
-                        },
-                        1)
+        return sender.withRetries(credentials -> {
+                    ResponseBodySink responseBodySink = ResponseBodySink.into(into, length, ERROR_BYTES);
+                    return sender.sendOnce(
+                                    credentials,
+                                    range(key, position, length),
+                                    ObjectBody.of(Buffer.buffer()),
+                                    responseBodySink)
+                            .compose(answer -> responseBodySink.count() == length
+                                    ? Future.succeededFuture(answer)
+                                    : Future.failedFuture(tooShort(key, answer)));
+                })
                 .mapEmpty();
     }
 
@@ -285,58 +288,12 @@ public final class ObjectStore {
     }
 
     private Future<StoreResponse> execute(StoreRequest request, ObjectBody body, int expectedBytes, int maxBytes) {
-        return withRetries(() -> sendOnce(request, body, ResponseBodySink.buffer(expectedBytes, maxBytes)), 1);
-    }
-
-    private Future<StoreResponse> sendOnce(StoreRequest request, ObjectBody body, ResponseBodySink responseBodySink) {
-        if (closed) {
-            return Future.failedFuture("the broker is shutting down");
-        }
-        requests.accumulateAndGet(RequestCounts.one(Operation.of(request)), RequestCounts::plus);
-        return client.send(request, body, responseBodySink)
-                .recover(failed -> Future.failedFuture(
-                        failed instanceof UncheckedIOException gone
-                                ? gone
-                                : StoreErrors.noResponse(address(), request, failed)))
-                .compose(answer -> accept(
-                        request,
-                        responseBodySink.usesTarget()
-                                ? new StoreResponse(
-                                        answer.status(), answer.headers(), responseBodySink.head(HEAD_BYTES))
-                                : answer));
-    }
-
-    private Future<StoreResponse> accept(StoreRequest request, StoreResponse response) {
-        if (!response.isSuccess() || ResponseCheck.isError(response)) {
-            return Future.failedFuture(
-                    StoreErrors.of(address(), settings.credentials().get(), request, response));
-        }
-        return ResponseCheck.defect(request, response)
-                .map(defect -> Future.<StoreResponse>failedFuture(
-                        StoreErrors.unexpected(address(), request, response, defect)))
-                .orElseGet(() -> Future.succeededFuture(response));
-    }
-
-    /** Retries are idempotent, because the content under a key never changes. */
-    private Future<StoreResponse> withRetries(Supplier<Future<StoreResponse>> attempt, int number) {
-        long beganMs = clock.monotonicMs();
-        return attempt.get().recover(failed -> {
-            boolean hung = clock.monotonicMs() - beganMs
-                    >= IDLE_TIMEOUT_MS; // Do not retry after a hang, which has already delayed other work.
-            if (closed || hung || number >= settings.attempts() || !StoreFailure.temporary(failed)) {
-                return Future.failedFuture(failed);
-            }
-            Promise<StoreResponse> later = Promise.promise();
-            vertx.setTimer(
-                    INITIAL_BACKOFF_MS << (number - 1),
-                    ignored -> withRetries(attempt, number + 1).onComplete(later));
-            return later.future();
-        });
+        return sender.withRetries(credentials ->
+                sender.sendOnce(credentials, request, body, ResponseBodySink.buffer(expectedBytes, maxBytes)));
     }
 
     /** Aborts in-flight requests and disables retries. */
     public Future<Void> close() {
-        closed = true;
-        return client.close();
+        return sender.close();
     }
 }

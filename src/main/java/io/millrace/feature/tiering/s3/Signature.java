@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.HexFormat;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -25,14 +26,23 @@ final class Signature {
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter HTTP_DATE = DateTimeFormatter.ofPattern(
+                    "EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US)
+            .withZone(ZoneOffset.UTC);
     private static final String ALGORITHM = "AWS4-HMAC-SHA256";
     private static final String UNRESERVED = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-._~";
 
     private Signature() {}
 
-    /** Returns the request's headers plus the authentication headers. */
+    /** Returns the request's headers plus the authentication headers. A bearer token replaces the signature. */
     static SortedMap<String, String> sign(
             StoreRequest request, StoreAddress address, Credentials credentials, Instant now) {
+        if (credentials.areBearer()) {
+            SortedMap<String, String> headers = new TreeMap<>(request.headers());
+            headers.put("date", HTTP_DATE.format(now));
+            headers.put("authorization", "Bearer " + credentials.bearerToken().reveal());
+            return headers;
+        }
         String time = TIME.format(now);
         String day = time.substring(0, 8);
         SortedMap<String, String> headers = new TreeMap<>(request.headers());

@@ -1,5 +1,6 @@
 package io.millrace.feature.tiering.s3;
 
+import java.io.IOException;
 import java.net.URI;
 import java.util.Locale;
 
@@ -11,6 +12,25 @@ import java.util.Locale;
  *     virtual-hosted style
  */
 public record StoreAddress(URI endpoint, String region, String bucket, boolean pathStyle) {
+    /** Whether the text can be the region in a host name. */
+    public static boolean isRegion(String text) {
+        return text.matches("[A-Za-z0-9]+(-[A-Za-z0-9]+)*");
+    }
+
+    /**
+     * Returns the regional endpoint of an AWS service.
+     *
+     * @throws IOException with a user-facing message if the region is malformed
+     */
+    public static URI awsEndpoint(String service, String region) throws IOException {
+        if (!isRegion(region)) {
+            throw new IOException("Invalid AWS region '" + region + "': it must be a name such as eu-west-1. Correct"
+                    + " remote.store.region, AWS_REGION or AWS_DEFAULT_REGION.");
+        }
+        return URI.create(
+                "https://" + service + "." + region + ".amazonaws.com" + (region.startsWith("cn-") ? ".cn" : ""));
+    }
+
     /** Returns the Host header, which includes the port unless it is the default. */
     String hostHeader() {
         return usualPort() ? host() : host() + ":" + port();

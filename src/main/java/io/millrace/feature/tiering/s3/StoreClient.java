@@ -49,17 +49,21 @@ final class StoreClient {
         if (settings.address().tls() && OpenSSLEngineOptions.isAvailable()) {
             options.setSslEngineOptions(new OpenSSLEngineOptions()); // The JDK engine needs a full core for 20 MB/s.
         }
-        settings.trust().map(TrustOptions::wrap).ifPresent(options::setTrustOptions);
+        settings.options().trust().map(TrustOptions::wrap).ifPresent(options::setTrustOptions);
         this.client = vertx.createHttpClient(
                 options,
                 new PoolOptions().setHttp1MaxSize(settings.connections()).setMaxWaitQueueSize(MAX_WAITING));
     }
 
     /** Sends a request. The future succeeds for any HTTP status. */
-    Future<StoreResponse> send(StoreRequest request, ObjectBody body, ResponseBodySink responseBodySink) {
-        StoreAddress address = settings.address();
+    Future<StoreResponse> send(
+            StoreAddress address,
+            Credentials credentials,
+            StoreRequest request,
+            ObjectBody body,
+            ResponseBodySink responseBodySink) {
         SortedMap<String, String> headers =
-                Signature.sign(request, address, settings.credentials().get(), Instant.ofEpochMilli(clock.nowMs()));
+                Signature.sign(request, address, credentials, Instant.ofEpochMilli(clock.nowMs()));
         headers.remove("host"); // The HTTP client sets the same value.
         String query = Signature.query(request.query());
         RequestOptions options = new RequestOptions()
@@ -71,6 +75,7 @@ final class StoreClient {
                 .setConnectTimeout(CONNECT_TIMEOUT_MS)
                 .setIdleTimeout(idleTimeoutMs)
                 .setFollowRedirects(false);
+        settings.options().proxies().select(address).ifPresent(proxy -> options.setProxyOptions(proxy.options()));
         headers.forEach(options::putHeader);
         options.putHeader("content-length", Long.toString(body.sizeBytes()));
         return client.request(options)

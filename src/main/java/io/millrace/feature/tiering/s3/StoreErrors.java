@@ -2,11 +2,13 @@ package io.millrace.feature.tiering.s3;
 
 import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.SocketErrorMessages;
+import io.millrace.feature.tiering.s3.StoreFailure.Correction;
 import io.millrace.feature.tiering.s3.StoreFailure.Kind;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.http.HttpMethod;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 
@@ -28,7 +30,7 @@ final class StoreErrors {
                                     + " objects (" + said
                                     + "). Set remote.store.access.key and remote.store.secret.key, or"
                                     + " remote.store.credentials.file, or both AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY."
-                                    + " Instance roles and web identity tokens are not supported."),
+                                    + " For an instance role or another cloud identity, set remote.store.credentials.provider."),
                     request,
                     object,
                     said);
@@ -43,7 +45,8 @@ final class StoreErrors {
         if (answer.status() == 429
                 || answer.status() >= 500
                 || code.equals("RequestTimeout")
-                || code.equals("SlowDown")) {
+                || code.equals("SlowDown")
+                || code.equals("KMS.ThrottlingException")) {
             String said = answer.status() + (code.isEmpty() ? "" : " " + code);
             return maybeObjectSpecific(
                     new StoreFailure(
@@ -72,15 +75,15 @@ final class StoreErrors {
                         "the clock skew between this broker and the object store is too large. The object store's"
                                 + " time is " + answer.header("date") + ". Synchronize the broker's clock.");
             case "AuthorizationHeaderMalformed" ->
-                rejected(
-                        address,
-                        isAboutRegion(address, fields, answer)
-                                ? elsewhere(fields, answer)
-                                : "the credentials are malformed ("
+                isAboutRegion(address, fields, answer)
+                        ? elsewhere(address, fields, answer)
+                        : rejected(
+                                address,
+                                "the credentials are malformed ("
                                         + EmbeddedMessage.asClause(words(code, fields.first("Message")))
                                         + "). Check the access key for stray characters.");
             case "PermanentRedirect", "TemporaryRedirect", "IllegalLocationConstraintException" ->
-                rejected(address, elsewhere(fields, answer));
+                elsewhere(address, fields, answer);
             case "NoSuchUpload" ->
                 new StoreFailure(
                         Kind.TEMPORARY, "The object store no longer has a multipart upload that was in progress.");
@@ -94,7 +97,7 @@ final class StoreErrors {
                         object
                                 + " is in an archive storage class and cannot be read. Restore the object, and remove any"
                                 + " lifecycle rule that archives objects in this bucket.");
-            default -> other(address, request, answer, fields, code);
+            default -> other(address, credentials, request, answer, fields);
         };
     }
 
@@ -117,15 +120,21 @@ final class StoreErrors {
         return fields.first("Region").isEmpty() ? answer.header("x-amz-bucket-region") : fields.first("Region");
     }
 
-    private static String elsewhere(XmlFields fields, StoreResponse answer) {
+    private static StoreFailure elsewhere(StoreAddress address, XmlFields fields, StoreResponse answer) {
         String region = region(fields, answer);
-        return region.isEmpty()
-                ? "the bucket is in another region. Correct remote.store.region or remote.store.endpoint."
-                : "the bucket is in another region. Set remote.store.region=" + EmbeddedMessage.asClause(region) + ".";
+        String advice = region.isEmpty()
+                ? "Correct remote.store.region or remote.store.endpoint."
+                : "Set remote.store.region=" + EmbeddedMessage.asClause(region) + ".";
+        return rejected(address, "the bucket is in another region. " + advice).correctedBy(Correction.OTHER_REGION);
     }
 
     private static StoreFailure other(
-            StoreAddress address, StoreRequest request, StoreResponse answer, XmlFields fields, String code) {
+            StoreAddress address,
+            Credentials credentials,
+            StoreRequest request,
+            StoreResponse answer,
+            XmlFields fields) {
+        String code = fields.first("Code");
         String object = "Object " + request.key() + " in " + address;
         if (answer.isSuccess()) {
             return unexpected(
@@ -145,12 +154,14 @@ final class StoreErrors {
         String said =
                 EmbeddedMessage.asClause(code.isEmpty() ? text(answer.body()) : words(code, fields.first("Message")));
         boolean forbidden = answer.status() == 403 || answer.status() == 401;
+        String advice = AccessErrors.encryptionAdvice(request, fields);
         StoreFailure failure = forbidden
                 ? rejected(
                         address,
-                        "the access key is not allowed to " + operationName(request) + " objects (" + said
-                                + "). Check the credentials and their permissions.")
-                : rejected(address, "the request failed with status " + answer.status() + " (" + said + ").");
+                        (credentials.areTemporary() ? "the identity" : "the access key") + " is not allowed to "
+                                + operationName(request) + " objects (" + said
+                                + "). Check the credentials and their permissions." + advice)
+                : rejected(address, "the request failed with status " + answer.status() + " (" + said + ")." + advice);
         return maybeObjectSpecific(failure, request, object, answer.status() + " (" + said + ")");
     }
 
@@ -194,7 +205,7 @@ final class StoreErrors {
         return body.getString(0, Math.min(200, body.length()));
     }
 
-    private static StoreFailure rejected(StoreAddress address, String why) {
+    static StoreFailure rejected(StoreAddress address, String why) {
         return new StoreFailure(Kind.REFUSED, "Cannot use " + address + ": " + why);
     }
 
@@ -209,8 +220,12 @@ final class StoreErrors {
      * For a request that received no response. An object store may hang on only some objects, as Ceph does while their
      * disks are down.
      */
-    static StoreFailure noResponse(StoreAddress address, StoreRequest request, Throwable cause) {
-        StoreFailure failure = noResponse(address, cause);
+    static StoreFailure noResponse(
+            StoreAddress address, Optional<ProxyRules.Proxy> proxy, StoreRequest request, Throwable cause) {
+        StoreFailure direct = noResponse(address, cause);
+        StoreFailure failure = proxy.map(through -> new StoreFailure(
+                        direct.kind(), direct.description() + " The request was sent through " + through + "."))
+                .orElse(direct);
         // Exclude deletions, which would move on to the next object and time out on each one.
         boolean mayBeAlone = !request.key().isEmpty() && !request.method().equals(HttpMethod.DELETE);
         return mayBeAlone && !(cause instanceof StoreFailure)

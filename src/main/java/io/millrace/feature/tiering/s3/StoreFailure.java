@@ -19,7 +19,15 @@ public final class StoreFailure extends RuntimeException {
         TEMPORARY
     }
 
+    /** A change with which the client can repeat a rejected request at once. */
+    enum Correction {
+        NONE,
+        NEW_CREDENTIALS,
+        OTHER_REGION
+    }
+
     private final Kind kind;
+    private final Correction correction;
     private final String description;
     private final boolean ofObject;
 
@@ -27,11 +35,13 @@ public final class StoreFailure extends RuntimeException {
     private final String objectSpecific;
 
     StoreFailure(Kind kind, String description) {
-        this(kind, description, kind == Kind.MISSING || kind == Kind.SPOILT, "");
+        this(kind, description, kind == Kind.MISSING || kind == Kind.SPOILT, "", Correction.NONE);
     }
 
-    private StoreFailure(Kind kind, String description, boolean ofObject, String objectSpecific) {
+    private StoreFailure(
+            Kind kind, String description, boolean ofObject, String objectSpecific, Correction correction) {
         super(description, null, false, false);
+        this.correction = correction;
         this.kind = kind;
         this.description = description;
         this.ofObject = ofObject;
@@ -48,12 +58,25 @@ public final class StoreFailure extends RuntimeException {
         return new StoreFailure(Kind.REFUSED, description);
     }
 
+    /** Creates the failure for a request that cannot be sent for now, so that readers wait for the cause to end. */
+    public static StoreFailure unavailable(String description) {
+        return new StoreFailure(Kind.TEMPORARY, description);
+    }
+
     /**
      * Returns this failure marked as possibly specific to one object, with the message to use if other objects turn out
      * to be accessible.
      */
     StoreFailure withObjectMessage(String sentenceOfObject) {
-        return new StoreFailure(kind, description, false, sentenceOfObject);
+        return new StoreFailure(kind, description, false, sentenceOfObject, correction);
+    }
+
+    StoreFailure correctedBy(Correction change) {
+        return new StoreFailure(kind, description, ofObject, objectSpecific, change);
+    }
+
+    Correction correction() {
+        return correction;
     }
 
     /** Returns the message, which states the cause and the remedy. */
@@ -69,7 +92,7 @@ public final class StoreFailure extends RuntimeException {
     public Optional<StoreFailure> objectSpecific() {
         return objectSpecific.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new StoreFailure(kind, objectSpecific, true, ""));
+                : Optional.of(new StoreFailure(kind, objectSpecific, true, "", correction));
     }
 
     /** Returns whether the failure means that the object does not exist. */

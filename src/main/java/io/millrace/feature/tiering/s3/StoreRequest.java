@@ -26,8 +26,12 @@ record StoreRequest(HttpMethod method, String key, Map<String, String> query, Ma
     }
 
     StoreRequest with(String header, String value) {
+        return with(Map.of(header, value));
+    }
+
+    StoreRequest with(Map<String, String> added) {
         Map<String, String> more = new HashMap<>(headers);
-        more.put(header, value);
+        more.putAll(added);
         return new StoreRequest(method, key, query, more);
     }
 }

@@ -14,7 +14,7 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /** The text values of an XML response, by element name. Immutable. */
-record XmlFields(String root, Map<String, List<String>> texts) {
+public record XmlFields(String root, Map<String, List<String>> texts) {
     private static final XmlFields NONE = new XmlFields("", Map.of());
     private static final int START_BYTES = 4096;
     private static final Pattern ROOT = Pattern.compile("(?:<\\?xml[^>]*>\\s*)?<(\\w+)[\\s/>]");
@@ -40,7 +40,7 @@ record XmlFields(String root, Map<String, List<String>> texts) {
     }
 
     /** Parses as much of the body as possible. The result has no fields if the body is not XML. */
-    static XmlFields of(Buffer body) {
+    public static XmlFields of(Buffer body) {
         Map<String, List<String>> texts = new HashMap<>();
         String root = "";
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
@@ -75,7 +75,7 @@ record XmlFields(String root, Map<String, List<String>> texts) {
     }
 
     /** Returns the text of the first element with the name, or an empty string. */
-    String first(String name) {
+    public String first(String name) {
         List<String> found = all(name);
         return found.isEmpty() ? "" : found.get(0);
     }

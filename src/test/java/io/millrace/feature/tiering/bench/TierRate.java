@@ -8,6 +8,7 @@ import io.millrace.feature.tiering.s3.Checksums;
 import io.millrace.feature.tiering.s3.Credentials;
 import io.millrace.feature.tiering.s3.ObjectStore;
 import io.millrace.feature.tiering.s3.StoreAddress;
+import io.millrace.feature.tiering.s3.StoreOptions;
 import io.millrace.feature.tiering.s3.StoreSettings;
 import io.millrace.feature.tiering.s3.TransferThrottle;
 import io.millrace.testkit.Await;
@@ -15,6 +16,7 @@ import io.millrace.testkit.Clients;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.NodePlace;
 import io.millrace.testkit.StoreServer;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.net.URI;
 import java.nio.file.Files;
@@ -24,7 +26,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Random;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
@@ -176,13 +178,14 @@ public final class TierRate {
                 new Credentials(StoreServer.ACCESS_KEY, Secret.of(StoreServer.SECRET_KEY), Secret.NONE);
         StoreSettings settings = new StoreSettings(
                 new StoreAddress(URI.create(url), "us-east-1", StoreServer.BUCKET, true),
-                () -> credentials,
+                () -> Future.succeededFuture(credentials),
                 Checksums.CRC32C,
                 StoreSettings.PART_BYTES,
                 1,
                 1,
                 TransferThrottle.UNLIMITED,
-                Optional.empty());
+                new Random(1),
+                StoreOptions.NONE);
         ObjectStore store = new ObjectStore(vertx, settings, SystemClock.INSTANCE);
         byte[] chunk = new byte[CHUNK_BYTES];
         int[] next = new int[1];

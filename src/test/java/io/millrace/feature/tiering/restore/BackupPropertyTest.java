@@ -3,7 +3,6 @@ package io.millrace.feature.tiering.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.PartitionId;
-import io.millrace.common.Secret;
 import io.millrace.common.TopicId;
 import io.millrace.feature.tiering.MemoryStore;
 import io.millrace.feature.tiering.backup.BackupCleanup;
@@ -20,6 +19,7 @@ import io.millrace.feature.tiering.s3.ObjectStore;
 import io.millrace.feature.tiering.s3.RequestCounts;
 import io.millrace.feature.tiering.s3.StoreAddress;
 import io.millrace.feature.tiering.s3.StoreFailure;
+import io.millrace.feature.tiering.s3.StoreOptions;
 import io.millrace.feature.tiering.s3.StoreSettings;
 import io.millrace.feature.tiering.s3.TransferThrottle;
 import io.millrace.log.record.RecordBatchBuilder;
@@ -71,13 +71,14 @@ class BackupPropertyTest {
             new StoreSettings(
                     new StoreAddress(
                             URI.create("http://127.0.0.1:" + memory.port()), "us-east-1", StoreServer.BUCKET, true),
-                    () -> new Credentials("", Secret.NONE, Secret.NONE),
+                    () -> Future.succeededFuture(Credentials.NONE),
                     Checksums.NONE,
                     StoreSettings.PART_BYTES,
                     1,
                     1,
                     TransferThrottle.UNLIMITED,
-                    Optional.empty()),
+                    new Random(1),
+                    StoreOptions.NONE),
             clock);
     private final List<Partition> partitions = new ArrayList<>();
     private final Node[] nodes = new Node[NODES];

@@ -2,20 +2,21 @@ package io.millrace.feature.tiering.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.common.Secret;
 import io.millrace.feature.tiering.MemoryStore;
 import io.millrace.feature.tiering.format.ObjectNames;
 import io.millrace.feature.tiering.s3.Checksums;
 import io.millrace.feature.tiering.s3.Credentials;
 import io.millrace.feature.tiering.s3.ObjectStore;
 import io.millrace.feature.tiering.s3.StoreAddress;
+import io.millrace.feature.tiering.s3.StoreOptions;
 import io.millrace.feature.tiering.s3.StoreSettings;
 import io.millrace.feature.tiering.s3.TransferThrottle;
 import io.millrace.testkit.ManualClock;
 import io.millrace.testkit.StoreServer;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.net.URI;
-import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -30,13 +31,14 @@ class DuplicateBrokerDetectorTest {
             new StoreSettings(
                     new StoreAddress(
                             URI.create("http://127.0.0.1:" + memory.port()), "us-east-1", StoreServer.BUCKET, true),
-                    () -> new Credentials("", Secret.NONE, Secret.NONE),
+                    () -> Future.succeededFuture(Credentials.NONE),
                     Checksums.NONE,
                     StoreSettings.PART_BYTES,
                     1,
                     1,
                     TransferThrottle.UNLIMITED,
-                    Optional.empty()),
+                    new Random(1),
+                    StoreOptions.NONE),
             clock);
     private final DuplicateBrokerDetector first = process(1, "first");
 

@@ -3,7 +3,6 @@ package io.millrace.feature.tiering.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.millrace.common.Secret;
 import io.millrace.feature.tiering.FaultyStore;
 import io.millrace.feature.tiering.MemoryStore;
 import io.millrace.feature.tiering.StoreFault;
@@ -13,15 +12,17 @@ import io.millrace.feature.tiering.s3.Credentials;
 import io.millrace.feature.tiering.s3.ObjectStore;
 import io.millrace.feature.tiering.s3.StoreAddress;
 import io.millrace.feature.tiering.s3.StoreFailure;
+import io.millrace.feature.tiering.s3.StoreOptions;
 import io.millrace.feature.tiering.s3.StoreSettings;
 import io.millrace.feature.tiering.s3.TransferThrottle;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ManualClock;
 import io.millrace.testkit.StoreServer;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.net.URI;
-import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -55,13 +56,14 @@ class StoreAccessTest {
                 vertx,
                 new StoreSettings(
                         new StoreAddress(URI.create(url), "us-east-1", StoreServer.BUCKET, true),
-                        () -> new Credentials("", Secret.NONE, Secret.NONE),
+                        () -> Future.succeededFuture(Credentials.NONE),
                         Checksums.NONE,
                         StoreSettings.PART_BYTES,
                         1,
                         1,
                         TransferThrottle.UNLIMITED,
-                        Optional.empty()),
+                        new Random(1),
+                        StoreOptions.NONE),
                 clock);
     }
 

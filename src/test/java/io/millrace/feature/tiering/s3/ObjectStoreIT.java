@@ -12,6 +12,7 @@ import io.millrace.feature.tiering.s3.ObjectBody.Part;
 import io.millrace.feature.tiering.s3.ObjectStore.ListedObject;
 import io.millrace.testkit.ManualClock;
 import io.millrace.testkit.StoreServer;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
@@ -20,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
@@ -148,12 +148,13 @@ class ObjectStoreIT {
         Credentials credentials = new Credentials(StoreServer.ACCESS_KEY, Secret.of(secret), Secret.NONE);
         return new StoreSettings(
                 new StoreAddress(URI.create(url), "us-east-1", bucket, true),
-                () -> credentials,
+                () -> Future.succeededFuture(credentials),
                 Checksums.CRC32C,
                 PART_BYTES,
                 8,
                 4,
                 TransferThrottle.UNLIMITED,
-                Optional.empty());
+                new Random(1),
+                StoreOptions.NONE);
     }
 }

@@ -14,7 +14,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -180,13 +180,14 @@ class ResponseCheckTest {
                 vertx,
                 new StoreSettings(
                         new StoreAddress(URI.create("http://127.0.0.1:" + port), "us-east-1", "bucket", true),
-                        () -> credentials,
+                        () -> Future.succeededFuture(credentials),
                         Checksums.CRC32C,
                         StoreSettings.PART_BYTES,
                         1,
                         attempts,
                         TransferThrottle.UNLIMITED,
-                        Optional.empty()),
+                        new Random(1),
+                        StoreOptions.NONE),
                 SystemClock.INSTANCE);
     }
 }

@@ -25,7 +25,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -40,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Over one connection, so that each request meets what the one before has left. */
 @Tag("slow")
 class StoreClientTest {
+    private static final Credentials CREDENTIALS = new Credentials("key", Secret.of("secret"), Secret.NONE);
     private static final int SIZE_BYTES = 1 << 20;
     private static final int PATIENCE_MS = 60_000;
     private static final String ANNOUNCED =
@@ -173,8 +173,12 @@ class StoreClientTest {
 
     private StoreResponse put(StoreClient client, String key, Path file, int length) throws TimeoutException {
         ObjectBody body = new ObjectBody(file, 7, length, Buffer.buffer("tail"), List.of());
-        return onNode(() ->
-                client.send(StoreRequest.of(HttpMethod.PUT, key), body, ResponseBodySink.buffer(0, 3 * SIZE_BYTES)));
+        return onNode(() -> client.send(
+                address(),
+                CREDENTIALS,
+                StoreRequest.of(HttpMethod.PUT, key),
+                body,
+                ResponseBodySink.buffer(0, 3 * SIZE_BYTES)));
     }
 
     private void answer(HttpServerRequest request) {
@@ -203,24 +207,32 @@ class StoreClientTest {
         }
     }
 
+    private StoreAddress address() {
+        return new StoreAddress(URI.create("http://127.0.0.1:" + port), "us-east-1", "bucket", true);
+    }
+
     private StoreClient client(int silenceMs) {
-        Credentials credentials = new Credentials("key", Secret.of("secret"), Secret.NONE);
         StoreSettings settings = new StoreSettings(
-                new StoreAddress(URI.create("http://127.0.0.1:" + port), "us-east-1", "bucket", true),
-                () -> credentials,
+                address(),
+                () -> Future.succeededFuture(CREDENTIALS),
                 Checksums.CRC32C,
                 StoreSettings.PART_BYTES,
                 1,
                 1,
                 TransferThrottle.UNLIMITED,
-                Optional.empty());
+                new Random(1),
+                StoreOptions.NONE);
         return new StoreClient(nodes, settings, SystemClock.INSTANCE, silenceMs);
     }
 
     private StoreResponse get(StoreClient client, String key, ResponseBodySink responseBodySink)
             throws TimeoutException {
-        return onNode(() ->
-                client.send(StoreRequest.of(HttpMethod.GET, key), ObjectBody.of(Buffer.buffer()), responseBodySink));
+        return onNode(() -> client.send(
+                address(),
+                CREDENTIALS,
+                StoreRequest.of(HttpMethod.GET, key),
+                ObjectBody.of(Buffer.buffer()),
+                responseBodySink));
     }
 
     private long allocatedBytes() throws TimeoutException {

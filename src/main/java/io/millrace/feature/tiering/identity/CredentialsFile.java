@@ -1,4 +1,4 @@
-package io.millrace.feature.tiering.runtime;
+package io.millrace.feature.tiering.identity;
 
 import io.millrace.common.text.Utf8Transcoder;
 import java.io.IOException;

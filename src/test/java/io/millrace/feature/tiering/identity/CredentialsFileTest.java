@@ -1,4 +1,4 @@
-package io.millrace.feature.tiering.runtime;
+package io.millrace.feature.tiering.identity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
