@@ -31,7 +31,7 @@ import javax.net.ssl.TrustManagerFactory;
 
 /**
  * The network and file access of an {@link Issuer}. It limits the size and duration of everything that it reads, and
- * follows no redirects. Thread-safe because its HTTP client is.
+ * follows no redirects. Confined to one context, except for {@link #close}.
  */
 final class IssuerClient {
     private static final int MAX_BYTES = 64 << 10;
@@ -40,6 +40,7 @@ final class IssuerClient {
     private final ProxyRules proxies;
     private final int timeoutMs;
     private final HttpClient client;
+    private Future<Secret> lastRead = Future.succeededFuture(Secret.NONE);
 
     /** Creates a client that allows {@code timeoutMs} for each connection attempt, response and file. */
     IssuerClient(Vertx vertx, Optional<TrustManagerFactory> trust, ProxyRules proxies, int timeoutMs) {
@@ -113,10 +114,12 @@ final class IssuerClient {
         return new IssuerException("the request" + route + " failed (" + reason + ")", true);
     }
 
-    /** Reads a token file, which its owner may replace at any time. */
+    /** Reads a token file, which its owner may replace at any time. A read that hangs is joined, so it blocks only one thread. */
     Future<Secret> token(Path file) {
-        return vertx.executeBlocking(() -> readToken(file), false)
-                .timeout(timeoutMs, TimeUnit.MILLISECONDS)
+        if (lastRead.isComplete()) {
+            lastRead = vertx.executeBlocking(() -> readToken(file), false);
+        }
+        return lastRead.timeout(timeoutMs, TimeUnit.MILLISECONDS)
                 .recover(failed -> Future.failedFuture(
                         failed instanceof TimeoutException
                                 ? new IssuerException("reading the token file " + file + " timed out")

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Provides keys from the config, the configured credentials file, or the environment, in that order. Thread-safe
- * because it swaps one immutable value.
+ * because its mutable fields are volatile.
  */
 final class StaticCredentials implements CredentialSource {
     private static final Logger log = LoggerFactory.getLogger(StaticCredentials.class);
@@ -25,6 +25,7 @@ final class StaticCredentials implements CredentialSource {
     private final Optional<Path> file;
     private final Optional<String> profile;
     private volatile Credentials credentials = Credentials.NONE;
+    private volatile Future<Credentials> periodicReload = Future.succeededFuture(Credentials.NONE);
 
     StaticCredentials(Vertx vertx, RemoteStoreConfig config, Map<String, String> environment) {
         this.vertx = vertx;
@@ -51,8 +52,8 @@ final class StaticCredentials implements CredentialSource {
 
     @Override
     public void maintain() {
-        if (file.isPresent()) {
-            vertx.executeBlocking(this::reload, false);
+        if (file.isPresent() && periodicReload.isComplete()) { // A read that hangs must not block further threads.
+            periodicReload = vertx.executeBlocking(this::reload, false);
         }
     }
 
