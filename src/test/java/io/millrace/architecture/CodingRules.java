@@ -37,6 +37,7 @@ final class CodingRules {
             "feature.mirror.runtime.RecordVerifier",
             "feature.queues.dlq.DeadLetterWriter",
             "feature.queues.partition.SharePartitionLoader",
+            "feature.tiering.identity.RefreshingCredentials",
             "feature.tiering.runtime.RemoteRetentionEstimator",
             "feature.tiering.runtime.SegmentUploadTask",
             "feature.tiering.runtime.TieredStorageMetrics",
