@@ -35,7 +35,7 @@ public final class Main {
         SocketMemory.useSharedPool(); // before any socket is opened
         MisspelledVariables.warning(System.getenv()).ifPresent(Console.system()::printErr);
         try {
-            return MillraceBroker.start(BrokerConfigLoader.load(request), SystemClock.INSTANCE, Main::halt);
+            return MillraceBroker.start(BrokerConfigLoader.loadForStart(request), SystemClock.INSTANCE, Main::halt);
         } catch (ListenException refused) {
             throw CommandFailure.failed(String.valueOf(refused.getMessage()), refused);
         } catch (IOException refused) {

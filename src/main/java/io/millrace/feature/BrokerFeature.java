@@ -54,4 +54,7 @@ public interface BrokerFeature {
     default List<AlertSource> alerts() {
         return List.of();
     }
+
+    /** Does the work that readiness waits for, within a time limit. Requests from other brokers are being served. */
+    default void beforeReady() {}
 }

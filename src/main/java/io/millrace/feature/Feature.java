@@ -3,6 +3,8 @@ package io.millrace.feature;
 import io.millrace.cli.CommandContext;
 import io.millrace.cli.CommandTable;
 import io.millrace.common.Extensions;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.ConfigException;
 import java.util.List;
 
 /**
@@ -21,6 +23,13 @@ public interface Feature {
 
     /** Provides the extensions that need no running broker. Both commands and brokers see them. */
     default void provideExtensions(Extensions extensions) {}
+
+    /**
+     * Checks what the config refers to, before the broker opens its data or joins its cluster.
+     *
+     * @throws ConfigException with one line for each error
+     */
+    default void validate(BrokerConfig config) throws ConfigException {}
 
     /**
      * Creates the feature's part of one broker, without starting anything. This is the last chance to provide

@@ -55,11 +55,13 @@ public record RoutePermission(Operation operation, ResourceKind kind, String nam
         if (operation == Operation.DESCRIBE && kind == ResourceKind.GROUP) {
             return Optional.of(new Problem(ProblemCode.GROUP_NOT_FOUND, "Group '" + name + "' does not exist."));
         }
-        return Optional.of(new Problem(
-                ProblemCode.NOT_ALLOWED,
-                principal + " is not authorized to " + operation + " " + new ResourcePattern(kind, name, false)
-                        + ". An administrator can grant the permission with: millrace acl grant "
-                        + grantCommand(principal)));
+        return Optional.of(new Problem(ProblemCode.NOT_ALLOWED, denialMessage(principal)));
+    }
+
+    /** Returns the message that names this permission as missing, and the command that grants it. */
+    public String denialMessage(String principal) {
+        return principal + " is not authorized to " + operation + " " + new ResourcePattern(kind, name, false)
+                + ". An administrator can grant the permission with: millrace acl grant " + grantCommand(principal);
     }
 
     /** Returns the arguments of the {@code millrace acl grant} command that grants this permission. */

@@ -11,6 +11,7 @@ import io.millrace.common.config.ConfigException;
 import io.millrace.common.config.ConfigSources;
 import io.millrace.common.config.ExposedPasswordCheck;
 import io.millrace.common.text.UnescapedPathCheck;
+import io.millrace.feature.Feature;
 import io.millrace.server.port.SecureListenerSetup;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,11 +32,28 @@ public final class BrokerConfigLoader {
         try {
             return config(request);
         } catch (ConfigException misconfigured) {
-            throw CommandFailure.usage(
-                    String.valueOf(misconfigured.getMessage()).lines().toList());
+            throw usageError(misconfigured);
         } catch (IOException unreadable) {
             throw CommandFailure.failed(EmbeddedMessage.asSentence(FileErrorMessages.describe(unreadable)), unreadable);
         }
+    }
+
+    /** Like {@link #load}, and lets the features check what only a starting broker needs. */
+    public static BrokerConfig loadForStart(StartRequest request) {
+        BrokerConfig config = load(request);
+        try {
+            for (Feature feature : Features.all()) {
+                feature.validate(config);
+            }
+        } catch (ConfigException misconfigured) {
+            throw usageError(misconfigured);
+        }
+        return config;
+    }
+
+    private static CommandFailure usageError(ConfigException misconfigured) {
+        return CommandFailure.usage(
+                String.valueOf(misconfigured.getMessage()).lines().toList());
     }
 
     /** In order of increasing precedence: machine size, file, environment, profile, command line. */

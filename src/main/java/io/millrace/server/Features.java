@@ -20,6 +20,7 @@ public final class Features {
         features.add(new io.millrace.feature.iceberg.IcebergFeature());
         features.add(new io.millrace.feature.search.SearchFeature());
         features.add(new io.millrace.feature.balancer.BalancerFeature());
+        features.add(new io.millrace.feature.resources.ResourcesFeature());
         return features;
     }
 

@@ -130,6 +130,7 @@ final class RouteWiring {
         new ConsoleRoutes(vertx).addTo(routes);
         Future.all(appends.serve(), reads.serve(), offsets.serve(), forwarded.serve())
                 .await();
+        features.forEach(BrokerFeature::beforeReady);
         return OpenApi.buildWithSpec(routes, BuildVersion.text());
     }
 

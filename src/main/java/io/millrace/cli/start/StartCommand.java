@@ -67,6 +67,13 @@ public final class StartCommand implements Callable<Integer> {
     private Optional<String> listen = Optional.empty();
 
     @Option(
+            names = "--apply",
+            paramLabel = "file",
+            description = "Create and update the topics, configs, users, ACLs, quotas and schemas of this YAML file."
+                    + " Shorthand for --set apply=file. You can also set the environment variable MILLRACE_APPLY.")
+    private Optional<Path> resourceFile = Optional.empty();
+
+    @Option(
             names = "--dev",
             description = "Use the development profile, which creates topics automatically on first use.")
     private boolean dev;
@@ -135,6 +142,7 @@ public final class StartCommand implements Callable<Integer> {
         dataDirectory.ifPresent(directory -> applyShorthand(merged, "--data", "log.dirs", directory.toString()));
         nodeId.ifPresent(number -> applyShorthand(merged, "--node-id", "node.id", number.toString()));
         cluster.ifPresent(addresses -> applyShorthand(merged, "--cluster", "cluster", addresses));
+        resourceFile.ifPresent(file -> applyShorthand(merged, "--apply", "apply", file.toString()));
         if (listen.isPresent() && merged.containsKey("listeners")) {
             throw CommandFailure.usage("--listen and --set listeners cannot be used together.");
         }

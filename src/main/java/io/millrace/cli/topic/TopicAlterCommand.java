@@ -8,6 +8,7 @@ import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.config.Quantity;
+import io.millrace.common.config.topic.RetentionChange;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

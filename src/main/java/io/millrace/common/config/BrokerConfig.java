@@ -167,6 +167,11 @@ public final class BrokerConfig {
         return values.text("metadata.log.dir").filter(path -> !path.isBlank()).map(path -> Path.of(path.trim()));
     }
 
+    /** The resource file that this broker applies at startup. */
+    public Optional<Path> resourceFile() {
+        return values.text("apply").filter(path -> !path.isBlank()).map(path -> Path.of(path.trim()));
+    }
+
     public Optional<String> rack() {
         return values.text("broker.rack");
     }

@@ -12,6 +12,7 @@ import io.millrace.feature.CoordinatorLifecycle;
 import io.millrace.feature.FeatureContext;
 import io.millrace.feature.HttpContext;
 import io.millrace.feature.ReadServices;
+import io.millrace.feature.SubjectRegistry;
 import io.millrace.feature.schemas.coordinator.SchemaEvent;
 import io.millrace.feature.schemas.coordinator.SchemaEventCodec;
 import io.millrace.feature.schemas.coordinator.SchemaRegistry;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Wires the schema registry of a broker. It provides a {@link ProduceValidator} and a {@link PayloadCodec} to the core,
- * and a {@link SchemaLookup} to the features that depend on this one. Used only during broker startup.
+ * a {@link SubjectRegistry} to all features, and a {@link SchemaLookup} to those that depend on this one. Used only during broker startup.
  */
 final class SchemasWiring implements BrokerFeature {
 
@@ -98,6 +99,7 @@ final class SchemasWiring implements BrokerFeature {
                 http.services().cluster().image().clusterId(),
                 BuildVersion.text());
         resource.addTo(routes);
+        context.extensions().provide(SubjectRegistry.class, resource.subjects());
         WorkerExecutor encoders = broker.vertx().createSharedWorkerExecutor("millrace-encoding", 1);
         context.extensions()
                 .provide(PayloadCodec.class, new RegistryCodec(module.lookup(), resource::register, encoders));

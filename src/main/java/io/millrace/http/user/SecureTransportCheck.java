@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Checks whether a request's connection is safe for secrets. Stateless. */
-final class SecureTransportCheck {
+public final class SecureTransportCheck {
     private static final Set<String> LOOPBACK_HOSTS = Set.of("::1", "0:0:0:0:0:0:0:1");
 
     private SecureTransportCheck() {}
@@ -15,7 +15,7 @@ final class SecureTransportCheck {
     /**
      * Returns why a password must not be sent over the request's connection, or empty if it is safe from eavesdropping.
      */
-    static Optional<Problem> rejection(ApiRequest request) {
+    public static Optional<Problem> rejection(ApiRequest request) {
         String host = request.header("client");
         boolean isOwnMachine = host.startsWith("127.") || LOOPBACK_HOSTS.contains(host);
         return isOwnMachine || request.header("scheme").equals("https")

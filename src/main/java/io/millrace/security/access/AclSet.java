@@ -8,6 +8,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * All ACLs, indexed by resource pattern, and the role memberships. Immutable if the maps are.
@@ -76,6 +77,11 @@ public record AclSet(Map<ResourcePattern, List<AclEntry>> byPattern, Roles roles
     /** Returns the ACLs with exactly this pattern. */
     public List<AclEntry> of(ResourcePattern pattern) {
         return byPattern.getOrDefault(pattern, List.of());
+    }
+
+    /** Returns all ACLs and the role memberships as ACLs, in no particular order. */
+    public List<AclEntry> allWithRoles() {
+        return Stream.concat(all().stream(), roles.toAcls().stream()).toList();
     }
 
     /** Returns all ACLs, in no particular order. */

@@ -45,7 +45,7 @@ public final class ScramCredential {
     }
 
     /** Returns whether the password matches. Takes milliseconds. */
-    boolean matches(Secret password) {
+    public boolean matches(Secret password) {
         return MessageDigest.isEqual(storedKey, of(mechanism, password, salt, iterations).storedKey);
     }
 

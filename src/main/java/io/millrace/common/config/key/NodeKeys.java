@@ -59,6 +59,14 @@ public final class NodeKeys {
                                         + " whose directories are all cordoned is assigned no new replicas. Set it for a single broker.")
                         .dynamic(),
                 broker(
+                                "apply",
+                                STRING,
+                                "",
+                                any(),
+                                "A YAML file of topics, configs, users, ACLs, quotas and schemas that the broker creates or"
+                                        + " updates at startup. Resources that the file does not list are kept.")
+                        .withoutDefault(),
+                broker(
                                 "metadata.log.dir",
                                 STRING,
                                 "",

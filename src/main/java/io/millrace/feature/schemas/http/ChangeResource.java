@@ -29,6 +29,7 @@ final class ChangeResource {
     private final RegistryLeader leader;
     private final boolean readOnly;
     private final ApiHandler register;
+    private final ApiHandler deleteSubject;
 
     ChangeResource(SchemaService schemas, Registrations registrations, RegistryLeader leader, boolean readOnly) {
         this.readOnly = readOnly;
@@ -36,6 +37,16 @@ final class ChangeResource {
         this.registrations = registrations;
         this.leader = leader;
         this.register = leader.onLeader("schema-register", true, this::register);
+        this.deleteSubject = leader.onLeader("schema-delete-subject", false, this::deleteSubject);
+    }
+
+    /** Returns the handler that registers a schema even if the HTTP API is read-only. */
+    ApiHandler registerOnLeader() {
+        return register;
+    }
+
+    ApiHandler deleteSubjectOnLeader() {
+        return deleteSubject;
     }
 
     void addTo(RegistryRoutes routes) {
@@ -47,11 +58,7 @@ final class ChangeResource {
                         this::findOrRegister,
                         "normalize",
                         "format")
-                .delete(
-                        "/subjects/{subject}",
-                        SubjectAccess.toSubject(DELETE),
-                        leader.onLeader("schema-delete-subject", false, this::deleteSubject),
-                        "permanent")
+                .delete("/subjects/{subject}", SubjectAccess.toSubject(DELETE), deleteSubject, "permanent")
                 .delete(
                         "/subjects/{subject}/versions/{version}",
                         SubjectAccess.toSubject(DELETE),

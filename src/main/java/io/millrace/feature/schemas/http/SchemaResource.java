@@ -3,6 +3,7 @@ package io.millrace.feature.schemas.http;
 import static io.millrace.http.RequiredPermissions.NONE;
 
 import io.millrace.common.Clock;
+import io.millrace.feature.SubjectRegistry;
 import io.millrace.feature.schemas.service.Registrations;
 import io.millrace.feature.schemas.service.SchemaRegistryModule;
 import io.millrace.feature.schemas.service.SchemaService;
@@ -21,8 +22,8 @@ import io.vertx.core.json.JsonObject;
 public final class SchemaResource {
     private final SchemaService schemas;
     private final Registrations registrations;
-    private final RegistryLeader leader;
     private final ChangeResource changes;
+    private final SettingResource settings;
     private final String clusterId;
     private final String version;
 
@@ -43,8 +44,9 @@ public final class SchemaResource {
             String version) {
         this.schemas = schemaRegistryModule.service();
         this.registrations = schemaRegistryModule.registrations();
-        this.leader = new RegistryLeader(vertx, clock, this.schemas, forwarded);
+        RegistryLeader leader = new RegistryLeader(vertx, clock, this.schemas, forwarded);
         this.changes = new ChangeResource(this.schemas, registrations, leader, readOnly);
+        this.settings = new SettingResource(this.schemas, leader);
         this.clusterId = clusterId;
         this.version = version;
     }
@@ -55,11 +57,15 @@ public final class SchemaResource {
         new SchemaIdResource(schemas).addTo(routes);
         new CompatibilityResource(schemas, registrations).addTo(routes);
         changes.addTo(routes);
-        SettingResource settings = new SettingResource(schemas, leader);
         settings.addTo(routes);
         settings.addTo(table);
         new SubjectListing(schemas).addTo(table);
         addDiscoveryRoutes(routes);
+    }
+
+    /** Returns the registry's subjects for other features. */
+    public SubjectRegistry subjects() {
+        return new RegistrySubjects(schemas, registrations, changes, settings);
     }
 
     /** Registers an inline schema of a produce request unless it already exists, and returns its ID. */

@@ -36,14 +36,19 @@ import org.jspecify.annotations.Nullable;
 final class SettingResource {
     private final SchemaService schemas;
     private final RegistryLeader leader;
+    private final ApiHandler configure;
 
     SettingResource(SchemaService schemas, RegistryLeader leader) {
         this.schemas = schemas;
         this.leader = leader;
+        this.configure = leader.onLeader("schema-configure", true, this::configure);
+    }
+
+    ApiHandler configureOnLeader() {
+        return configure;
     }
 
     void addTo(RegistryRoutes routes) {
-        ApiHandler configure = leader.onLeader("schema-configure", true, this::configure);
         ApiHandler forgetConfig = leader.onLeader("schema-forget-config", false, this::deleteConfig);
         ApiHandler setMode = leader.onLeader("schema-set-mode", true, this::setMode);
         ApiHandler forgetMode = leader.onLeader("schema-forget-mode", false, this::deleteMode);

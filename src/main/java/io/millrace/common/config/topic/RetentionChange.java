@@ -1,4 +1,4 @@
-package io.millrace.cli.topic;
+package io.millrace.common.config.topic;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Determines whether a topic config change deletes records that would otherwise be retained. Pure. */
-final class RetentionChange {
+public final class RetentionChange {
     private static final Set<String> LIMITS = Set.of("retention.ms", "retention.bytes");
     private static final String POLICY = "cleanup.policy";
     private static final long NO_LIMIT = -1;
@@ -21,7 +21,7 @@ final class RetentionChange {
      * @param now the current effective values
      * @param next the new values, for the changed keys only
      */
-    static List<String> dataLossWarnings(Map<String, String> now, Map<String, String> next) {
+    public static List<String> dataLossWarnings(Map<String, String> now, Map<String, String> next) {
         List<String> losses = new ArrayList<>();
         next.forEach((key, value) -> {
             String before = now.getOrDefault(key, "");

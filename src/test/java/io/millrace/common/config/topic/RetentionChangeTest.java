@@ -1,4 +1,4 @@
-package io.millrace.cli.topic;
+package io.millrace.common.config.topic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

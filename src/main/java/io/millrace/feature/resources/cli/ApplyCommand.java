@@ -1,0 +1,204 @@
+package io.millrace.feature.resources.cli;
+
+import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.CommandFailure;
+import io.millrace.cli.terminal.Confirmation;
+import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
+import io.millrace.cli.terminal.ExitCode;
+import io.millrace.feature.resources.file.LocalFile;
+import io.millrace.feature.resources.file.ResourceFile;
+import io.millrace.feature.resources.yaml.InvalidFileException;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Makes the cluster match a resource file. Shows the plan, and asks for confirmation if anything would be lost. */
+@Command(
+        name = "apply",
+        description = {
+            "Create and update the topics, configs, users, ACLs, quotas and schemas of a YAML file.",
+            "Shows the plan first, and prompts for confirmation if a change deletes anything.",
+            "  millrace apply -f resources.yaml"
+        })
+public final class ApplyCommand implements Callable<Integer> {
+    static final String PATH = "/admin/resources";
+    private static final Map<String, String> SIGNS = Map.of("create", "+ ", "update", "~ ", "delete", "- ");
+
+    private final Console console;
+
+    @Mixin
+    private NodeOptions http = new NodeOptions();
+
+    @Option(
+            names = {"-f", "--file"},
+            paramLabel = "file",
+            required = true,
+            description = "Resource file, or - for standard input.")
+    private Path file = Path.of("");
+
+    @Option(names = "--prune", description = "Also delete what the sections of the file do not list.")
+    private boolean prune;
+
+    @Option(names = "--dry-run", description = "Show the plan without applying it.")
+    private boolean dryRun;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Skip the confirmation prompt.")
+    private boolean yes;
+
+    private int applied;
+
+    public ApplyCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        ResourceFile resources = read();
+        JsonObject request = request(resources);
+        JsonObject plan = submit("?dry_run=true", request, 0);
+        List<JsonObject> changes = plan.getJsonArray("changes").stream()
+                .map(JsonObject.class::cast)
+                .toList();
+        show(changes);
+        plan.getJsonArray("notices").forEach(notice -> console.printErr("Warning: " + notice));
+        if (changes.isEmpty()) {
+            console.printlnAndFlush("No changes. The cluster matches " + resources.name() + ".");
+            return ExitCode.OK;
+        }
+        if (dryRun) {
+            console.printErr("Nothing was changed, because of --dry-run.");
+            return ExitCode.OK;
+        }
+        confirm(changes);
+        request.put(
+                "confirmed",
+                changes.stream().map(change -> change.getString("id")).toList());
+        if (submit("", request, changes.size()).getString("state").equals("unconfirmed")) {
+            throw CommandFailure.failed("The cluster changed after the plan was shown, and the new plan needs"
+                    + " confirmation. " + progress() + " Run the command again.");
+        }
+        console.printlnAndFlush("Applied " + DisplayFormat.count(applied, "change") + ". The cluster matches "
+                + resources.name() + ".");
+        return ExitCode.OK;
+    }
+
+    private ResourceFile read() throws IOException {
+        boolean isInput = file.toString().equals("-");
+        String name = isInput ? "standard input" : file.toString();
+        try {
+            return (isInput
+                            ? LocalFile.read(name, console.in(), Path.of(""), System.getenv())
+                            : LocalFile.read(file, System.getenv()))
+                    .file();
+        } catch (InvalidFileException invalid) {
+            throw CommandFailure.usage(invalid.messages(name));
+        }
+    }
+
+    private JsonObject request(ResourceFile resources) throws InterruptedException {
+        JsonObject secrets = new JsonObject();
+        if (!resources.secrets().isEmpty()) {
+            // The broker rejects secrets on an unencrypted connection. Find that out before sending any.
+            JsonObject probe = new JsonObject().put("content", "{}").put("secrets", Map.of("env:NONE", ""));
+            http.httpClient().post(PATH + "?dry_run=true", probe);
+            resources.secrets().forEach((reference, secret) -> secrets.put(reference, secret.reveal()));
+        }
+        return new JsonObject()
+                .put("name", resources.name())
+                .put("content", resources.text().isBlank() ? "{}" : resources.text())
+                .put("secrets", secrets)
+                .put("schema_files", resources.schemaFiles())
+                .put("prune", prune);
+    }
+
+    /** Repeats the request until the broker has finished with it. */
+    private JsonObject submit(String query, JsonObject request, int planned) throws InterruptedException {
+        while (true) {
+            JsonObject reply = post(query, request, planned > 0);
+            applied += reply.getInteger("applied");
+            String state = reply.getString("state");
+            if (state.equals("failed")) {
+                throw failure(reply);
+            }
+            if (!state.equals("in_progress")) {
+                return reply;
+            }
+            if (applied > 2 * planned) {
+                throw CommandFailure.failed("Another client keeps reverting the changes. " + progress());
+            }
+            String message = reply.getString("message");
+            console.printErr(message.isEmpty() ? "Applied " + applied + " of " + planned + " changes." : message);
+        }
+    }
+
+    private JsonObject post(String query, JsonObject request, boolean isApplying) throws InterruptedException {
+        try {
+            return http.httpClient().post(PATH + query, request);
+        } catch (CommandFailure failure) {
+            if (!isApplying) {
+                throw failure;
+            }
+            throw CommandFailure.failed(
+                    failure.message() + " Run the command again to see which changes remain.", failure);
+        }
+    }
+
+    private CommandFailure failure(JsonObject reply) {
+        JsonArray errors = reply.getJsonArray("errors");
+        errors.forEach(error -> console.printErr(String.valueOf(error)));
+        int count = reply.getInteger("error_count");
+        return CommandFailure.failed("The file cannot be applied because of " + DisplayFormat.count(count, "error")
+                + (count > errors.size() ? ", of which " + errors.size() + " are shown. " : ". ") + progress());
+    }
+
+    private String progress() {
+        return applied == 0
+                ? "Nothing was changed."
+                : "The cluster already has " + DisplayFormat.count(applied, "change") + " of the plan.";
+    }
+
+    private void show(List<JsonObject> changes) {
+        Map<String, Integer> counts = new HashMap<>();
+        for (JsonObject change : changes) {
+            counts.merge(change.getString("action"), 1, Integer::sum);
+            console.println(SIGNS.get(change.getString("action")) + change.getString("text"));
+            change.getJsonArray("warnings").forEach(warning -> console.println("    ! " + warning));
+        }
+        if (!changes.isEmpty()) {
+            console.printlnAndFlush("Plan: %d to create, %d to update, %d to delete."
+                    .formatted(
+                            counts.getOrDefault("create", 0),
+                            counts.getOrDefault("update", 0),
+                            counts.getOrDefault("delete", 0)));
+        }
+    }
+
+    /** Repeats the distinct warnings next to the prompt, because a long plan scrolls out of view. */
+    private void confirm(List<JsonObject> changes) throws IOException {
+        List<JsonObject> dangerous = changes.stream()
+                .filter(change -> change.getBoolean("needs_confirmation"))
+                .toList();
+        if (dangerous.isEmpty()) {
+            return;
+        }
+        List<String> summary = new ArrayList<>();
+        summary.add("This plan has " + DisplayFormat.count(dangerous.size(), "destructive change") + ".");
+        dangerous.stream()
+                .flatMap(change -> change.getJsonArray("warnings").stream())
+                .distinct()
+                .forEach(warning -> summary.add("  " + warning));
+        Confirmation.require(console, summary, yes);
+    }
+}

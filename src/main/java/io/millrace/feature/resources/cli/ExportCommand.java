@@ -1,0 +1,59 @@
+package io.millrace.feature.resources.cli;
+
+import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.CommandFailure;
+import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.ExitCode;
+import io.millrace.feature.resources.file.LocalFile;
+import io.millrace.feature.resources.yaml.InvalidFileException;
+import io.vertx.core.json.JsonObject;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Writes the cluster's resources as a file for {@code apply}. */
+@Command(
+        name = "export",
+        description = {
+            "Print the cluster's topics, configs, users, ACLs, quotas and schemas as a YAML file for 'apply'.",
+            "Passwords and other secrets are omitted.",
+            "  millrace export > resources.yaml"
+        })
+public final class ExportCommand implements Callable<Integer> {
+    private final Console console;
+
+    @Mixin
+    private NodeOptions http = new NodeOptions();
+
+    public ExportCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        JsonObject export = http.httpClient().get(ApplyCommand.PATH);
+        String content = export.getString("content");
+        content.lines().forEach(console::println);
+        console.flush();
+        export.getJsonArray("omissions").forEach(omission -> console.printErr(String.valueOf(omission)));
+        try {
+            LocalFile.read(
+                    "export",
+                    new ByteArrayInputStream(content.getBytes(StandardCharsets.UTF_8)),
+                    Path.of(""),
+                    Map.of());
+        } catch (InvalidFileException invalid) {
+            invalid.messages("export").forEach(console::printErr);
+            throw CommandFailure.failed("The export is complete, but must be edited before it can be applied.");
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        return ExitCode.OK;
+    }
+}

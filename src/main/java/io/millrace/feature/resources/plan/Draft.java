@@ -1,0 +1,76 @@
+package io.millrace.feature.resources.plan;
+
+import io.millrace.common.text.OneLine;
+import io.millrace.feature.resources.file.Declaration;
+import io.millrace.http.RoutePermission;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.security.access.Operation;
+import io.millrace.security.access.ResourceKind;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A plan under construction, with the request and the metadata that it is based on. Confined to the planner. */
+final class Draft {
+    private final PlanRequest request;
+    private final ClusterImage image;
+    private final List<Change> changes = new ArrayList<>();
+    private final List<PlanError> errors = new ArrayList<>();
+    private final List<String> notices = new ArrayList<>();
+
+    Draft(PlanRequest request, ClusterImage image) {
+        this.request = request;
+        this.image = image;
+    }
+
+    PlanRequest request() {
+        return request;
+    }
+
+    Declaration file() {
+        return request.declaration();
+    }
+
+    ClusterImage image() {
+        return image;
+    }
+
+    boolean canSeeTopic(String name) {
+        return request.access().allows(Operation.DESCRIBE, ResourceKind.TOPIC, name);
+    }
+
+    /**
+     * Returns whether to plan a resource. A missing permission is recorded as an error, and must be checked before the
+     * resource is compared, because even an empty plan reveals its state.
+     */
+    boolean admits(Target target, int line, RoutePermission permission) {
+        if (!request.selected().test(target)) {
+            return false;
+        }
+        String principal = request.caller().principal();
+        if (request.access().allows(permission.operation(), permission.kind(), permission.name())) {
+            return true;
+        }
+        error(new PlanError(target, line, permission.denialMessage(principal)));
+        return false;
+    }
+
+    void add(Change change) {
+        if (admits(change.target(), change.line(), change.permission())) {
+            changes.add(change);
+        }
+    }
+
+    void error(PlanError error) {
+        if (request.selected().test(error.target())) {
+            errors.add(error);
+        }
+    }
+
+    void notice(String notice) {
+        notices.add(OneLine.of(notice));
+    }
+
+    Plan toPlan() {
+        return new Plan(List.copyOf(changes), List.copyOf(errors), List.copyOf(notices));
+    }
+}

@@ -1,0 +1,87 @@
+package io.millrace.feature.resources.plan;
+
+import io.millrace.common.Outcome;
+import io.millrace.feature.BrokerServices;
+import io.millrace.feature.SubjectRegistry;
+import io.millrace.http.Problems;
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.controller.Controller;
+import io.millrace.metadata.controller.Decision;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Compares a file with the cluster. It runs the controller's own decisions on a copy of the metadata, so that a plan
+ * fails where the commit would. Confined to the {@link ResourceWorker}.
+ */
+public final class Planner {
+    private final BrokerServices services;
+    private final ResourceWorker worker;
+    private final Supplier<Controller> controllers;
+    private final Optional<SubjectRegistry> registry;
+    private final PasswordChecks passwords = new PasswordChecks();
+
+    /**
+     * Creates a planner.
+     *
+     * @param controllers creates a controller for one preview, because the broker's belongs to another thread
+     * @param registry empty if this build has no schema registry
+     */
+    public Planner(
+            BrokerServices services,
+            ResourceWorker worker,
+            Supplier<Controller> controllers,
+            Optional<SubjectRegistry> registry) {
+        this.services = services;
+        this.worker = worker;
+        this.controllers = controllers;
+        this.registry = registry;
+    }
+
+    /**
+     * Returns the plan. What can cost the caller its access comes last.
+     *
+     * @throws RequestRejectedException if the metadata is unavailable
+     */
+    public Plan plan(PlanRequest request) {
+        ClusterState state =
+                Problems.valueOf(worker.await(() -> services.metadata().submit(now -> new Decision<>(List.of(), now))));
+        Draft draft = new Draft(request, state.image());
+        TopicPlanner topics = new TopicPlanner(draft);
+        UserPlanner users = new UserPlanner(draft, passwords, services, worker);
+        topics.createAndGrow();
+        new ConfigPlanner(draft, services.config()).plan();
+        SchemaPlanner.plan(draft, registry, worker);
+        QuotaPlanner.plan(draft);
+        topics.prune();
+        Optional<Change> ownUser = users.planOthers();
+        new AclPlanner(draft, services.access()).plan();
+        ownUser.ifPresent(draft::add);
+        return preview(draft.toPlan(), state);
+    }
+
+    private Plan preview(Plan plan, ClusterState initial) {
+        Controller controller = controllers.get();
+        List<Change> possible = new ArrayList<>();
+        List<PlanError> errors = new ArrayList<>(plan.errors());
+        ClusterState state = initial;
+        for (Batch batch : Batch.of(plan.changes())) {
+            if (batch.call().isPresent()) {
+                possible.addAll(batch.changes());
+                continue;
+            }
+            Decision<List<Outcome<?>>> decision = batch.decide(controller, state);
+            state = state.apply(decision.changes());
+            for (int index = 0; index < batch.changes().size(); index++) {
+                Change change = batch.changes().get(index);
+                PlanError.of(change, decision.reply().get(index))
+                        .ifPresentOrElse(errors::add, () -> possible.add(change));
+            }
+        }
+        errors.sort(Comparator.comparingInt(PlanError::line));
+        return new Plan(possible, errors, plan.notices());
+    }
+}

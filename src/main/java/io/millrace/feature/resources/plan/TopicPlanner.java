@@ -1,0 +1,150 @@
+package io.millrace.feature.resources.plan;
+
+import io.millrace.common.text.Amounts;
+import io.millrace.feature.resources.file.ConfigScope;
+import io.millrace.feature.resources.file.Declaration.Topic;
+import io.millrace.feature.resources.file.Unmanaged;
+import io.millrace.feature.resources.plan.Change.Verb;
+import io.millrace.http.RoutePermission;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.controller.AddPartitions;
+import io.millrace.metadata.controller.ConfigOperation;
+import io.millrace.metadata.controller.CreateTopic;
+import io.millrace.metadata.controller.TopicSelector;
+import io.millrace.security.access.Operation;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Plans the creation, growth and deletion of topics. Confined to the planner. */
+final class TopicPlanner {
+    /** The configs whose value is the name of another topic. */
+    private static final List<String> TOPIC_REFERENCES = List.of("view.of", "schedule.target");
+
+    private final Draft draft;
+    private final Map<String, Topic> declared = new LinkedHashMap<>();
+
+    TopicPlanner(Draft draft) {
+        this.draft = draft;
+        draft.file().topics().orElse(List.of()).forEach(topic -> declared.put(topic.name(), topic));
+    }
+
+    static Target target(String topic) {
+        return new Target("topic", topic);
+    }
+
+    void createAndGrow() {
+        List<Topic> existing = new ArrayList<>();
+        for (Topic topic : DependencyOrder.of(declared.values(), each -> referenced(each.configs(), declared))) {
+            RoutePermission describe = RoutePermission.onTopic(Operation.DESCRIBE, topic.name());
+            if (draft.canSeeTopic(topic.name())
+                    && draft.image().topic(topic.name()).isPresent()) {
+                existing.add(topic);
+            } else if (draft.admits(target(topic.name()), topic.line(), describe)) {
+                create(topic);
+            }
+        }
+        existing.forEach(
+                topic -> compareCounts(topic, draft.image().topic(topic.name()).orElseThrow()));
+    }
+
+    private static <T> List<T> referenced(Map<String, String> configs, Map<String, T> topics) {
+        return TOPIC_REFERENCES.stream()
+                .map(key -> topics.get(configs.getOrDefault(key, "").strip()))
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    private void create(Topic topic) {
+        List<String> details = new ArrayList<>();
+        topic.partitions().ifPresent(count -> details.add(Amounts.count(count, "partition")));
+        topic.replicationFactor().ifPresent(factor -> details.add("replication factor " + factor));
+        List<ConfigOperation> configs = new ArrayList<>();
+        topic.configs().forEach((key, value) -> {
+            details.add(key + "=" + ConfigDiff.shown(ConfigScope.TOPIC, key, value));
+            configs.add(ConfigOperation.set(key, value));
+        });
+        CreateTopic command = new CreateTopic(
+                topic.name(),
+                topic.partitions().orElse(CreateTopic.DEFAULT),
+                topic.replicationFactor().orElse(CreateTopic.DEFAULT),
+                Map.of(),
+                configs);
+        draft.add(new Change(
+                target(topic.name()),
+                topic.line(),
+                Verb.CREATE,
+                String.join(", ", details),
+                draft.request().access().allowsOnCluster(Operation.CREATE)
+                        ? RoutePermission.onCluster(Operation.CREATE)
+                        : RoutePermission.onTopic(Operation.CREATE, topic.name()),
+                new Action.Metadata<>(Deciders.CREATE_TOPICS, command)));
+    }
+
+    private void compareCounts(Topic topic, TopicRegistration current) {
+        Target target = new Target("topic", topic.name(), "partitions");
+        int present = current.partitions().size();
+        int wanted = topic.partitions().orElse(present);
+        if (wanted < present) {
+            draft.error(new PlanError(
+                    target,
+                    topic.line(),
+                    "The topic has %d partitions, and the count cannot be reduced to %d. Set partitions to %d."
+                            .formatted(present, wanted, present)));
+        } else if (wanted > present) {
+            draft.add(new Change(
+                    target,
+                    topic.line(),
+                    Verb.UPDATE,
+                    "partitions " + present + " -> " + wanted,
+                    RoutePermission.onTopic(Operation.ALTER, topic.name()),
+                    new Action.Metadata<>(
+                            Deciders.ADD_PARTITIONS, new AddPartitions(topic.name(), wanted, Optional.empty()))));
+        }
+        int factor = current.partitions().get(0).targetReplicas().size();
+        topic.replicationFactor()
+                .filter(other -> other != factor)
+                .ifPresent(other -> draft.error(new PlanError(
+                        new Target("topic", topic.name(), "replicas"),
+                        topic.line(),
+                        ("The topic has replication factor %d, not %d. Change it with 'millrace partition reassign',"
+                                        + " or set replicationFactor to %d.")
+                                .formatted(factor, other, factor))));
+    }
+
+    /** Deletes a topic before those that it refers to. Mirror topics belong to their link, and are kept. */
+    void prune() {
+        if (!draft.request().prune() || draft.file().topics().isEmpty()) {
+            return;
+        }
+        Map<String, TopicRegistration> unlisted = new TreeMap<>(draft.image().topicsByName());
+        unlisted.values()
+                .removeIf(topic -> declared.containsKey(topic.name())
+                        || Unmanaged.isInternal(topic.name())
+                        || !draft.canSeeTopic(topic.name())
+                        || draft.image().mirrors().sourceOf(topic.id()).isPresent());
+        List<String> names = DependencyOrder.of(
+                unlisted.keySet(),
+                name -> referenced(Objects.requireNonNull(unlisted.get(name)).overrides(), unlisted).stream()
+                        .map(TopicRegistration::name)
+                        .toList());
+        Collections.reverse(names);
+        names.forEach(name -> delete(Objects.requireNonNull(unlisted.get(name))));
+    }
+
+    private void delete(TopicRegistration topic) {
+        draft.add(new Change(
+                target(topic.name()),
+                0,
+                Verb.DELETE,
+                Amounts.count(topic.partitions().size(), "partition"),
+                List.of("All records of the topic will be deleted."),
+                RoutePermission.onTopic(Operation.DELETE, topic.name()),
+                new Action.Metadata<>(Deciders.DELETE_TOPICS, new TopicSelector.ById(topic.id()))));
+    }
+}

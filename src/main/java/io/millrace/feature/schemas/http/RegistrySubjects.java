@@ -1,0 +1,189 @@
+package io.millrace.feature.schemas.http;
+
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.feature.SubjectRegistry;
+import io.millrace.feature.schemas.coordinator.SchemaContent;
+import io.millrace.feature.schemas.coordinator.SchemaEventCodec;
+import io.millrace.feature.schemas.coordinator.SchemaVersion;
+import io.millrace.feature.schemas.coordinator.SubjectName;
+import io.millrace.feature.schemas.service.Registrations;
+import io.millrace.feature.schemas.service.SchemaService;
+import io.millrace.feature.schemas.type.SchemaReference;
+import io.millrace.http.ApiHandler;
+import io.millrace.http.ApiReply;
+import io.millrace.http.ApiRequest;
+import io.millrace.http.RequestRejectedException;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The registry as other features see it. Writes go to the leader. Thread-safe because it has no mutable state. */
+final class RegistrySubjects implements SubjectRegistry {
+    private static final int FIRST_SERVER_ERROR = 500;
+
+    private final SchemaService schemas;
+    private final Registrations registrations;
+    private final ChangeResource changes;
+    private final SettingResource settings;
+
+    RegistrySubjects(
+            SchemaService schemas, Registrations registrations, ChangeResource changes, SettingResource settings) {
+        this.schemas = schemas;
+        this.registrations = registrations;
+        this.changes = changes;
+        this.settings = settings;
+    }
+
+    @Override
+    public Future<Outcome<List<String>>> subjects() {
+        return schemas.currentView()
+                .map(view -> view.isCurrent()
+                        ? Outcome.done(view.catalog().subjects(SubjectName.GLOBAL, false).stream()
+                                .map(SubjectName::toString)
+                                .toList())
+                        : Outcome.refused(Reason.LEADER_NOT_AVAILABLE, "The schema registry has no leader."));
+    }
+
+    @Override
+    public String resolve(String from, String subject) {
+        return SubjectName.of(from).resolve(subject).toString();
+    }
+
+    @Override
+    public String topicOf(String subject) {
+        return SubjectName.of(subject).topic();
+    }
+
+    @Override
+    public String compatibility(String subject) {
+        return schemas.catalog()
+                .settings()
+                .compatibility(SubjectName.of(subject))
+                .name();
+    }
+
+    @Override
+    public Future<List<Version>> versions(String subject) {
+        Future<List<Version>> all = Future.succeededFuture(new ArrayList<>());
+        for (SchemaVersion version :
+                schemas.catalog().versions(SubjectName.of(subject)).all(false)) {
+            all = all.compose(earlier -> schemas.content(version).map(content -> {
+                earlier.add(new Version(version.version(), definition(content)));
+                return earlier;
+            }));
+        }
+        return all;
+    }
+
+    @Override
+    public Future<Outcome<Optional<Integer>>> find(String subject, Definition schema) {
+        return outcome(() -> {
+            SubjectName name = RegistryRequest.subject(request(HttpMethod.POST, subject, new JsonObject()));
+            return schemas.find(name, content(subject, schema), false, false)
+                    .map(found -> RegistryProblems.valueOf(found).map(SchemaVersion::version));
+        });
+    }
+
+    @Override
+    public Future<Outcome<List<String>>> incompatibilities(String subject, Definition schema) {
+        return outcome(() -> registrations
+                .checkCompatibility(SubjectName.of(subject), content(subject, schema), false)
+                .map(RegistryProblems::valueOf));
+    }
+
+    @Override
+    public Future<Outcome<Integer>> register(String subject, Definition schema) {
+        return write(changes.registerOnLeader(), request(HttpMethod.POST, subject, body(schema)))
+                .map(outcome -> outcome.map(reply -> reply.body().toJsonObject().getInteger("version")));
+    }
+
+    @Override
+    public Future<Outcome<Boolean>> setCompatibility(String subject, String level) {
+        JsonObject body = new JsonObject().put(RequestedSettings.LEVEL_IN_REQUESTS, level);
+        return write(settings.configureOnLeader(), request(HttpMethod.PUT, subject, body))
+                .map(outcome -> outcome.map(reply -> true));
+    }
+
+    @Override
+    public Future<Outcome<Boolean>> delete(String subject) {
+        return write(changes.deleteSubjectOnLeader(), request(HttpMethod.DELETE, subject, new JsonObject()))
+                .map(outcome -> outcome.map(reply -> true));
+    }
+
+    /** Fails at once while the registry's topic cannot be created, where the handler would retry for half a minute. */
+    private Future<Outcome<ApiReply>> write(ApiHandler handler, ApiRequest request) {
+        return schemas.leader()
+                .compose(leader -> leader instanceof Outcome.Refused<Integer> refused
+                                && refused.error().reason() == Reason.INVALID_REPLICATION_FACTOR
+                        ? Future.succeededFuture(new Outcome.Refused<>(refused.error()))
+                        : outcome(() -> handler.handle(request))
+                                .map(outcome -> outcome.flatMap(RegistrySubjects::outcomeOf)));
+    }
+
+    private static Outcome<ApiReply> outcomeOf(ApiReply reply) {
+        return reply.status() / 100 == 2
+                ? Outcome.done(reply)
+                : refused(
+                        reply.status(),
+                        reply.body()
+                                .toJsonObject()
+                                .getString("message", reply.body().toString()));
+    }
+
+    private static <T> Future<Outcome<T>> outcome(Supplier<Future<T>> call) {
+        return Future.succeededFuture()
+                .compose(begin -> call.get())
+                .map(Outcome::done)
+                .recover(failure -> failure instanceof RequestRejectedException rejected
+                        ? Future.succeededFuture(refused(
+                                rejected.problem().code().status(),
+                                rejected.problem().detail()))
+                        : Future.failedFuture(failure));
+    }
+
+    private static <T> Outcome<T> refused(int status, String message) {
+        return Outcome.refused(
+                status >= FIRST_SERVER_ERROR ? Reason.LEADER_NOT_AVAILABLE : Reason.INVALID_REQUEST, message);
+    }
+
+    private static ApiRequest request(HttpMethod method, String subject, JsonObject body) {
+        return new ApiRequest(
+                method, "/subjects/" + subject, Map.of("subject", subject), Map.of(), Map.of(), body.toBuffer());
+    }
+
+    private static SchemaContent content(String subject, Definition schema) {
+        return RegistryRequest.content(RegistryRequest.body(request(HttpMethod.POST, subject, body(schema))));
+    }
+
+    private static JsonObject body(Definition schema) {
+        List<SchemaReference> references = schema.references().stream()
+                .map(reference -> new SchemaReference(reference.name(), reference.subject(), reference.version()))
+                .toList();
+        JsonObject body = new JsonObject()
+                .put("schemaType", schema.type())
+                .put("schema", schema.text())
+                .put("references", new JsonArray(SchemaEventCodec.references(references)));
+        schema.metadata().ifPresent(json -> body.put("metadata", new JsonObject(json)));
+        schema.ruleSet().ifPresent(json -> body.put("ruleSet", new JsonObject(json)));
+        return body;
+    }
+
+    private static Definition definition(SchemaContent content) {
+        return new Definition(
+                content.type(),
+                content.text(),
+                content.references().stream()
+                        .map(reference -> new Reference(reference.name(), reference.subject(), reference.version()))
+                        .toList(),
+                Optional.ofNullable(content.metadata()).map(Json::encode),
+                Optional.ofNullable(content.ruleSet()).map(Json::encode));
+    }
+}
