@@ -50,11 +50,14 @@ final class S3SettingsFactory {
         this.config = config;
         this.random = random;
         this.google = identity.provider() == CredentialProvider.GCP;
-        // Static keys without a region have always addressed the default region, whatever the environment says.
+        // With static keys, AWS_REGION may describe the host while the bucket is in the default region.
         boolean defaultFirst = identity.provider() == CredentialProvider.STATIC;
         Optional<String> ambient = identity.environmentRegion()
                 .filter(region -> config.region().isEmpty() && !google)
                 .filter(region -> !defaultFirst || StoreAddress.isRegion(region));
+        if (ambient.isPresent()) {
+            StoreAddress.requireRegion(ambient.get());
+        }
         this.address = address(config.region()
                 .or(() -> ambient.filter(region -> !defaultFirst))
                 .orElse(DEFAULT_REGION));

@@ -18,8 +18,7 @@ import java.util.Map;
  *
  * <p>A response is a success only if it passes {@link ResponseCheck}.
  *
- * <p>Thread-safe because its {@link RequestSender} is. Futures complete on the caller's
- * context.
+ * <p>Thread-safe because its {@link RequestSender} is. Futures complete on the caller's context.
  */
 public final class ObjectStore {
     private static final int ERROR_BYTES = 64 << 10;
@@ -154,10 +153,9 @@ public final class ObjectStore {
 
     private Future<Void> abort(String key, String id) {
         StoreRequest request = StoreRequest.of(HttpMethod.DELETE, key).withQuery("uploadId", id);
-        return settings.credentials()
-                .current()
-                .compose(credentials -> sender.sendOnce(
-                        credentials, request, ObjectBody.of(Buffer.buffer()), ResponseBodySink.buffer(0, ERROR_BYTES)))
+        return sender.route()
+                .compose(route -> sender.sendOnce(
+                        route, request, ObjectBody.of(Buffer.buffer()), ResponseBodySink.buffer(0, ERROR_BYTES)))
                 .mapEmpty();
     }
 
@@ -195,10 +193,10 @@ public final class ObjectStore {
     }
 
     private Future<Void> readNow(String key, long position, int length, byte[] into) {
-        return sender.withRetries(credentials -> {
+        return sender.withRetries(route -> {
                     ResponseBodySink responseBodySink = ResponseBodySink.into(into, length, ERROR_BYTES);
                     return sender.sendOnce(
-                                    credentials,
+                                    route,
                                     range(key, position, length),
                                     ObjectBody.of(Buffer.buffer()),
                                     responseBodySink)
@@ -288,8 +286,8 @@ public final class ObjectStore {
     }
 
     private Future<StoreResponse> execute(StoreRequest request, ObjectBody body, int expectedBytes, int maxBytes) {
-        return sender.withRetries(credentials ->
-                sender.sendOnce(credentials, request, body, ResponseBodySink.buffer(expectedBytes, maxBytes)));
+        return sender.withRetries(
+                route -> sender.sendOnce(route, request, body, ResponseBodySink.buffer(expectedBytes, maxBytes)));
     }
 
     /** Aborts in-flight requests and disables retries. */

@@ -28,10 +28,13 @@ final class RequestSender {
     private final StoreClient client;
     private final AtomicReference<RequestCounts> requests = new AtomicReference<>(RequestCounts.NONE);
 
-    /** Changes at most once, to {@link StoreOptions#alternative}. */
+    /** Changes at most once, when a request to {@link StoreOptions#alternative} succeeds. */
     private final AtomicReference<StoreAddress> address;
 
     private volatile boolean closed;
+
+    /** Where and as whom one attempt is sent. */
+    record Route(StoreAddress address, Credentials credentials) {}
 
     RequestSender(Vertx vertx, StoreSettings settings, Clock clock, int idleTimeoutMs) {
         this.vertx = vertx;
@@ -53,30 +56,37 @@ final class RequestSender {
      * Runs an attempt until it succeeds or may not be retried. A failure to obtain credentials is final, because their
      * source has retries of its own.
      */
-    Future<StoreResponse> withRetries(Function<Credentials, Future<StoreResponse>> attempt) {
-        return settings.credentials().current().compose(credentials -> run(attempt, credentials, 1, false));
+    Future<StoreResponse> withRetries(Function<Route, Future<StoreResponse>> attempt) {
+        return route().compose(route -> run(attempt, route, 1, false));
+    }
+
+    Future<Route> route() {
+        return settings.credentials().current().map(credentials -> new Route(address(), credentials));
     }
 
     private Future<StoreResponse> run(
-            Function<Credentials, Future<StoreResponse>> attempt,
-            Credentials credentials,
-            int number,
-            boolean renewed) {
+            Function<Route, Future<StoreResponse>> attempt, Route route, int number, boolean renewed) {
         long beganMs = clock.monotonicMs();
-        StoreAddress used = address();
-        return attempt.apply(credentials).recover(failed -> {
+        return attempt.apply(route).recover(failed -> {
             if (closed || !(failed instanceof StoreFailure failure)) {
                 return Future.failedFuture(failed);
             }
             if (failure.correction() == Correction.NEW_CREDENTIALS && !renewed) {
                 return settings.credentials()
-                        .replace(credentials)
-                        .compose(next -> next.equals(credentials)
+                        .replace(route.credentials())
+                        .compose(next -> next.equals(route.credentials())
                                 ? Future.failedFuture(failed)
-                                : run(attempt, next, number, true));
+                                : run(attempt, new Route(route.address(), next), number, true));
             }
-            if (failure.correction() == Correction.OTHER_REGION && relocate(used)) {
-                return run(attempt, credentials, number, renewed);
+            Optional<StoreAddress> other =
+                    settings.options().alternative().filter(next -> !next.equals(route.address()));
+            if (failure.correction() == Correction.OTHER_REGION && other.isPresent()) {
+                return run(attempt, new Route(other.get(), route.credentials()), number, renewed)
+                        .andThen(done -> {
+                            if (done.succeeded()) {
+                                relocate(other.get());
+                            }
+                        });
             }
             // Do not retry after a hang, which has already delayed other work.
             boolean hung = clock.monotonicMs() - beganMs >= ObjectStore.IDLE_TIMEOUT_MS;
@@ -85,38 +95,34 @@ final class RequestSender {
             }
             return vertx.timer(BACKOFF.delayMs(number, settings.random()))
                     .compose(elapsed -> settings.credentials().current())
-                    .compose(next -> run(attempt, next, number + 1, renewed));
+                    .compose(next -> run(attempt, new Route(route.address(), next), number + 1, renewed));
         });
     }
 
-    /** Switches to the alternative region. Returns false if there is none, or if it is the one that failed. */
-    private boolean relocate(StoreAddress failed) {
-        Optional<StoreAddress> other = settings.options().alternative().filter(next -> !next.equals(failed));
-        if (other.isPresent() && address.compareAndSet(failed, other.get())) {
+    private void relocate(StoreAddress found) {
+        if (address.compareAndSet(settings.address(), found)) {
             log.info(
                     "Bucket {} is not in region {}. Using region {} from the environment.",
-                    failed.bucket(),
-                    failed.region(),
-                    other.get().region());
+                    found.bucket(),
+                    settings.address().region(),
+                    found.region());
         }
-        return other.isPresent();
     }
 
     /** Sends a request once. The future succeeds only if the response passes {@link ResponseCheck}. */
-    Future<StoreResponse> sendOnce(
-            Credentials credentials, StoreRequest request, ObjectBody body, ResponseBodySink sink) {
+    Future<StoreResponse> sendOnce(Route route, StoreRequest request, ObjectBody body, ResponseBodySink sink) {
         if (closed) {
             return Future.failedFuture("the broker is shutting down");
         }
-        StoreAddress target = address();
+        StoreAddress target = route.address();
         requests.accumulateAndGet(RequestCounts.one(Operation.of(request)), RequestCounts::plus);
-        return client.send(target, credentials, request, body, sink)
+        return client.send(target, route.credentials(), request, body, sink)
                 .recover(failed -> Future.failedFuture(
                         failed instanceof UncheckedIOException gone ? gone : noResponse(target, request, failed)))
                 .map(response -> sink.usesTarget()
                         ? new StoreResponse(response.status(), response.headers(), sink.head(HEAD_BYTES))
                         : response)
-                .compose(response -> failure(target, credentials, request, response)
+                .compose(response -> failure(target, route.credentials(), request, response)
                         .map(Future::<StoreResponse>failedFuture)
                         .orElseGet(() -> Future.succeededFuture(response)));
     }

@@ -1,5 +1,6 @@
 package io.millrace.feature.tiering.s3;
 
+import io.millrace.common.text.OneLine;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Locale;
@@ -17,16 +18,18 @@ public record StoreAddress(URI endpoint, String region, String bucket, boolean p
         return text.matches("[A-Za-z0-9]+(-[A-Za-z0-9]+)*");
     }
 
-    /**
-     * Returns the regional endpoint of an AWS service.
-     *
-     * @throws IOException with a user-facing message if the region is malformed
-     */
-    public static URI awsEndpoint(String service, String region) throws IOException {
+    /** Fails with a user-facing message if the region is malformed. */
+    public static void requireRegion(String region) throws IOException {
         if (!isRegion(region)) {
-            throw new IOException("Invalid AWS region '" + region + "': it must be a name such as eu-west-1. Correct"
-                    + " remote.store.region, AWS_REGION or AWS_DEFAULT_REGION.");
+            throw new IOException(
+                    "Invalid AWS region '" + OneLine.of(region) + "': it must be a name such as eu-west-1. Correct"
+                            + " remote.store.region, AWS_REGION or AWS_DEFAULT_REGION.");
         }
+    }
+
+    /** Returns the regional endpoint of an AWS service. */
+    public static URI awsEndpoint(String service, String region) throws IOException {
+        requireRegion(region);
         return URI.create(
                 "https://" + service + "." + region + ".amazonaws.com" + (region.startsWith("cn-") ? ".cn" : ""));
     }

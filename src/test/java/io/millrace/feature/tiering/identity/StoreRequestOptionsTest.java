@@ -57,12 +57,15 @@ class StoreRequestOptionsTest {
     }
 
     @Test
-    void namesTheRegionIfTheBucketIsInNeither() throws IOException {
+    void namesTheRegionAndKeepsTheDefaultIfTheBucketIsInNeither() throws IOException {
         cloud.use("static");
         cloud.environment.put("AWS_DEFAULT_REGION", "eu-west-1");
         cloud.bucket.moveTo("ap-south-1");
+        ObjectStore store = cloud.client();
 
-        assertThatThrownBy(() -> write(cloud.client())).hasMessageContaining("remote.store.region=ap-south-1");
+        assertThatThrownBy(() -> write(store)).hasMessageContaining("remote.store.region=ap-south-1");
+
+        assertThat(store.address().region()).isEqualTo("us-east-1");
         assertThat(cloud.bucket.requests()).hasSize(2);
     }
 
