@@ -16,6 +16,7 @@ final class FastTier {
             "curl", "programs",
             "git", "programs",
             "kcat", "programs",
+            "krb5kdc", "programs",
             "openssl", "programs");
 
     private FastTier() {}

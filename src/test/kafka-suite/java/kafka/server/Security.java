@@ -26,7 +26,7 @@ final class Security {
         }
         String mechanisms = String.valueOf(config.originals().get("sasl.enabled.mechanisms"));
         return mechanisms.contains("GSSAPI") || mechanisms.contains("OAUTHBEARER")
-                ? Optional.of("wants Kerberos or tokens")
+                ? Optional.of("needs the suite's in-process KDC or unsigned tokens")
                 : Optional.empty();
     }
 

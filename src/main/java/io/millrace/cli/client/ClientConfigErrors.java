@@ -4,6 +4,7 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.text.NameSuggestions;
 import io.millrace.common.text.PropertiesFile;
+import io.millrace.security.kerberos.KerberosClientErrors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ public final class ClientConfigErrors {
     private static final int MAX_TYPOS = 2;
 
     /** The settings of one client: those from a file, overridden by {@code -X}. */
-    private record Source(String file, Map<String, String> settings, Set<String> overridden) {
+    private record Source(String file, Map<String, String> settings, Set<String> overridden, String servers) {
         String origin(String key) {
             return overridden.contains(key) ? "-X" : file;
         }
@@ -52,6 +53,15 @@ public final class ClientConfigErrors {
     public static CommandFailure explain(Throwable thrown, CommandSpec command) {
         CommandFailure general = ClientErrors.explain(thrown);
         List<Throwable> causes = causes(thrown);
+        Optional<String> ofLogin = KerberosClientErrors.explain(thrown)
+                // GSSAPI is the default mechanism, so the settings may not be meant for Kerberos.
+                .filter(kerberos -> sources(command).stream()
+                        .allMatch(source ->
+                                SecuritySettings.check(source.settings()).isEmpty()))
+                .or(() -> missingDependency(causes));
+        if (ofLogin.isPresent()) {
+            return CommandFailure.failed(ofLogin.get(), thrown);
+        }
         if (causes.stream().noneMatch(ClientConfigErrors::mayComeFromSettings)) {
             return general;
         }
@@ -74,11 +84,27 @@ public final class ClientConfigErrors {
                             + typos,
                     thrown);
         }
+        Optional<String> noTicket = has(causes, TimeoutException.class)
+                ? sources.stream()
+                        .filter(source -> !source.servers().isEmpty())
+                        .flatMap(source -> SecuritySettings.ticketFailure(source.settings(), source.servers()).stream())
+                        .findFirst()
+                : Optional.empty();
+        if (noTicket.isPresent()) {
+            return CommandFailure.failed(noTicket.get(), thrown);
+        }
         boolean ofConnection = has(causes, AuthenticationException.class) || has(causes, TimeoutException.class);
         return ofConnection && !sources.isEmpty()
                 ? CommandFailure.failed(
                         general.message() + " The client configuration was loaded from " + files + "." + typos, thrown)
                 : general;
+    }
+
+    private static Optional<String> missingDependency(List<Throwable> causes) {
+        if (has(causes, LinkageError.class)) {
+            return ClientPlugins.LOADED.explain(causes.get(0));
+        }
+        return has(causes, TimeoutException.class) ? ClientPlugins.LOADED.missingDependency() : Optional.empty();
     }
 
     private static boolean mayComeFromSettings(Throwable cause) {
@@ -145,7 +171,14 @@ public final class ClientConfigErrors {
                         .matcher(message)
                         .find())
                 .min(Comparator.comparingInt(message::indexOf))
-                .map(key -> new InvalidSetting(key, message + hint));
+                .map(key -> new InvalidSetting(
+                        key, message + hint + pluginHint(key, settings.getOrDefault(key, ""), message)));
+    }
+
+    private static String pluginHint(String key, String value, String message) {
+        return key.startsWith("sasl.") && message.contains("could not be found")
+                ? " " + ClientPlugins.LOADED.adviceFor(value)
+                : "";
     }
 
     /** Returns the setting with the longest value that appears in a message, such as a class name. */
@@ -179,10 +212,23 @@ public final class ClientConfigErrors {
                     new HashMap<>(file.map(ClientConfigErrors::read).orElse(Map.of()));
             settings.putAll(over);
             if (!settings.isEmpty()) {
-                sources.add(new Source(file.map(Path::toString).orElse("-X"), settings, over.keySet()));
+                sources.add(new Source(
+                        file.map(Path::toString).orElse("-X"),
+                        settings,
+                        over.keySet(),
+                        servers(command, option, settings)));
             }
         }
         return sources;
+    }
+
+    /** Returns the servers to which the command itself connects with these settings. */
+    private static String servers(CommandSpec command, String option, Map<String, String> settings) {
+        if (option.equals(COMMAND_CONFIG)) {
+            return value(command, "--bootstrap-server", Optional.<String>empty())
+                    .orElse(settings.getOrDefault(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, "localhost:9092"));
+        }
+        return option.equals("--to-config") ? value(command, "--to", "") : "";
     }
 
     private static <T> T value(CommandSpec command, String name, T absent) {

@@ -79,9 +79,10 @@ final class ClientSettings {
 
     /**
      * Applies the given settings on top of a command's defaults, raising default timeouts where the given ones require
-     * it.
+     * it. Also makes the SASL plugins that the settings may name available to the calling thread.
      */
     static Map<String, Object> merge(Map<String, Object> defaults, Map<String, String> given) {
+        ClientPlugins.attachToThread();
         Map<String, Object> merged = new LinkedHashMap<>(defaults);
         merged.putAll(given);
         raiseTimeout(CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG, 0, merged, given);

@@ -1,9 +1,13 @@
 package io.millrace.cli.client;
 
+import static org.apache.kafka.common.config.SaslConfigs.GSSAPI_MECHANISM;
 import static org.apache.kafka.common.config.SaslConfigs.SASL_JAAS_CONFIG;
 import static org.apache.kafka.common.config.SaslConfigs.SASL_MECHANISM;
 
 import io.millrace.common.EmbeddedMessage;
+import io.millrace.security.kerberos.TicketProbe;
+import io.millrace.security.login.JaasModule;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -12,6 +16,7 @@ import java.security.UnrecoverableKeyException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -27,8 +32,9 @@ import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
 import org.apache.kafka.common.security.plain.PlainLoginModule;
 import org.apache.kafka.common.security.scram.ScramLoginModule;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
+import org.apache.kafka.common.utils.Utils;
 
-/** Finds the TLS or SASL setting that a Kafka client fails on; the client's own errors name no key. Opens no connection. Stateless. */
+/** Finds the TLS or SASL setting that a Kafka client fails on; the client's own errors name no key. Opens no connection to a broker. Stateless. */
 final class SecuritySettings {
     private static final String JAAS_FORM =
             "The value must be on one line and include the quotes and the semicolon, for example: "
@@ -38,16 +44,20 @@ final class SecuritySettings {
 
     /** The mechanisms that work with each login module; the usual one first. */
     private static final Map<String, List<String>> MECHANISMS = Map.of(
-            PlainLoginModule.class.getName(), List.of("PLAIN"),
-            ScramLoginModule.class.getName(), List.of("SCRAM-SHA-512", "SCRAM-SHA-256", "PLAIN"),
-            OAuthBearerLoginModule.class.getName(), List.of("OAUTHBEARER"));
+            PlainLoginModule.class.getName(),
+            List.of("PLAIN"),
+            ScramLoginModule.class.getName(),
+            List.of("SCRAM-SHA-512", "SCRAM-SHA-256", "PLAIN"),
+            JaasModule.KERBEROS,
+            List.of(GSSAPI_MECHANISM),
+            OAuthBearerLoginModule.class.getName(),
+            List.of("OAUTHBEARER"));
 
     private SecuritySettings() {}
 
     /** Returns the first error among the settings that {@code security.protocol} uses. */
     static Optional<InvalidSetting> check(Map<String, String> settings) {
-        String protocol = settings.getOrDefault(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, "")
-                .toUpperCase(Locale.ROOT);
+        String protocol = protocol(settings);
         return (protocol.startsWith("SASL_") ? checkSasl(settings) : Optional.<InvalidSetting>empty())
                 .or(() -> protocol.endsWith("SSL") ? checkTls(settings) : Optional.empty());
     }
@@ -61,6 +71,33 @@ final class SecuritySettings {
         } catch (KafkaException | IllegalArgumentException unreadable) {
             throw new InvalidSetting(SASL_JAAS_CONFIG, "Expected exactly one valid login module. " + JAAS_FORM);
         }
+    }
+
+    /** Returns why a Kerberos client gets no service ticket for the given servers. Contacts the KDC. */
+    static Optional<String> ticketFailure(Map<String, String> settings, String servers) {
+        if (!protocol(settings).startsWith("SASL_")
+                || !settings.getOrDefault(SASL_MECHANISM, GSSAPI_MECHANISM).equals(GSSAPI_MECHANISM)
+                || checkSasl(settings).isPresent()) {
+            return Optional.empty();
+        }
+        String jaas = settings.get(SASL_JAAS_CONFIG);
+        return TicketProbe.failure(
+                jaas == null
+                        ? JaasContext.loadClientContext(Map.of())
+                                .configurationEntries()
+                                .get(0)
+                        : loginModule(jaas),
+                Optional.ofNullable(settings.get(SaslConfigs.SASL_KERBEROS_SERVICE_NAME)),
+                Stream.of(servers.split(","))
+                        .map(server -> Utils.getHost(server.strip()))
+                        .filter(Objects::nonNull)
+                        .map(host -> new InetSocketAddress(host, 0).getHostName())
+                        .toList());
+    }
+
+    private static String protocol(Map<String, String> settings) {
+        return settings.getOrDefault(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, "")
+                .toUpperCase(Locale.ROOT);
     }
 
     private static Optional<InvalidSetting> checkSasl(Map<String, String> settings) {
@@ -83,9 +120,12 @@ final class SecuritySettings {
         String module = entry.getLoginModuleName();
         List<String> mechanisms = MECHANISMS.get(module);
         if (mechanisms == null) {
-            return exists(module)
+            return exists(module) || ClientPlugins.LOADED.find(module).isPresent()
                     ? Optional.empty()
-                    : invalid(SASL_JAAS_CONFIG, "Login module " + module + " was not found. " + JAAS_FORM);
+                    : invalid(
+                            SASL_JAAS_CONFIG,
+                            "Login module " + module + " was not found. " + ClientPlugins.LOADED.adviceFor(module) + " "
+                                    + JAAS_FORM);
         }
         String mechanism = settings.getOrDefault(SASL_MECHANISM, SaslConfigs.DEFAULT_SASL_MECHANISM);
         if (!mechanisms.contains(mechanism)) {
@@ -98,8 +138,8 @@ final class SecuritySettings {
                             + String.join(" or ", mechanisms) + ".");
         }
         return Stream.of("username", "password")
-                .filter(option ->
-                        !mechanism.equals("OAUTHBEARER") && !entry.getOptions().containsKey(option))
+                .filter(option -> !List.of("OAUTHBEARER", GSSAPI_MECHANISM).contains(mechanism)
+                        && !entry.getOptions().containsKey(option))
                 .findFirst()
                 .flatMap(option -> invalid(SASL_JAAS_CONFIG, "The option " + option + " is missing. " + JAAS_FORM));
     }

@@ -369,6 +369,11 @@ public final class BrokerConfig {
                 .map(Path::of);
     }
 
+    /** The directory with the SASL plugins of mirror links. */
+    public Optional<Path> saslPluginDirectory() {
+        return values.text("sasl.plugin.dir").filter(text -> !text.isBlank()).map(Path::of);
+    }
+
     /** The consoles of other clusters, as {@code NAME=URL} pairs. */
     public List<String> otherConsoleUrls() {
         return values.texts("console.clusters");

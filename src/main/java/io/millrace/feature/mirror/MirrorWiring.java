@@ -21,12 +21,17 @@ import io.millrace.http.cluster.ScatterGather;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.runtime.ImageListener;
+import io.millrace.security.plugin.SaslPlugins;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Wires the mirroring of topics from other clusters on a broker. Confined to the startup thread. */
 final class MirrorWiring implements BrokerFeature {
+    private static final Logger log = LoggerFactory.getLogger(MirrorWiring.class);
+
     /** Shorter than the CLI's request timeout. */
     private static final long SLOW_REQUEST_TIMEOUT_MS = 25_000;
 
@@ -41,11 +46,14 @@ final class MirrorWiring implements BrokerFeature {
     MirrorWiring(FeatureContext context) {
         this.context = context;
         this.broker = context.broker();
+        // Only the links that need a plugin fail if the plugins are unusable.
+        SaslPlugins plugins = SaslPlugins.load(broker.config().saslPluginDirectory(), SaslPlugins.KEY);
+        plugins.error().ifPresent(log::error);
         this.openLinks = new OpenLinks(
                 broker.vertx(),
                 broker.nodeId(),
                 context.partitions(),
-                new KafkaSources(broker.vertx(), broker.config().mirrorSettingsDirectory()),
+                new KafkaSources(broker.vertx(), broker.config().mirrorSettingsDirectory(), plugins),
                 context.controller(),
                 broker.clock());
     }

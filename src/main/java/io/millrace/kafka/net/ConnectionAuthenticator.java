@@ -141,9 +141,18 @@ class ConnectionAuthenticator {
         return false;
     }
 
-    /** Returns the response to a raw SASL token, or empty if the connection must be closed instead. */
-    Future<Optional<String>> handleRawSaslToken(byte[] message) {
-        return Future.succeededFuture(Optional.empty());
+    /**
+     * The response to a raw SASL token.
+     *
+     * @param isRejected whether the connection must be closed
+     * @param token the token to send, if any
+     */
+    record RawSaslReply(boolean isRejected, Optional<byte[]> token) {
+        static final RawSaslReply REJECTED = new RawSaslReply(true, Optional.empty());
+    }
+
+    Future<RawSaslReply> handleRawSaslToken(byte[] message) {
+        return Future.succeededFuture(RawSaslReply.REJECTED);
     }
 
     SaslExchange saslExchange() {

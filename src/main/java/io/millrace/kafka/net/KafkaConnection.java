@@ -15,7 +15,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.vertx.core.internal.ContextInternal;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -274,17 +273,18 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
         connectionAuthenticator
                 .handleRawSaslToken(message)
                 .onComplete(answer -> onEventLoop(() -> {
-                    if (answer.failed() || answer.result().isEmpty()) {
+                    if (answer.failed() || answer.result().isRejected()) {
                         close();
                         return;
                     }
-                    byte[] bytes = answer.result().get().getBytes(StandardCharsets.UTF_8);
-                    channel()
-                            .writeAndFlush(channel()
-                                    .alloc()
-                                    .buffer(Integer.BYTES + bytes.length)
-                                    .writeInt(bytes.length)
-                                    .writeBytes(bytes));
+                    answer.result()
+                            .token()
+                            .ifPresent(bytes -> channel()
+                                    .writeAndFlush(channel()
+                                            .alloc()
+                                            .buffer(Integer.BYTES + bytes.length)
+                                            .writeInt(bytes.length)
+                                            .writeBytes(bytes)));
                 }));
     }
 

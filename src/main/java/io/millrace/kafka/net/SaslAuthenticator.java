@@ -1,7 +1,5 @@
 package io.millrace.kafka.net;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.kafka.api.SaslExchange;
 import io.millrace.security.login.LoginExchange;
@@ -13,6 +11,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
@@ -46,6 +45,8 @@ final class SaslAuthenticator extends ConnectionAuthenticator implements SaslExc
     private State state = State.OPEN;
     private String mechanism = "";
     private @Nullable LoginExchange exchange;
+    /** False while a message is evaluated and after the last one, because an exchange takes one message at a time. */
+    private boolean expectsMessage;
     /** The error sent to a client that will be rejected, kept until the client responds. */
     private LoginStep.@Nullable ErrorChallenge pendingError;
     /** The users at the time when {@link #exchange} began. */
@@ -174,6 +175,7 @@ final class SaslAuthenticator extends ConnectionAuthenticator implements SaslExc
         usersAtExchangeStart = policy.users();
         exchange = policy.begin(mechanism);
         pendingError = null;
+        expectsMessage = true;
         state = request.apiVersion() == 0 ? State.BARE : State.CHOSEN;
         return Future.succeededFuture(answer.setMechanisms(mechanisms));
     }
@@ -194,60 +196,70 @@ final class SaslAuthenticator extends ConnectionAuthenticator implements SaslExc
             return Future.succeededFuture(answer.setErrorCode(Errors.ILLEGAL_SASL_STATE.code())
                     .setErrorMessage("SaslAuthenticate request received after successful authentication"));
         }
-        return step(message.authBytes()).compose(step -> {
-            if (step instanceof LoginStep.Challenge challenge) {
-                return Future.succeededFuture(
-                        answer.setAuthBytes(challenge.message().getBytes(UTF_8)));
+        LoginExchange now = Objects.requireNonNull(exchange);
+        return step(now, message.authBytes()).compose(step -> {
+            if (step instanceof LoginStep.Failure failure) {
+                request.closeConnection("authentication failed");
+                answer.setErrorCode(Errors.SASL_AUTHENTICATION_FAILED.code()).setErrorMessage(errorMessage(failure));
+                return delayed(answer, policy.failures().recordFailure(peer().clientHost()));
             }
-            if (step instanceof LoginStep.ErrorChallenge now) {
-                return Future.succeededFuture(answer.setAuthBytes(now.message().getBytes(UTF_8)));
+            if (step instanceof LoginStep.Success && session != null) {
+                answer.setSessionLifetimeMs(session.lifetimeMs());
             }
-            if (step instanceof LoginStep.Success done) {
-                return Future.succeededFuture(answer.setAuthBytes(done.message().getBytes(UTF_8))
-                        .setSessionLifetimeMs(session == null ? 0 : session.lifetimeMs()));
-            }
-            request.closeConnection("authentication failed");
-            answer.setErrorCode(Errors.SASL_AUTHENTICATION_FAILED.code())
-                    .setErrorMessage(
-                            pendingError != null
-                                    ? pendingError.message()
-                                    : "Authentication failed during authentication due to invalid credentials with SASL"
-                                            + " mechanism " + mechanism);
-            return delayed(answer, policy.failures().recordFailure(peer().clientHost()));
+            return Future.succeededFuture(answer.setAuthBytes(serverMessage(now, step)));
         });
+    }
+
+    private String errorMessage(LoginStep.Failure failure) {
+        if (pendingError != null) {
+            return pendingError.message();
+        }
+        return failure.isDisclosed()
+                ? "Authentication failed with SASL mechanism " + mechanism + ": "
+                        + Printable.of(failure.reason(), MAX_REASON_LENGTH)
+                : "Authentication failed during authentication due to invalid credentials with SASL mechanism "
+                        + mechanism;
     }
 
     @Override
-    Future<Optional<String>> handleRawSaslToken(byte[] message) {
-        return step(message).compose(step -> {
+    Future<RawSaslReply> handleRawSaslToken(byte[] message) {
+        LoginExchange now = Objects.requireNonNull(exchange);
+        return step(now, message).compose(step -> {
             if (step instanceof LoginStep.Failure) {
-                return delayed(Optional.empty(), policy.failures().recordFailure(peer().clientHost()));
+                return delayed(RawSaslReply.REJECTED, policy.failures().recordFailure(peer().clientHost()));
             }
-            if (step instanceof LoginStep.ErrorChallenge now) {
-                return Future.succeededFuture(Optional.of(now.message()));
-            }
-            return Future.succeededFuture(Optional.of(
-                    step instanceof LoginStep.Challenge challenge
-                            ? challenge.message()
-                            : ((LoginStep.Success) step).message()));
+            boolean silent = step instanceof LoginStep.Success && !now.hasFinalMessage();
+            return Future.succeededFuture(
+                    new RawSaslReply(false, silent ? Optional.empty() : Optional.of(serverMessage(now, step))));
         });
     }
 
-    private Future<LoginStep> step(byte[] message) {
-        LoginExchange now = exchange;
-        if (now == null) {
-            return Future.failedFuture("no SASL handshake was started");
+    private static byte[] serverMessage(LoginExchange now, LoginStep step) {
+        if (step instanceof LoginStep.Challenge challenge) {
+            return challenge.message().getBytes(now.charset());
         }
+        if (step instanceof LoginStep.ErrorChallenge error) {
+            return error.message().getBytes(now.charset());
+        }
+        return ((LoginStep.Success) step).message().getBytes(now.charset());
+    }
+
+    private Future<LoginStep> step(LoginExchange now, byte[] message) {
         if (pendingError != null) {
             return Future.succeededFuture(pendingError.failure());
         }
-        String text = new String(message, UTF_8);
+        if (!expectsMessage) {
+            return Future.succeededFuture(new LoginStep.Failure("", "a message arrived out of turn"));
+        }
+        expectsMessage = false;
+        String text = new String(message, now.charset());
         return evaluate(now, text)
                 .compose(step -> step instanceof LoginStep.Deferred
                         ? policy.awaitUpdate(mechanism).compose(told -> evaluate(now, text))
                         : Future.succeededFuture(step))
                 .map(step -> step instanceof LoginStep.Deferred later ? later.fallback() : step)
-                .map(this::recordOutcome);
+                .map(this::recordOutcome)
+                .andThen(outcome -> expectsMessage = outcome.result() instanceof LoginStep.Challenge);
     }
 
     private Future<LoginStep> evaluate(LoginExchange now, String message) {

@@ -6,7 +6,9 @@ import io.millrace.common.Secret;
 import io.millrace.common.config.Listener;
 import io.millrace.common.config.PortConfig;
 import io.millrace.security.issuer.IdentityProvider;
+import io.millrace.security.kerberos.KerberosAcceptor;
 import io.millrace.security.login.FailedLogins;
+import io.millrace.security.login.JaasFile;
 import io.millrace.security.login.JaasUsers;
 import io.millrace.security.login.ListenerUserDirectory;
 import io.millrace.security.login.LoginExchange;
@@ -29,9 +31,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The SASL authentication policy of one listener. Thread-safe because its components are. */
 public final class SaslPolicy {
+    private static final Logger log = LoggerFactory.getLogger(SaslPolicy.class);
+    private static final String GSSAPI = KerberosAcceptor.MECHANISM;
     private static final String PLAIN = "PLAIN";
     private static final String TOKEN = "OAUTHBEARER";
     private static final List<String> PASSWORD_MECHANISMS = List.of("SCRAM-SHA-512", "SCRAM-SHA-256", PLAIN);
@@ -44,7 +50,11 @@ public final class SaslPolicy {
 
     private final List<String> mechanisms;
     private final Optional<IdentityProvider> identityProvider;
+    private final Optional<KerberosAcceptor> kerberos;
     private final TokenDirectory tokens;
+    /** The passwords in the listener's JAAS configuration, by mechanism and user. */
+    private final Map<String, Map<String, Secret>> jaasUsers = new HashMap<>();
+
     private final Map<String, UserDirectory> users = new HashMap<>();
     private final PasswordCheck passwords;
     private final FailedLogins failures;
@@ -54,11 +64,12 @@ public final class SaslPolicy {
     private final Set<Runnable> sessionChecks = ConcurrentHashMap.newKeySet();
 
     /**
-     * Reads the config of a listener.
+     * Reads the config of a listener, and its keytab if it has one.
      *
      * @param clusterUsers supplies the cluster's current users; called on every use
      * @param tokens the cluster's delegation tokens
      * @param identityProvider the identity provider that this listener trusts, if any
+     * @param jaasFile applies to the mechanisms that have no sasl.jaas.config
      * @throws IllegalArgumentException with a user-facing message if the config is invalid
      */
     public SaslPolicy(
@@ -67,6 +78,7 @@ public final class SaslPolicy {
             Supplier<Users> clusterUsers,
             TokenDirectory tokens,
             Optional<IdentityProvider> identityProvider,
+            JaasFile jaasFile,
             Clock clock) {
         this.port = port;
         this.clusterUsers = clusterUsers;
@@ -74,23 +86,45 @@ public final class SaslPolicy {
         this.encrypted = port.node().protocol(listener).isEncrypted();
         this.identityProvider = identityProvider;
         this.tokens = tokens;
-        this.supportedMechanisms = identityProvider.isEmpty()
-                ? PASSWORD_MECHANISMS
-                : Stream.concat(PASSWORD_MECHANISMS.stream(), Stream.of(TOKEN)).toList();
-        this.mechanisms = port.texts("sasl.enabled.mechanisms").stream()
-                .filter(supportedMechanisms::contains)
+        List<String> enabled = port.texts("sasl.enabled.mechanisms");
+        this.kerberos = enabled.isEmpty() || enabled.contains(GSSAPI)
+                ? KerberosAcceptor.of(port, listener.name(), jaasFile)
+                : Optional.empty();
+        this.supportedMechanisms = Stream.of(
+                        PASSWORD_MECHANISMS.stream(),
+                        identityProvider.stream().map(provider -> TOKEN),
+                        kerberos.stream().map(acceptor -> GSSAPI))
+                .flatMap(names -> names)
                 .toList();
-        if (mechanisms.isEmpty() && !port.texts("sasl.enabled.mechanisms").isEmpty()) {
+        this.mechanisms = enabled.stream().filter(supportedMechanisms::contains).toList();
+        if (mechanisms.isEmpty() && !enabled.isEmpty()) {
             throw new IllegalArgumentException("None of the mechanisms in " + port.nameOf("sasl.enabled.mechanisms")
                     + " is supported, so no client could authenticate on listener " + listener.name()
-                    + ". The supported mechanisms are " + String.join(", ", PASSWORD_MECHANISMS) + ", and " + TOKEN
-                    + " if sasl.oauthbearer.jwks.endpoint.url is set.");
+                    + ". The supported mechanisms are " + String.join(", ", PASSWORD_MECHANISMS) + ", " + TOKEN
+                    + " if sasl.oauthbearer.jwks.endpoint.url is set, and " + GSSAPI + " if " + kerberosSources()
+                    + ".");
+        }
+        if (kerberos.isEmpty() && enabled.contains(GSSAPI)) {
+            log.warn(
+                    "GSSAPI authentication is unavailable on listener {} unless {}",
+                    listener.name(),
+                    kerberosSources());
         }
         for (String mechanism : PASSWORD_MECHANISMS) {
-            users.put(mechanism, new ListenerUserDirectory(clusterUsers, jaasUsers(port, mechanism)));
+            Map<String, Secret> defined = mechanism.equals(PLAIN)
+                            && port.secret("plain.sasl.jaas.config").isEmpty()
+                    ? jaasFile.plainUsers(listener.name())
+                    : jaasUsers(port, mechanism);
+            jaasUsers.put(mechanism, defined);
+            users.put(mechanism, new ListenerUserDirectory(clusterUsers, defined));
         }
         this.passwords = new PasswordCheck(directory(PLAIN), clock);
         this.failures = new FailedLogins(clock, port.integer("connection.failed.authentication.delay.ms"));
+    }
+
+    private String kerberosSources() {
+        return port.prefix() + "gssapi.sasl.jaas.config or the KafkaServer section of the file in -D"
+                + JaasFile.PROPERTY + " contains a Krb5LoginModule";
     }
 
     private static Map<String, Secret> jaasUsers(PortConfig port, String mechanism) {
@@ -109,13 +143,13 @@ public final class SaslPolicy {
     public boolean hasUsers() {
         return identityProvider.isPresent()
                 || !clusterUsers.get().credentials().isEmpty()
-                || PASSWORD_MECHANISMS.stream()
-                        .anyMatch(mechanism -> !jaasUsers(port, mechanism).isEmpty());
+                || kerberos.isPresent()
+                || jaasUsers.values().stream().anyMatch(defined -> !defined.isEmpty());
     }
 
     /** Returns the passwords in the listener's config, by user. Empty if password authentication is not enabled. */
     public Map<String, Secret> passwords() {
-        return mechanisms.isEmpty() || mechanisms.contains(PLAIN) ? jaasUsers(port, PLAIN) : Map.of();
+        return mechanisms.isEmpty() || mechanisms.contains(PLAIN) ? jaasUsers.getOrDefault(PLAIN, Map.of()) : Map.of();
     }
 
     private UserDirectory directory(String mechanism) {
@@ -130,7 +164,7 @@ public final class SaslPolicy {
         return encrypted || peer.isLoopback()
                 ? supportedMechanisms
                 : supportedMechanisms.stream()
-                        .filter(name -> ScramMechanism.forName(name).isPresent())
+                        .filter(name -> !name.equals(PLAIN) && !name.equals(TOKEN)) // These send a reusable secret.
                         .toList();
     }
 
@@ -138,6 +172,9 @@ public final class SaslPolicy {
     LoginExchange begin(String mechanism) {
         if (mechanism.equals(TOKEN)) {
             return identityProvider.orElseThrow().newExchange();
+        }
+        if (mechanism.equals(GSSAPI)) {
+            return kerberos.orElseThrow().newExchange();
         }
         return ScramMechanism.forName(mechanism)
                 .<LoginExchange>map(scram -> new ScramExchange(scram, directory(mechanism), tokens, random))
@@ -154,8 +191,8 @@ public final class SaslPolicy {
         if (token.isPresent()) {
             return tokens.isValid(token.get());
         }
-        if (mechanism.equals(TOKEN)) {
-            return TOKEN; // Only the identity provider authenticates this user, for the lifetime of the token.
+        if (!PASSWORD_MECHANISMS.contains(mechanism)) {
+            return mechanism; // Only the identity provider or the KDC authenticates this user.
         }
         UserDirectory directory = directory(mechanism);
         return ScramMechanism.forName(mechanism)

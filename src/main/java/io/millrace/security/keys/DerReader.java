@@ -4,9 +4,9 @@ import java.math.BigInteger;
 import java.util.Arrays;
 
 /** Reads DER values sequentially. Not thread-safe. Throws {@link MalformedDer} on invalid input. */
-final class DerReader {
+public final class DerReader {
     /** Thrown if the input is not DER or does not have the expected structure. */
-    static final class MalformedDer extends RuntimeException {
+    public static final class MalformedDer extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         MalformedDer(String message) {
@@ -18,7 +18,7 @@ final class DerReader {
     private int position;
     private final int end;
 
-    DerReader(byte[] bytes) {
+    public DerReader(byte[] bytes) {
         this(bytes, 0, bytes.length);
     }
 
@@ -28,16 +28,16 @@ final class DerReader {
         this.end = end;
     }
 
-    boolean hasMore() {
+    public boolean hasMore() {
         return position < end;
     }
 
-    boolean nextIs(int tag) {
+    public boolean nextIs(int tag) {
         return hasMore() && (bytes[position] & 0xff) == tag;
     }
 
     /** Returns a reader for the contents of the next value, which must have this tag. */
-    DerReader enter(int tag) {
+    public DerReader enter(int tag) {
         if (!nextIs(tag)) {
             throw new MalformedDer("expected a value of type " + tag + " at byte " + position);
         }
@@ -49,6 +49,13 @@ final class DerReader {
         DerReader inside = new DerReader(bytes, position, position + length);
         position += length;
         return inside;
+    }
+
+    /** Skips bytes that are not DER. */
+    public void skip(int count) {
+        for (int i = 0; i < count; i++) {
+            next();
+        }
     }
 
     private int length() {
@@ -74,7 +81,7 @@ final class DerReader {
         return bytes[position++] & 0xff;
     }
 
-    byte[] read(int tag) {
+    public byte[] read(int tag) {
         return enter(tag).remaining();
     }
 
@@ -83,7 +90,7 @@ final class DerReader {
         return Arrays.copyOfRange(bytes, position, end);
     }
 
-    int integer() {
+    public int integer() {
         return new BigInteger(read(Der.INTEGER)).intValueExact();
     }
 

@@ -3,7 +3,7 @@ package io.millrace.security.login;
 import java.util.Optional;
 import java.util.Set;
 
-/** The server's response to one message of a SASL exchange. Strings are sent as UTF-8. Immutable. */
+/** The server's response to one message of a SASL exchange. Strings are sent in {@link LoginExchange#charset}. Immutable. */
 public sealed interface LoginStep {
     /** The exchange continues: the client must respond to this challenge. */
     record Challenge(String message) implements LoginStep {
@@ -63,7 +63,16 @@ public sealed interface LoginStep {
     /**
      * Authentication failed.
      *
-     * @param reason for the broker log only; never sent to the client, because it may reveal which users exist
+     * @param reason for the broker log
+     * @param isDisclosed whether the client is told the reason; normally not, because it may reveal which users exist
      */
-    record Failure(String user, String reason) implements LoginStep {}
+    record Failure(String user, String reason, boolean isDisclosed) implements LoginStep {
+        public Failure(String user, String reason) {
+            this(user, reason, false);
+        }
+
+        public static Failure disclosed(String user, String reason) {
+            return new Failure(user, reason, true);
+        }
+    }
 }

@@ -18,7 +18,9 @@ import io.millrace.security.delegation.DelegationTokens;
 import io.millrace.security.issuer.IdentityProvider;
 import io.millrace.security.issuer.IdentityProviders;
 import io.millrace.security.issuer.OidcLoginFlow;
+import io.millrace.security.kerberos.KerberosAcceptor;
 import io.millrace.security.keys.UnusableKeysException;
+import io.millrace.security.login.JaasFile;
 import io.millrace.security.login.TokenDirectory;
 import io.millrace.security.login.Users;
 import io.millrace.security.tls.LoadedKeys;
@@ -111,9 +113,23 @@ public final class PortSecurity {
             }
             TokenDirectory ofCluster =
                     ClusterTokenDirectory.of(config.delegationTokens().secretKey(), () -> tokens, clock);
-            return new SaslPolicy(port, listener, () -> users, ofCluster, issuer, clock);
+            return new SaslPolicy(port, listener, () -> users, ofCluster, issuer, jaasFile(port, listener), clock);
         } catch (IllegalArgumentException unusable) {
             throw new IOException(unusable.getMessage(), unusable);
+        }
+    }
+
+    /** An unusable file prevents startup only if the listener depends on it for Kerberos. */
+    private static JaasFile jaasFile(PortConfig port, Listener listener) {
+        try {
+            return JaasFile.of(System.getProperties());
+        } catch (IllegalArgumentException unusable) {
+            if (port.texts("sasl.enabled.mechanisms").contains(KerberosAcceptor.MECHANISM)
+                    && port.secret("gssapi.sasl.jaas.config").isEmpty()) {
+                throw unusable;
+            }
+            log.warn("{} Listener {} ignores the file.", unusable.getMessage(), listener.name());
+            return JaasFile.NONE;
         }
     }
 

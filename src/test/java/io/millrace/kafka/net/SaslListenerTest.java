@@ -11,6 +11,7 @@ import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ApiTable;
 import io.millrace.kafka.api.connection.ConnectionApis;
 import io.millrace.metadata.ClusterState;
+import io.millrace.security.login.JaasFile;
 import io.millrace.security.login.ScramCredential;
 import io.millrace.security.login.ScramMechanism;
 import io.millrace.security.login.TokenDirectory;
@@ -61,7 +62,13 @@ class SaslListenerTest {
                 .with("connections.max.reauth.ms", Integer.toString(LIFETIME_MS))
                 .with("connection.failed.authentication.delay.ms", "1");
         policy = Optional.of(new SaslPolicy(
-                config.of(LISTENER), LISTENER, () -> users, TokenDirectory.NONE, Optional.empty(), clock));
+                config.of(LISTENER),
+                LISTENER,
+                () -> users,
+                TokenDirectory.NONE,
+                Optional.empty(),
+                JaasFile.NONE,
+                clock));
         ApiTable.Builder apis = ApiTable.builder();
         ConnectionApis.addTo(apis, () -> ClusterState.empty(1).image(), 1);
         ApiHandler<MetadataRequestData, MetadataResponseData> who = (context, request) ->

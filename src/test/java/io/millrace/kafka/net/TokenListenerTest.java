@@ -13,6 +13,7 @@ import io.millrace.kafka.api.ApiTable;
 import io.millrace.kafka.api.connection.ConnectionApis;
 import io.millrace.metadata.ClusterState;
 import io.millrace.security.issuer.IdentityProviders;
+import io.millrace.security.login.JaasFile;
 import io.millrace.security.login.TokenDirectory;
 import io.millrace.security.login.Users;
 import io.millrace.security.quota.ClientQuotas;
@@ -65,8 +66,8 @@ class TokenListenerTest {
                 .with("sasl.oauthbearer.expected.audience", Mint.AUDIENCE)
                 .with("connection.failed.authentication.delay.ms", "1");
         PortConfig own = config.of(LISTENER);
-        SaslPolicy policy =
-                new SaslPolicy(own, LISTENER, () -> Users.NONE, TokenDirectory.NONE, identityProviders.of(own), clock);
+        SaslPolicy policy = new SaslPolicy(
+                own, LISTENER, () -> Users.NONE, TokenDirectory.NONE, identityProviders.of(own), JaasFile.NONE, clock);
         identityProviders.start(vertx);
         ApiTable.Builder apis = ApiTable.builder();
         ConnectionApis.addTo(apis, () -> ClusterState.empty(1).image(), 1);

@@ -25,7 +25,8 @@ final class AuthenticationKeys {
                                 "",
                                 any(),
                                 "The SASL mechanisms enabled on SASL_SSL and SASL_PLAINTEXT listeners: SCRAM-SHA-512,"
-                                        + " SCRAM-SHA-256, PLAIN, and OAUTHBEARER if sasl.oauthbearer.jwks.endpoint.url is set. If not"
+                                        + " SCRAM-SHA-256, PLAIN, OAUTHBEARER if sasl.oauthbearer.jwks.endpoint.url is set, and GSSAPI"
+                                        + " if the listener's JAAS configuration has a Krb5LoginModule. If not"
                                         + " set, all of them are enabled, but PLAIN and OAUTHBEARER only over TLS or from localhost.")
                         .withoutDefault(),
                 broker(
@@ -36,9 +37,25 @@ final class AuthenticationKeys {
                                 "The JAAS configuration that defines SASL/PLAIN users in addition to those created with"
                                         + " 'millrace user create'. For example,"
                                         + " org.apache.kafka.common.security.plain.PlainLoginModule required user_ann=\"password\";"
-                                        + " defines the user ann.")
+                                        + " defines the user ann. For GSSAPI, it names the broker's keytab and principal.")
                         .withoutDefault()
                         .asSensitive(),
+                broker(
+                                "sasl.kerberos.service.name",
+                                STRING,
+                                "",
+                                any(),
+                                "The first component of the broker's Kerberos principal, such as kafka. The broker warns if"
+                                        + " its principal has another one. With principal=\"*\", it selects the principals of"
+                                        + " the keytab.")
+                        .withoutDefault(),
+                broker(
+                        "sasl.kerberos.principal.to.local.rules",
+                        LIST,
+                        "DEFAULT",
+                        any(),
+                        "The rules that map a Kerberos principal to a user name. The first rule that applies is used."
+                                + " DEFAULT maps a principal of the default realm to its first component."),
                 broker(
                         "connections.max.reauth.ms",
                         LONG,

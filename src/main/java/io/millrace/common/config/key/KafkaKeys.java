@@ -117,7 +117,7 @@ public final class KafkaKeys {
             new Subsystem(ONE_ASSIGNOR, """
                 group.streams.assignors LIST sticky
                 """),
-            new Subsystem("Kerberos is not supported", """
+            new Subsystem("the broker accepts Kerberos tickets without logging in to the KDC", """
                 sasl.kerberos.kinit.cmd STRING /usr/bin/kinit
                 sasl.kerberos.min.time.before.relogin LONG 60000
                 sasl.kerberos.ticket.renew.jitter DOUBLE 0.05

@@ -15,6 +15,9 @@ record UnsupportedKafkaKeys(String reason, List<String> names) {
             new UnsupportedKafkaKeys(
                     "the broker does not request OAuth tokens for itself", List.of("sasl.login.", "sasl.oauthbearer.")),
             new UnsupportedKafkaKeys(
+                    "brokers authenticate each other with mutual TLS; see cluster.ca",
+                    List.of("sasl.mechanism.controller.protocol", "sasl.mechanism.inter.broker.protocol")),
+            new UnsupportedKafkaKeys(
                     "this authentication method is not supported",
                     List.of(
                             "connection.failed.authentication.delay.ms",

@@ -4,6 +4,7 @@ import io.millrace.feature.mirror.controller.SourceLeaderEpoch;
 import io.millrace.feature.mirror.runtime.MirrorSource;
 import io.millrace.feature.mirror.runtime.MirrorSources;
 import io.millrace.metadata.MirrorLink;
+import io.millrace.security.plugin.SaslPlugins;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -15,20 +16,22 @@ import org.apache.kafka.common.config.ConfigException;
 public final class KafkaSources implements MirrorSources {
     private final Vertx vertx;
     private final Optional<Path> settings;
+    private final SaslPlugins plugins;
 
     /**
      * Creates the factory without opening any connection.
      *
      * @param settings the directory of broker-local config files for links
      */
-    public KafkaSources(Vertx vertx, Optional<Path> settings) {
+    public KafkaSources(Vertx vertx, Optional<Path> settings, SaslPlugins plugins) {
         this.vertx = vertx;
         this.settings = settings;
+        this.plugins = plugins;
     }
 
     @Override
     public MirrorSource open(MirrorLink link, Consumer<SourceLeaderEpoch> terms) {
-        SourceSettings known = new SourceSettings(link, settings);
+        SourceSettings known = new SourceSettings(link, settings, plugins);
         try {
             new AdminClientConfig(known.ofLink());
         } catch (ConfigException unusable) {

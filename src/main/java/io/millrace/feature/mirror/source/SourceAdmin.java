@@ -7,9 +7,11 @@ import io.millrace.feature.mirror.compare.RecordChecksum;
 import io.millrace.feature.mirror.compare.SourceTopicIds;
 import io.millrace.feature.mirror.runtime.LogEndAndEpoch;
 import io.millrace.feature.mirror.runtime.MirrorSource.RemoteTopic;
+import io.millrace.feature.mirror.runtime.MirrorSourceException;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.security.access.AclEntry;
+import io.millrace.security.kerberos.TicketProbe;
 import io.millrace.security.quota.QuotaChange;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -24,7 +26,9 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -49,9 +53,11 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
+import org.apache.kafka.common.security.JaasContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -100,12 +106,20 @@ final class SourceAdmin {
                                 hasResponded = true;
                                 answer.tryComplete(value);
                             } else {
-                                answer.tryFail(SourceErrors.toException(link.address(), thrown, right, hasResponded));
+                                answer.tryFail(failure(thrown, right));
                             }
                         }),
                         false)
                 .onFailure(thrown -> answer.tryFail(SourceErrors.toException(link.address(), thrown)));
         return answer.future();
+    }
+
+    private MirrorSourceException failure(Throwable thrown, String right) {
+        return settings.plugins()
+                .missingDependency()
+                .filter(missing -> !hasResponded && SourceErrors.isClientThreadDead(thrown))
+                .map(missing -> new MirrorSourceException(missing, thrown))
+                .orElseGet(() -> SourceErrors.toException(link.address(), thrown, right, hasResponded));
     }
 
     /** Sends a request whose result has a future for each key, and waits for all of them. A failure of one key leaves the others intact. */
@@ -132,9 +146,11 @@ final class SourceAdmin {
         if (known != null) {
             return known;
         }
-        Map<String, Object> read = settings.read();
-        requireReachable(read);
-        Admin made = Admin.create(read);
+        Admin made = settings.withClientConfig(config -> {
+            requireReachable(config);
+            requireTicket(config);
+            return Admin.create(config);
+        });
         if (closed || !client.compareAndSet(null, made)) {
             made.close(Duration.ZERO);
         }
@@ -147,10 +163,7 @@ final class SourceAdmin {
 
     /** Fails fast if nothing is listening. The client would otherwise retry until the request times out. */
     private static void requireReachable(Map<String, Object> settings) {
-        AdminClientConfig config = new AdminClientConfig(settings);
-        List<InetSocketAddress> addresses = ClientUtils.parseAndValidateAddresses(
-                config.getList(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG),
-                config.getString(CommonClientConfigs.CLIENT_DNS_LOOKUP_CONFIG));
+        List<InetSocketAddress> addresses = addresses(new AdminClientConfig(settings));
         for (InetSocketAddress address : addresses) {
             try (Socket socket = new Socket()) {
                 socket.connect(address, Math.max(1_000, CONNECT_MS / addresses.size()));
@@ -160,6 +173,34 @@ final class SourceAdmin {
             }
         }
         throw new TimeoutException("failed to connect to any of " + addresses);
+    }
+
+    /** Fails fast if the link uses Kerberos and gets no service ticket. */
+    private void requireTicket(Map<String, Object> settings) {
+        AdminClientConfig config = new AdminClientConfig(settings);
+        if (config.getString(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG)
+                        .toUpperCase(Locale.ROOT)
+                        .startsWith("SASL_")
+                && config.getString(SaslConfigs.SASL_MECHANISM).equals(SaslConfigs.GSSAPI_MECHANISM)) {
+            Optional<String> failure = TicketProbe.failure(
+                    JaasContext.loadClientContext(config.values())
+                            .configurationEntries()
+                            .get(0),
+                    Optional.ofNullable(config.getString(SaslConfigs.SASL_KERBEROS_SERVICE_NAME)),
+                    addresses(config).stream()
+                            .map(InetSocketAddress::getHostName)
+                            .distinct()
+                            .toList());
+            if (failure.isPresent()) {
+                throw new MirrorSourceException(SourceErrors.ofKerberos(link.address(), failure.get()));
+            }
+        }
+    }
+
+    private static List<InetSocketAddress> addresses(AdminClientConfig config) {
+        return ClientUtils.parseAndValidateAddresses(
+                config.getList(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG),
+                config.getString(CommonClientConfigs.CLIENT_DNS_LOOKUP_CONFIG));
     }
 
     boolean isClosed() {
@@ -307,7 +348,8 @@ final class SourceAdmin {
         if (ranges.isEmpty()) {
             return Future.succeededFuture(Map.of());
         }
-        return vertx.executeBlocking(() -> SourceChecksums.read(settings.read(), ranges), false)
+        return vertx.executeBlocking(
+                        () -> settings.withClientConfig(config -> SourceChecksums.read(config, ranges)), false)
                 .recover(thrown -> Future.failedFuture(SourceErrors.toException(link.address(), thrown)));
     }
 
@@ -319,7 +361,9 @@ final class SourceAdmin {
             Map<TopicPartition, OffsetRange> retained = new HashMap<>(ranges);
             retained.replaceAll((partition, range) ->
                     new OffsetRange(Math.max(range.start(), starts.getOrDefault(partition, 0L)), range.endExclusive()));
-            return vertx.executeBlocking(() -> SourceChecksums.firstCommitted(settings.read(), retained), false)
+            return vertx.executeBlocking(
+                            () -> settings.withClientConfig(config -> SourceChecksums.firstCommitted(config, retained)),
+                            false)
                     .recover(thrown -> Future.failedFuture(SourceErrors.toException(link.address(), thrown)));
         });
     }
@@ -329,7 +373,9 @@ final class SourceAdmin {
         here.forEach((partition, tip) -> tips.put(toKafka(partition), tip));
         return listOffsets(here.keySet(), OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED)
                 .compose(there -> vertx.executeBlocking(
-                                () -> LogDivergenceFinder.find(settings.read(), tips, there), false)
+                                () -> settings.withClientConfig(
+                                        config -> LogDivergenceFinder.find(config, tips, there)),
+                                false)
                         .recover(thrown -> Future.failedFuture(SourceErrors.toException(link.address(), thrown))))
                 .map(found -> {
                     Map<TopicPartition, Long> shared = new HashMap<>();

@@ -2,6 +2,8 @@ package io.millrace.feature.mirror.source;
 
 import io.millrace.common.EmbeddedMessage;
 import io.millrace.feature.mirror.runtime.MirrorSourceException;
+import io.millrace.security.kerberos.KerberosClientErrors;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.common.KafkaException;
@@ -53,8 +55,19 @@ final class SourceErrors {
         return cause;
     }
 
+    /** Returns whether a request failed because an error ended the thread of the admin client. */
+    static boolean isClientThreadDead(Throwable thrown) {
+        return String.valueOf(cause(thrown).getMessage()).contains("AdminClient thread");
+    }
+
     static MirrorSourceException toException(String address, Throwable thrown) {
-        return new MirrorSourceException(message(address, cause(thrown)), thrown);
+        return thrown instanceof MirrorSourceException explained
+                ? explained
+                : new MirrorSourceException(message(address, cause(thrown)), thrown);
+    }
+
+    static String ofKerberos(String address, String explanation) {
+        return "Cannot authenticate with the source at %s. %s".formatted(address, explanation);
     }
 
     /**
@@ -80,6 +93,10 @@ final class SourceErrors {
     }
 
     static String message(String address, Throwable cause) {
+        Optional<String> ofKerberos = KerberosClientErrors.explain(cause);
+        if (ofKerberos.isPresent()) {
+            return ofKerberos(address, ofKerberos.get());
+        }
         if (cause instanceof SslAuthenticationException) {
             return "TLS handshake with the source at %s failed: %s Check the link's ssl.truststore.* settings."
                     .formatted(address, EmbeddedMessage.asSentence(cause.getMessage()));

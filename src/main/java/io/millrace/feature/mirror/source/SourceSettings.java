@@ -1,6 +1,7 @@
 package io.millrace.feature.mirror.source;
 
 import io.millrace.metadata.MirrorLink;
+import io.millrace.security.plugin.SaslPlugins;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.Function;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.common.config.ConfigException;
@@ -21,29 +23,58 @@ import org.apache.kafka.common.config.SaslConfigs;
  *
  * @param directory the directory that may contain a file for each link
  */
-record SourceSettings(MirrorLink link, Optional<Path> directory) {
+record SourceSettings(MirrorLink link, Optional<Path> directory, SaslPlugins plugins) {
     private static final int TIMEOUT_MS = 15_000;
 
     /** The system property that lists the token endpoints that Kafka's client may contact. */
     private static final String ALLOWED_URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
 
-    /** Returns the config merged with the file's current content. Blocks. */
+    /**
+     * Runs an action that creates a client from the config, with the SASL plugins available. Blocks.
+     *
+     * @throws ConfigException if the config is not allowed, or if a plugin that it needs is unusable
+     */
+    <T> T withClientConfig(Function<Map<String, Object>, T> action) {
+        try {
+            return plugins.call(() -> action.apply(read()));
+        } catch (RuntimeException | LinkageError failure) {
+            Optional<String> explained = plugins.explain(failure);
+            if (explained.isPresent()) {
+                throw (ConfigException) new ConfigException(explained.get()).initCause(failure);
+            }
+            throw failure;
+        }
+    }
+
+    /** Returns the config merged with the file's current content. Only the operator's file is not restricted. Blocks. */
     Map<String, Object> read() {
-        Map<String, Object> settings = ofLink();
-        directory.ifPresent(where -> settings.putAll(file(where.resolve(link.name() + ".properties"))));
+        Map<String, Object> local = directory
+                .map(where -> file(where.resolve(link.name() + ".properties")))
+                .orElse(Map.of());
+        Map<String, String> remote = new HashMap<>(link.source());
+        remote.keySet().removeAll(local.keySet());
+        Map<String, Object> settings = defaults();
+        settings.putAll(LinkRestrictions.apply(remote, plugins));
+        settings.putAll(local);
         return safe(settings);
     }
 
-    /** Returns the config without the file, so it may be incomplete. */
+    /** Returns the config without the file and without class names, so it may be incomplete. Does not block. */
     Map<String, Object> ofLink() {
+        Map<String, Object> settings = defaults();
+        settings.putAll(link.source());
+        settings.keySet().removeIf(LinkRestrictions::namesClass);
+        return safe(settings);
+    }
+
+    private Map<String, Object> defaults() {
         Map<String, Object> settings = new HashMap<>();
         settings.put(CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, TIMEOUT_MS);
         settings.put(CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG, TIMEOUT_MS);
         settings.put(CommonClientConfigs.CLIENT_ID_CONFIG, "millrace-mirror-" + link.name());
         // The Kafka client's default buffer size limits throughput over long distances.
         settings.put(CommonClientConfigs.RECEIVE_BUFFER_CONFIG, -1);
-        settings.putAll(link.source());
-        return safe(settings);
+        return settings;
     }
 
     private static Map<String, Object> safe(Map<String, Object> settings) {

@@ -128,9 +128,10 @@ final class SourceStream implements Runnable {
 
     @Override
     public void run() {
+        settings.plugins().attachToThread();
         while (!closed) {
             try (Metrics metrics = new Metrics();
-                    NetworkClient opened = open(metrics)) {
+                    NetworkClient opened = settings.withClientConfig(config -> open(config, metrics))) {
                 client = opened;
                 connections.clear();
                 while (!closed) {
@@ -138,6 +139,9 @@ final class SourceStream implements Runnable {
                 }
             } catch (KafkaException unusable) {
                 onUnreachable(SourceErrors.toException(link.address(), unusable).errorMessage());
+                pause();
+            } catch (LinkageError unusable) {
+                onUnreachable(settings.plugins().explain(unusable).orElseThrow(() -> unusable));
                 pause();
             } catch (RuntimeException broken) {
                 log.error("Restarting link {} after an internal error", link.name(), broken);
@@ -161,8 +165,8 @@ final class SourceStream implements Runnable {
         }
     }
 
-    private NetworkClient open(Metrics metrics) {
-        AdminClientConfig config = new AdminClientConfig(settings.read());
+    private NetworkClient open(Map<String, Object> properties, Metrics metrics) {
+        AdminClientConfig config = new AdminClientConfig(properties);
         ManualMetadataUpdater nodes = new ManualMetadataUpdater(leaders.bootstrapNodes(config));
         return ClientUtils.createNetworkClient(
                 config,

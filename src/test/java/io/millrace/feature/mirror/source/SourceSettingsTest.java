@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.NameFilter;
+import io.millrace.security.plugin.SaslPlugins;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,10 @@ class SourceSettingsTest {
     }
 
     private SourceSettings settings(Map<String, String> source) {
-        return new SourceSettings(new MirrorLink("east", source, NameFilter.ALL, NameFilter.ALL, 0), Optional.of(dir));
+        return new SourceSettings(
+                new MirrorLink("east", source, NameFilter.ALL, NameFilter.ALL, 0),
+                Optional.of(dir),
+                SaslPlugins.load(Optional.empty(), SaslPlugins.KEY));
     }
 
     @Test
