@@ -10,7 +10,8 @@ import java.util.List;
 
 /**
  * The location of keys or trusted certificates, as given by Kafka's {@code ssl.keystore.*} and {@code ssl.truststore.*}
- * configs: a JKS, PKCS12 or PEM file, or inline PEM. Immutable.
+ * configs: a JKS, PKCS12 or PEM file, or inline PEM. A keystore can also be a directory with the two PEM files of a
+ * Kubernetes TLS secret. Immutable.
  *
  * @param prefix the prefix of the config keys named in error messages, such as {@code ssl.keystore}
  * @param type the file type; used only if the JDK supports it and the format cannot be detected
@@ -28,6 +29,11 @@ public record KeySource(
         Secret keyPassword,
         Secret key,
         String certificates) {
+    /** The certificate chain in a keystore directory. */
+    public static final String CERTIFICATE_FILE = "tls.crt";
+    /** The private key in a keystore directory. */
+    public static final String KEY_FILE = "tls.key";
+
     /** Returns a source for a file whose keys use the file's password. */
     public static KeySource file(String prefix, Path location, Secret password) {
         return new KeySource(prefix, "", location.toString(), password, Secret.NONE, Secret.NONE, "");
@@ -39,12 +45,28 @@ public record KeySource(
 
     /** Returns all private keys with their certificates. Never empty. */
     public List<Identity> identities() throws UnusableKeysException {
-        List<Identity> identities =
-                location.isEmpty() ? inlineIdentities() : keyFile().identities(keyPassword.or(password));
+        List<Identity> identities = location.isEmpty() ? inlineIdentities() : storedIdentities();
         if (identities.isEmpty()) {
             throw new UnusableKeysException(origin() + " contains no private key.");
         }
         return identities;
+    }
+
+    private List<Identity> storedIdentities() throws UnusableKeysException {
+        if (!isDirectory()) {
+            return keyFile().identities(keyPassword.or(password));
+        }
+        List<X509Certificate> chain = pemInDirectory(CERTIFICATE_FILE).certificates();
+        return pemInDirectory(KEY_FILE).identities(keyPassword.or(password), chain);
+    }
+
+    private PemText pemInDirectory(String name) throws UnusableKeysException {
+        String origin = name + " in " + origin();
+        return PemText.of(origin, read(Path.of(location, name), origin));
+    }
+
+    private boolean isDirectory() {
+        return Files.isDirectory(Path.of(location));
     }
 
     private List<Identity> inlineIdentities() throws UnusableKeysException {
@@ -76,17 +98,23 @@ public record KeySource(
     }
 
     private KeyFile keyFile() throws UnusableKeysException {
+        return new KeyFile(origin(), prefix, type, password, read(Path.of(location), origin()));
+    }
+
+    private static byte[] read(Path file, String origin) throws UnusableKeysException {
         try {
-            return new KeyFile(origin(), prefix, type, password, Files.readAllBytes(Path.of(location)));
+            return Files.readAllBytes(file);
         } catch (IOException unreadable) {
             throw new UnusableKeysException(
-                    "Cannot read " + origin() + ": " + FileErrorMessages.describe(unreadable) + ".", unreadable);
+                    "Cannot read " + origin + ": " + FileErrorMessages.describe(unreadable) + ".", unreadable);
         }
     }
 
     private String origin() {
         String key = prefix.endsWith("store") ? prefix + ".location" : prefix; // Some files have their own config key.
-        return location.isEmpty() ? prefix : "the file " + location + " (" + key + ")";
+        return location.isEmpty()
+                ? prefix
+                : (isDirectory() ? "the directory " : "the file ") + location + " (" + key + ")";
     }
 
     /** Describes the location without revealing the keys. */

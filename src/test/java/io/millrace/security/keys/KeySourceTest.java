@@ -180,6 +180,24 @@ class KeySourceTest {
     }
 
     @Test
+    void readsTheDirectoryOfATlsSecretAsKeystoreButNotAsTruststore() throws Exception {
+        Path secret = Files.createDirectory(directory.resolve("secret"));
+        assertRefused("secret", Secret.NONE, "tls.crt in the directory");
+        Files.writeString(secret.resolve("tls.crt"), read("rsa.crt"));
+        assertRefused("secret", Secret.NONE, "tls.key in the directory");
+        Files.writeString(secret.resolve("tls.key"), read("ec.key"));
+        assertRefused("secret", Secret.NONE, "does not match the certificate of CN=rsa");
+
+        Files.writeString(secret.resolve("tls.key"), read("rsa.key"));
+
+        KeySource source = source("JKS", secret, Secret.NONE);
+        assertThat(source.identities().get(0).chain())
+                .extracting(Identity::subject)
+                .containsExactly("CN=rsa");
+        assertThatThrownBy(source::trustedCertificates).isInstanceOf(UnusableKeysException.class);
+    }
+
+    @Test
     void showsNoSecrets() throws Exception {
         KeySource source = new KeySource(
                 "ssl.keystore", "PEM", "", Secret.of("marked"), Secret.of("marked"), Secret.of("marked"), "");
