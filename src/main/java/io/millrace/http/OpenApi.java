@@ -58,8 +58,9 @@ public final class OpenApi {
                 content(operation).put(stream.mediaType(), new JsonObject());
             }
         });
+        // These are served even before the route table exists.
         for (String path : List.of(
-                "/healthy", "/ready", "/health/live", "/health/ready")) { // Served even before the route table exists.
+                "/healthy", "/ready", "/health/live", "/health/ready", "/health/in-sync", "/health/safe-to-stop")) {
             add(paths, HttpMethod.GET, path, Set.of())
                     .put("operationId", path.substring(1).replace("/", "_"));
         }

@@ -18,6 +18,7 @@ import io.millrace.http.server.HttpAuthMechanisms;
 import io.millrace.http.server.HttpServerState;
 import io.millrace.http.server.HttpTls;
 import io.millrace.http.server.HttpVerticle;
+import io.millrace.http.server.RestartChecks;
 import io.millrace.kafka.net.TlsPort;
 import io.millrace.log.directory.LogManager.LogDirState;
 import io.millrace.metadata.BrokerRegistration;
@@ -156,6 +157,7 @@ final class HttpServerWiring {
         serverState.enableQuotas(services.quotas());
         serverState.enableAudit(services.auditLog());
         serverState.enableHistograms(telemetry);
+        serverState.enableRestartChecks(new RestartChecks(config.nodeId(), services.cluster()::image));
         serverState.open(routes, health, users, access);
         return http.enabled() ? addresses() : List.of();
     }

@@ -70,6 +70,12 @@ class HttpInOneProcessTest {
     }
 
     @Test
+    void standaloneBrokerIsInSyncAndSafeToStop() {
+        assertThat(http.get("/health/in-sync").json().getString("status")).isEqualTo("in sync");
+        assertThat(http.get("/health/safe-to-stop").json().getString("status")).isEqualTo("safe to stop");
+    }
+
+    @Test
     void countsWhatGoesInAndOut() {
         http.createTopic("counted", 1);
         produce("counted", "one");

@@ -8,7 +8,9 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Serves the broker's health checks with their details, even during startup and shutdown. Immutable. */
@@ -32,6 +34,8 @@ final class HealthRoutes {
         add(router, "/healthy", this::live);
         add(router, "/health/ready", this::ready);
         add(router, "/ready", this::ready);
+        add(router, "/health/in-sync", this::inSync);
+        add(router, "/health/safe-to-stop", this::safeToStop);
     }
 
     /** Also registers HEAD, which load balancers and monitors use. */
@@ -50,12 +54,34 @@ final class HealthRoutes {
     }
 
     private void ready(RoutingContext context) {
-        List<HealthCheck> checks = serverState.health();
-        boolean ready = checks.stream().allMatch(HealthCheck::healthy);
+        report(context, "ready", serverState.health());
+    }
+
+    private void inSync(RoutingContext context) {
+        Optional<RestartChecks> restart = serverState.restartChecks();
+        List<HealthCheck> checks = new ArrayList<>(serverState.health());
+        checks.add(restart.map(RestartChecks::inSync)
+                .orElseGet(() -> HealthCheck.unhealthy(RestartChecks.IN_SYNC, "this broker is not serving")));
+        report(context, "in sync", checks);
+    }
+
+    /** A broker that is not serving can always be stopped. */
+    private void safeToStop(RoutingContext context) {
+        report(
+                context,
+                "safe to stop",
+                serverState.restartChecks().map(RestartChecks::safeToStop).stream()
+                        .toList());
+    }
+
+    private void report(RoutingContext context, String status, List<HealthCheck> checks) {
+        boolean passed = checks.stream().allMatch(HealthCheck::healthy);
         send(
                 context,
-                ready ? 200 : NOT_READY,
-                new JsonObject().put("status", ready ? "ready" : "not ready").put("reasons", reasons(checks)));
+                passed ? 200 : NOT_READY,
+                new JsonObject()
+                        .put("status", passed ? status : "not " + status)
+                        .put("reasons", reasons(checks)));
     }
 
     private JsonArray reasons(List<HealthCheck> checks) {

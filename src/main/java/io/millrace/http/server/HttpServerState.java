@@ -29,6 +29,9 @@ public final class HttpServerState {
     /** Creates the latency histograms of the routes. Set before requests are accepted. */
     private volatile LatencyHistogram.Factory histograms = (name, help, labels) -> LatencyHistogram.NONE;
 
+    /** Set before requests are accepted. */
+    private volatile Optional<RestartChecks> restartChecks = Optional.empty();
+
     private volatile State state = new State(Optional.empty(), () -> List.of(waiting("starting")));
 
     /** The routes, once they exist, and the readiness checks. */
@@ -108,6 +111,16 @@ public final class HttpServerState {
 
     LatencyHistogram.Factory histograms() {
         return histograms;
+    }
+
+    /** Enables the checks for rolling restarts. */
+    public void enableRestartChecks(RestartChecks checks) {
+        restartChecks = Optional.of(checks);
+    }
+
+    /** Returns the checks for rolling restarts, or empty while the broker is starting or stopping. */
+    Optional<RestartChecks> restartChecks() {
+        return isOpen() ? restartChecks : Optional.empty();
     }
 
     /** Returns whether requests are accepted. */

@@ -114,6 +114,8 @@ class HttpVerticleTest {
         assertThat(ready.json().getJsonArray("reasons").getJsonObject(0).getString("detail"))
                 .isEqualTo("the logs are read");
         assertThat(http.get("/health/live").status()).isEqualTo(200);
+        assertThat(http.get("/health/in-sync").status()).isEqualTo(503);
+        assertThat(http.get("/health/safe-to-stop").status()).isEqualTo(200);
         assertThat(other.errorCode()).isEqualTo(50301);
     }
 
