@@ -13,3 +13,19 @@ need() { # program, Debian package
   echo "$self: $1 is missing. Install it, for example with: apt-get install $2" >&2
   exit 1
 }
+
+# For programs that Debian does not have. Installs them under target/ with micromamba, and adds them to the PATH.
+need_conda() { # program, conda-forge package
+  command -v "$1" >/dev/null && return
+  local self prefix=$PWD/target/conda/$2
+  self=$(basename "$0")
+  if [ ! -x "$prefix/bin/$1" ] && command -v micromamba >/dev/null; then
+    echo "$self: installing $2 ..." >&2
+    micromamba create -q -y -p "$prefix" -c conda-forge "$2" >/dev/null || true # Reported below.
+  fi
+  if [ ! -x "$prefix/bin/$1" ]; then
+    echo "$self: $1 is missing. Put it on the PATH, or install micromamba, with which this script gets $2 from conda-forge." >&2
+    exit 1
+  fi
+  PATH=$PATH:$prefix/bin
+}

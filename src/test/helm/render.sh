@@ -1,0 +1,63 @@
+#!/usr/bin/env bash
+# The checks of the chart that need no cluster. Run by bin/helm-test.
+set -euo pipefail
+source src/test/helm/checks.sh
+export KUBECONFIG=/dev/null
+
+# Generating keys is the slow part of rendering, so most cases name existing secrets.
+render() {
+  helm template millrace $chart --namespace test --kube-version 1.30.0 \
+    --set tls.existingSecret=own-tls,clusterTls.existingSecret=own-cluster-tls "$@"
+}
+
+with_values() { # YAML, arguments...
+  render --values - "${@:2}" <<<"$1"
+}
+
+step 'Lint'
+quietly helm lint --strict --kube-version 1.30.0 $chart --values src/test/helm/values.yaml >/dev/null
+equal "the chart's appVersion" "$(sed -n 's/^appVersion: //p' $chart/Chart.yaml)" "$(sed -n 's|^  <version>\(.*\)</version>|\1|p' pom.xml)"
+
+step 'Defaults'
+all=$(quietly render)
+contains "$all" 'replicas: 3' default.replication.factor=3 min.insync.replicas=2 disk.min.free.bytes=1073741824 http.login=true \
+  INTERNAL:SASL_SSL 'enableServiceLinks: false' 'runAsNonRoot: true' 'readOnlyRootFilesystem: true' 'maxUnavailable: 1' \
+  'path: /health/in-sync' 'secretName: "own-tls"' 'secretName: "own-cluster-tls"'
+lacks "$all" kubernetes.io/tls
+equal 'the checksum after scaling' "$(quietly render --set replicas=5 | grep checksum/)" "$(grep checksum/ <<<"$all")"
+
+step 'Numbers, lists and booleans, from a file with a BOM and CRLF'
+all=$(quietly with_values $'\xef\xbb\xbfconfig:\r\n  log.retention.ms: 604800000\r\n  log.retention.bytes: "9223372036854775807"\r
+  log.cleaner.min.cleanable.ratio: 0.25\r\n  balance: on\r\n  audit.to: [topic, file]\r\n  audit.file: a\\b\r
+declared: {topics: [{name: t, configs: {retention.bytes: 10000000000}}]}\r\n')
+contains "$all" log.retention.ms=604800000 log.retention.bytes=9223372036854775807 ratio=0.25 balance=on audit.to=topic,file \
+  'audit.file=a\\b' 'retention.bytes: 10000000000' MILLRACE_APPLY
+
+step 'Empty maps and lists, and no security'
+all=$(quietly with_values '{config: , podLabels: , podAnnotations: , affinity: , auth: {superUsers: }, serviceAccount: {annotations: }}')
+contains "$all" super.users=User:admin podAntiAffinity
+all=$(quietly render --set tls.enabled=false,clusterTls.enabled=false,auth.enabled=false)
+contains "$all" INTERNAL:PLAINTEXT 'scheme: HTTP}'
+lacks "$all" secretName
+
+step 'Alert rules'
+rules=$(quietly render --set serviceMonitor.enabled=true,prometheusRule.enabled=true --show-only templates/prometheusrule.yaml)
+equal 'the list of alerts' "$(grep -o 'alert: .*' <<<"$rules")" "$(grep -o 'alert: .*' conf/alerts.yml)"
+equal 'the number of selectors for this release' "$(grep -o '{namespace="test",service="millrace-headless"[,}]' <<<"$rules" | wc -l)" \
+  "$(grep expr: conf/alerts.yml | grep -oE '[a-z]+_[a-z_]+|up\{' | wc -l)"
+
+step 'Invalid values'
+rejected replicas render --set replicas=three
+rejected replicaCount render --set replicaCount=3
+rejected existingSecrets render --set tls.existingSecrets=x
+rejected enabled render --set-string auth.enabled=false
+rejected size render --set persistence.size=50GB
+rejected topic with_values 'declared: {topic: []}'
+rejected value with_values 'extraEnv: [{name: A, value: 1}]'
+rejected 'two brokers' render --set replicas=2
+rejected 'escape its dots' render --set config.log.retention.hours=1
+rejected 'Use tls, auth and external' render --set config.listeners=PLAINTEXT://:9092
+rejected 'Put the number in quotes' with_values 'config: {log.retention.bytes: 9223372036854775807}'
+rejected 'its own name' render --set external.enabled=true,external.host=kafka.example.com
+rejected NoSuchAlert render --set 'serviceMonitor.enabled=true,prometheusRule.enabled=true,prometheusRule.disabledAlerts={NoSuchAlert}'
+step 'The chart renders correctly'
