@@ -37,10 +37,16 @@ final class AccessErrors {
         return Optional.empty();
     }
 
-    /** Returns advice for a failed request that asked for encryption, with a leading space; otherwise an empty string. */
+    /** MinIO reports an unknown KMS key with status 404, which must not be taken for a missing object. */
+    static boolean isAboutKey(String code) {
+        return code.matches("(?i)kms.*");
+    }
+
+    /** Returns advice for an error that concerns encryption, with a leading space; otherwise an empty string. */
     static String encryptionAdvice(StoreRequest request, XmlFields error) {
         String said = error.first("Code") + " " + error.first("Message");
-        return request.headers().containsKey(StoreOptions.SSE_HEADER) && said.matches("(?is).*(kms|encrypt).*")
+        boolean requested = request.headers().containsKey(StoreOptions.SSE_HEADER);
+        return isAboutKey(error.first("Code")) || (requested && said.matches("(?is).*(kms|encrypt).*"))
                 ? " Check remote.store.sse, remote.store.sse.kms.key.id and the permissions on the key."
                 : "";
     }

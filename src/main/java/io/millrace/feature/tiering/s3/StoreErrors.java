@@ -143,7 +143,7 @@ final class StoreErrors {
                     answer,
                     "an error (" + EmbeddedMessage.asClause(words(code, fields.first("Message"))) + ")");
         }
-        if (answer.status() == 404) {
+        if (answer.status() == 404 && !AccessErrors.isAboutKey(code)) {
             return request.key().isEmpty()
                     ? rejected(address, "it does not exist. Create it, or correct remote.store.bucket.")
                     : new StoreFailure(Kind.MISSING, "Object " + request.key() + " does not exist in " + address + ".");

@@ -79,8 +79,6 @@ class WebIdentityIT {
                 Files.writeString(home.resolve("token"), issuers.token()).toString(),
                 "remote.log.manager.task.interval.ms",
                 "200",
-                "log.initial.task.delay.ms",
-                "0",
                 "log.retention.check.interval.ms",
                 "200");
     }

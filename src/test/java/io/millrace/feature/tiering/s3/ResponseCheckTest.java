@@ -164,6 +164,15 @@ class ResponseCheckTest {
         assertThatThrownBy(() -> store.list("", "").await()).hasMessageContaining("remote.store.region=eu-west-1");
     }
 
+    @Test
+    void tellsAMissingKmsKeyFromAMissingObject() {
+        server = request -> request.response().setStatusCode(404).end("<Error><Code>kms:KeyNotFound</Code></Error>");
+
+        assertThatThrownBy(() -> store.read("key", 10).await())
+                .matches(failure -> !StoreFailure.missing(failure))
+                .hasMessageContainingAll("kms:KeyNotFound", "remote.store.sse.kms.key.id");
+    }
+
     private static void malformed(HttpServerRequest request, String message, String region) {
         request.response()
                 .setStatusCode(400)
