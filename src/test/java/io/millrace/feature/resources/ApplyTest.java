@@ -1,0 +1,198 @@
+package io.millrace.feature.resources;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.cli.terminal.CapturedConsole;
+import io.millrace.cli.terminal.ExitCode;
+import io.millrace.testkit.HttpNode;
+import io.millrace.testkit.RequiresFeature;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the commands against a broker with authentication and ACLs, whose users come from its resource file. */
+@TestInstance(Lifecycle.PER_CLASS)
+class ApplyTest {
+    private static final String USERS = """
+            users:
+              - {name: root, password: {file: secret}}
+              - {name: ops, password: {file: secret}}
+              - {name: guest, password: {file: secret}}
+            """;
+
+    private Path dir;
+    private HttpNode node;
+
+    private record Run(int exitCode, String out, String err) {}
+
+    @BeforeAll
+    void start(@TempDir Path temp) throws IOException {
+        dir = temp;
+        Files.writeString(dir.resolve("secret"), "hunter2\n");
+        node = start("first", USERS + """
+                topics:
+                  - {name: impossible, replicationFactor: 3}
+                  - {name: initial, partitions: 2}
+                acls:
+                  - {principal: ops, allow: all, cluster: true}
+                """);
+    }
+
+    private HttpNode start(String name, String resources) throws IOException {
+        return HttpNode.start(
+                dir.resolve(name),
+                "apply",
+                Files.writeString(dir.resolve(name + ".yaml"), resources).toString(),
+                "http.login",
+                "true",
+                "authorizer.class.name",
+                "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                "super.users",
+                "User:root");
+    }
+
+    @AfterAll
+    void stop() {
+        node.close();
+    }
+
+    private static Run run(HttpNode broker, String user, String... arguments) {
+        CapturedConsole console = new CapturedConsole("");
+        String address = "http://" + user + ":hunter2@" + broker.http().uri().getAuthority();
+        int exitCode = console.runner()
+                .run(Stream.concat(Stream.of(arguments), Stream.of("--http", address))
+                        .toArray(String[]::new));
+        return new Run(exitCode, console.out(), console.err());
+    }
+
+    private Run apply(String user, String content, String... options) throws IOException {
+        Path file = Files.writeString(dir.resolve("r.yaml"), content);
+        return run(
+                node,
+                user,
+                Stream.concat(Stream.of("apply", "-f", file.toString()), Stream.of(options))
+                        .toArray(String[]::new));
+    }
+
+    private String export() {
+        Run export = run(node, "root", "export");
+        assertThat(export.exitCode()).as(export.err()).isZero();
+        return export.out();
+    }
+
+    @Test
+    void startsDespiteAnImpossibleChange() {
+        assertThat(export()).contains("name: initial").doesNotContain("impossible", "hunter2");
+    }
+
+    @Test
+    void replacesAPasswordOnlyIfItDiffers() throws IOException {
+        Files.writeString(dir.resolve("other"), "changed");
+
+        assertThat(apply("root", USERS).out()).contains("No changes");
+        assertThat(apply("root", "users: {guest: {password: {file: other}}}", "--dry-run")
+                        .out())
+                .contains("update user guest")
+                .doesNotContain("changed");
+    }
+
+    @Test
+    void shortensRetentionOnlyAfterConfirmation() throws IOException {
+        apply("root", "topics: {kept: {configs: {retention.ms: 2d}}}");
+        String shorter = "topics: {kept: {configs: {retention.ms: 1d}}}";
+
+        Run unconfirmed = apply("root", shorter);
+
+        assertThat(unconfirmed.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(unconfirmed.out()).contains("will be deleted");
+        assertThat(export()).contains("172800000");
+        assertThat(apply("root", shorter, "--yes").out()).contains("Applied 1 change");
+        assertThat(apply("root", shorter).out()).contains("No changes");
+    }
+
+    @Test
+    void showsWhatABrokerDefaultDeletes() throws IOException {
+        Run plan = apply("root", "configs: {broker: {log.retention.ms: 1h}}", "--dry-run");
+
+        assertThat(plan.out()).contains("initial", "will be deleted");
+    }
+
+    @Test
+    void changesNothingIfPartitionsWouldShrink() throws IOException {
+        Run run = apply("root", "topics:\n- name: never\n- {name: initial, partitions: 1}");
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(run.err()).contains("r.yaml:3:", "cannot be reduced");
+        assertThat(export()).doesNotContain("never");
+    }
+
+    @Test
+    void namesTheMissingPermission() throws IOException {
+        Run run = apply("guest", "topics: [{name: forbidden}]\n" + USERS);
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(run.err()).contains("User:guest is not authorized", "guest describe topic", "guest alter cluster");
+        assertThat(run(node, "guest", "export").err()).contains("not authorized");
+    }
+
+    @Test
+    void announcesALockout() throws IOException {
+        Run run = apply("ops", "users: []\nacls: []", "--prune");
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(run.err()).contains("your own user", "locked out of changing", "Nothing was changed");
+    }
+
+    @Test
+    void prunesOnlyWhatIsNotListed() throws IOException {
+        String before = export();
+        apply("root", """
+                topics: [{name: extra}]
+                configs: {groups: {extra: {consumer.session.timeout.ms: 50s}}}
+                quotas: [{user: extra, producer_byte_rate: 1MB}]
+                acls: [{principal: extra, role: extra}]
+                """);
+        assertThat(apply("root", before).out()).contains("No changes");
+
+        Run pruned = apply("root", before, "--prune", "--yes");
+
+        assertThat(pruned.out()).contains("1 to update, 3 to delete", "Applied 4 changes");
+        assertThat(export()).isEqualTo(before);
+    }
+
+    @Test
+    @RequiresFeature("schemas")
+    void recreatesAClusterFromItsExport() throws IOException {
+        String file = """
+                acls: [{principal: "no", deny: read, group: "a*", patternType: literal, host: 10.0.0.0/8}]
+                schemas:
+                  - subject: a-value
+                    schema: '{"type": "record", "name": "A", "fields": [{"name": "b", "type": "B"}]}'
+                    references: [{name: B, subject: b, version: 7}]
+                  - subject: b
+                    compatibility: full
+                    versions:
+                      - {version: 3, schema: '"string"'}
+                      - {version: 7, schema: '{"type": "record", "name": "B", "fields": []}'}
+                """;
+        Run first = apply("root", file);
+        assertThat(first.exitCode()).as(first.err()).isZero();
+        assertThat(apply("root", file).out()).contains("No changes");
+        assertThat(apply("root", "schemas: {b: {schema: '\"int\"'}}").err()).contains("r.yaml:1:", "incompatible");
+        String export = export();
+        assertThat(apply("root", export, "--prune").out()).contains("No changes");
+
+        String withPasswords = export.replaceAll("- name: (root|ops|guest)\n", "$0    password: {file: secret}\n");
+        try (HttpNode other = start("second", withPasswords)) {
+            assertThat(run(other, "root", "export").out()).isEqualTo(export);
+        }
+        assertThat(apply("root", "schemas: []", "--prune", "--yes").out()).contains("Applied 2 changes");
+    }
+}
