@@ -66,6 +66,9 @@ public final class ApplyCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         ResourceFile resources = read();
+        if (resources.text().isBlank()) { // Often the output of a failed command in a pipeline.
+            throw CommandFailure.usage(resources.name() + " is empty. Expected a section such as 'topics:'.");
+        }
         JsonObject request = request(resources);
         JsonObject plan = submit("?dry_run=true", request, 0);
         List<JsonObject> changes = plan.getJsonArray("changes").stream()
@@ -117,7 +120,7 @@ public final class ApplyCommand implements Callable<Integer> {
         }
         return new JsonObject()
                 .put("name", resources.name())
-                .put("content", resources.text().isBlank() ? "{}" : resources.text())
+                .put("content", resources.text())
                 .put("secrets", secrets)
                 .put("schema_files", resources.schemaFiles())
                 .put("prune", prune);

@@ -27,8 +27,11 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class LocalFileTest {
-    @TempDir
-    Path dir;
+    private final Path dir;
+
+    LocalFileTest(@TempDir Path dir) {
+        this.dir = dir;
+    }
 
     private Declaration read(byte[] content) throws IOException {
         return LocalFile.read(Files.write(dir.resolve("r.yaml"), content), Map.of("EMPTY", ""))
