@@ -1,29 +1,37 @@
-# A Millrace broker. Build from the root of the source tree:
+# A Millrace broker that can replace apache/kafka; see docs/docker.md. Build from the root of the source tree:
 #   docker build -f docker/Dockerfile -t millrace .
 FROM maven:3.9-eclipse-temurin-17 AS build
 WORKDIR /build
+COPY docker/kafka-tools.xml docker/
+RUN mvn -q -B -ntp -f docker/kafka-tools.xml org.apache.maven.plugins:maven-dependency-plugin:3.9.0:copy-dependencies \
+    -DincludeScope=runtime -DoutputDirectory=/build/kafka-tools
 COPY pom.xml ./
 COPY .mvn .mvn
 COPY src/main src/main
 RUN mvn -q -B -ntp -DskipTests -Dmaven.test.skip=true -Dquick package
+COPY bin/millrace bin/share-classes bin/
+COPY docker docker
+RUN docker/install /image target/millrace.jar kafka-tools
 
-FROM eclipse-temurin:17-jre
-RUN apt-get update && apt-get install -y --no-install-recommends curl && rm -rf /var/lib/apt/lists/* \
-    && useradd --system --uid 10001 --no-create-home millrace \
-    && install -d -o millrace -g millrace /var/lib/millrace
-COPY --from=build /build/target/millrace.jar /opt/millrace/lib/millrace.jar
-COPY bin/millrace bin/share-classes docker/healthcheck /opt/millrace/bin/
-RUN ln -s lib/millrace.jar /opt/millrace/millrace.jar
+FROM eclipse-temurin:25-jre
+# Health checks that were written for Kafka often use nc.
+RUN apt-get update && apt-get install -y --no-install-recommends curl netcat-openbsd && rm -rf /var/lib/apt/lists/* \
+    && useradd --system --uid 10001 --no-create-home millrace
+COPY --from=build /image/ /
+# A new volume gets the permissions of its directory. Kafka's are open to all users, because Compose files often set user 1000.
+# Testcontainers for Rust writes its start script to /opt/kafka.
+RUN install -d -o millrace -g millrace /var/lib/millrace \
+    && install -d -m 1777 /var/lib/kafka/data /tmp/kafka-logs /tmp/kraft-combined-logs /opt/kafka \
+    && /opt/millrace/bin/millrace --create-archive
 USER millrace
 WORKDIR /var/lib/millrace
 # By default, the broker advertises the container address that the client connected to. With a mapped port, set
-# MILLRACE_ADVERTISED_LISTENERS, as compose.yaml does.
+# MILLRACE_ADVERTISED_LISTENERS, as compose.yaml does. KAFKA_* variables take precedence over these two values.
 ENV MILLRACE_LISTENERS=PLAINTEXT://0.0.0.0:9092 \
     MILLRACE_LOG_DIRS=/var/lib/millrace
 VOLUME /var/lib/millrace
 EXPOSE 9092
 STOPSIGNAL SIGTERM
 HEALTHCHECK --interval=10s --timeout=5s --start-period=5s --retries=3 CMD ["/opt/millrace/bin/healthcheck"]
-# The script sizes the heap and direct memory from the container's memory limit.
-ENTRYPOINT ["/opt/millrace/bin/millrace"]
+ENTRYPOINT ["/opt/millrace/bin/entrypoint"]
 CMD ["start"]

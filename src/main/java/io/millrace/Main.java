@@ -17,7 +17,10 @@ import io.millrace.server.CommandWiring;
 import io.millrace.server.MillraceBroker;
 import io.millrace.server.SocketMemory;
 import io.millrace.server.address.DnsCacheTtl;
+import io.millrace.server.container.ContainerConfig;
+import io.millrace.server.container.KafkaReadyLine;
 import java.io.IOException;
+import java.util.Optional;
 
 /** The entry point of the fat jar. Passes the command line and a broker factory to the command runner. */
 public final class Main {
@@ -35,7 +38,10 @@ public final class Main {
         SocketMemory.useSharedPool(); // before any socket is opened
         MisspelledVariables.warning(System.getenv()).ifPresent(Console.system()::printErr);
         try {
-            return MillraceBroker.start(BrokerConfigLoader.loadForStart(request), SystemClock.INSTANCE, Main::halt);
+            Optional<ContainerConfig> container = ContainerConfig.ofThisProcess(Console.system()::printErr);
+            RunningNode node = MillraceBroker.start(
+                    BrokerConfigLoader.loadForStart(request, container), SystemClock.INSTANCE, Main::halt);
+            return container.filter(ContainerConfig::replacesKafka).isPresent() ? new KafkaReadyLine(node) : node;
         } catch (ListenException refused) {
             throw CommandFailure.failed(String.valueOf(refused.getMessage()), refused);
         } catch (IOException refused) {

@@ -33,6 +33,9 @@ public record BrokerRegistration(
      */
     public static final UUID RESTORED = new UUID(0, 1);
 
+    /** The name of the only listener of a node that takes the place of a KRaft controller. */
+    public static final String CONTROLLER_ONLY = "CONTROLLER_ONLY";
+
     /** The lifecycle state of a broker. */
     public enum State {
         /** Registered but not ready yet. Otherwise treated as fenced. */
@@ -65,6 +68,11 @@ public record BrokerRegistration(
     /** Returns whether the broker is available to clients. */
     public boolean reachable() {
         return state == State.ACTIVE || state == State.STOPPING;
+    }
+
+    /** Returns whether the node only votes in the metadata quorum, and is therefore not listed to Kafka clients. */
+    public boolean controllerOnly() {
+        return endpoints.size() == 1 && endpoints.get(0).listener().equals(CONTROLLER_ONLY);
     }
 
     /** Returns a copy with the given state. */

@@ -71,6 +71,19 @@ public record ClusterImage(
         this(clusterId, version, controllerId, brokers, topicsByName, topicsById, dynamicConfigs, SecurityImage.NONE);
     }
 
+    /** Returns the broker to which admin clients send changes. Any broker accepts them, but clients must know it. */
+    public int advertisedControllerId() {
+        BrokerRegistration controller = brokers.get(controllerId);
+        if (controller == null || !controller.controllerOnly()) {
+            return controllerId;
+        }
+        return brokers.values().stream()
+                .filter(broker -> broker.active() && !broker.controllerOnly())
+                .mapToInt(BrokerRegistration::nodeId)
+                .min()
+                .orElse(controllerId);
+    }
+
     /** Returns this image without the topics that the caller is not authorized to see. */
     public ClusterImage visibleTo(Access access) {
         return access == Access.ALLOW_ALL

@@ -12,6 +12,7 @@ import io.millrace.common.config.ConfigSources;
 import io.millrace.common.config.ExposedPasswordCheck;
 import io.millrace.common.text.UnescapedPathCheck;
 import io.millrace.feature.Feature;
+import io.millrace.server.container.ContainerConfig;
 import io.millrace.server.port.SecureListenerSetup;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,8 +30,13 @@ public final class BrokerConfigLoader {
      * @throws CommandFailure if the config is invalid or cannot be read
      */
     public static BrokerConfig load(StartRequest request) {
+        return load(request, Optional.empty());
+    }
+
+    /** Like {@link #load(StartRequest)}, with what the entry point of the container image adds. */
+    public static BrokerConfig load(StartRequest request, Optional<ContainerConfig> container) {
         try {
-            return config(request);
+            return config(request, container);
         } catch (ConfigException misconfigured) {
             throw usageError(misconfigured);
         } catch (IOException unreadable) {
@@ -39,8 +45,8 @@ public final class BrokerConfigLoader {
     }
 
     /** Like {@link #load}, and lets the features check what only a starting broker needs. */
-    public static BrokerConfig loadForStart(StartRequest request) {
-        BrokerConfig config = load(request);
+    public static BrokerConfig loadForStart(StartRequest request, Optional<ContainerConfig> container) {
+        BrokerConfig config = load(request, container);
         try {
             for (Feature feature : Features.all()) {
                 feature.validate(config);
@@ -56,12 +62,16 @@ public final class BrokerConfigLoader {
                 String.valueOf(misconfigured.getMessage()).lines().toList());
     }
 
-    /** In order of increasing precedence: machine size, file, environment, profile, command line. */
-    private static BrokerConfig config(StartRequest request) throws ConfigException, IOException {
+    /** In order of increasing precedence: machine size, the container's Kafka configs, file, environment, profile, command line. */
+    private static BrokerConfig config(StartRequest request, Optional<ContainerConfig> container)
+            throws ConfigException, IOException {
         ConfigSources sources = new ConfigSources();
         if (!request.dev()) {
             Runtime jvm = Runtime.getRuntime();
             sources.machineProfile(jvm.availableProcessors(), jvm.maxMemory());
+        }
+        if (container.isPresent()) {
+            container.get().addKafkaConfigs(sources);
         }
         Optional<Path> file = request.configFile();
         if (file.isPresent()) {
@@ -69,12 +79,15 @@ public final class BrokerConfigLoader {
             UnescapedPathCheck.warning(file.get()).ifPresent(Console.system()::printErr);
             ExposedPasswordCheck.warning(file.get()).ifPresent(Console.system()::printErr);
         }
-        sources.environment(System.getenv());
+        sources.environment(container.map(ContainerConfig::environment).orElseGet(System::getenv));
         if (request.dev()) {
             sources.devProfile();
         }
         for (Map.Entry<String, String> setting : request.settings().entrySet()) {
             sources.set(setting.getKey(), setting.getValue());
+        }
+        if (container.isPresent()) {
+            container.get().complete(sources);
         }
         if (request.listen().isPresent()) {
             SecureListenerSetup listening =

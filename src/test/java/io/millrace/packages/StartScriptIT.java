@@ -98,6 +98,29 @@ class StartScriptIT {
         assertThat(called).contains(expected).doesNotContain(" " + absent).doesNotContain("+Use" + absent);
     }
 
+    @ParameterizedTest
+    @CsvSource({"max 100000, 8192", "450000 100000, 8192", "400000 100000, 2048"})
+    void keepsTheHeapSmallUnderACpuLimit(String cpuMax, int heapMb, @TempDir Path home) throws Exception {
+        install(home);
+        Files.delete(home.resolve("bin/share-classes"));
+        Files.writeString(Files.createDirectories(home.resolve("proc/self")).resolve("cgroup"), "0::/\n");
+        Files.writeString(home.resolve("proc/meminfo"), "MemTotal:  67108864 kB\n");
+        Files.writeString(Files.createDirectories(home.resolve("sys/fs/cgroup")).resolve("cpu.max"), cpuMax + "\n");
+
+        String called = run(home, "start", Map.of("MILLRACE_SYSTEM_ROOT", home.toString(), "OMP_NUM_THREADS", "16"));
+
+        assertThat(called).as("nproc reports OMP_NUM_THREADS").contains("-Xmx" + heapMb + "m");
+    }
+
+    @Test
+    void createsTheArchiveOnRequest(@TempDir Path home) throws Exception {
+        install(home);
+
+        String archive = run(home, "--create-archive");
+
+        assertThat(run(home, "version")).contains("-XX:SharedArchiveFile=" + archive);
+    }
+
     /** Returns the jar. */
     private static Path install(Path home) throws IOException {
         Files.createDirectories(home.resolve("java/bin"));

@@ -43,6 +43,7 @@ final class BrokerSupervisor {
             setRunning(node);
             console.printlnAndFlush(readyLine(node, clock.nowMs() - sinceMs));
             printInitialCredentials(node, console);
+            node.extraReadyLine().ifPresent(console::printlnAndFlush);
             String why = awaitRestartRequest(node);
             console.printErr("Millrace is restarting automatically: " + why + ".");
             sinceMs = clock.nowMs();

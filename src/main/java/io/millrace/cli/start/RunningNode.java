@@ -23,6 +23,11 @@ public interface RunningNode extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** Returns a line to print after the ready line, for programs that wait for other words. */
+    default Optional<String> extraReadyLine() {
+        return Optional.empty();
+    }
+
     /** Shuts down cleanly: rejects new work, completes what was acknowledged, flushes, and releases the directories. */
     @Override
     void close();

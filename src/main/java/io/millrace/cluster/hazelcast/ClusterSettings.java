@@ -15,6 +15,7 @@ import java.util.UUID;
  * @param configFile a Hazelcast config file, XML or YAML
  * @param tls mutual TLS between members; empty if members are not authenticated
  * @param knownPeers the last known addresses of the other brokers, which are also tried if there are seeds
+ * @param initialSize the number of brokers that bootstrap a cluster, unless there are several seeds
  */
 public record ClusterSettings(
         int nodeId,
@@ -25,8 +26,8 @@ public record ClusterSettings(
         List<String> seeds,
         Optional<Path> configFile,
         Optional<MemberTls> tls,
-
-        Optional<KnownPeersFile> knownPeers) {
+        Optional<KnownPeersFile> knownPeers,
+        int initialSize) {
     private static final int DEFAULT_INITIAL_VOTERS = 3;
 
     /** Creates the settings for a cluster without member authentication. */
@@ -38,7 +39,17 @@ public record ClusterSettings(
             int port,
             List<String> seeds,
             Optional<Path> configFile) {
-        this(nodeId, incarnation, clusterName, host, port, seeds, configFile, Optional.empty(), Optional.empty());
+        this(
+                nodeId,
+                incarnation,
+                clusterName,
+                host,
+                port,
+                seeds,
+                configFile,
+                Optional.empty(),
+                Optional.empty(),
+                DEFAULT_INITIAL_VOTERS);
     }
 
     public ClusterSettings {
@@ -50,6 +61,6 @@ public record ClusterSettings(
      * since one name may resolve to many hosts.
      */
     int minInitialVoters() {
-        return seeds.size() > 1 ? seeds.size() : DEFAULT_INITIAL_VOTERS;
+        return seeds.size() > 1 ? seeds.size() : initialSize;
     }
 }

@@ -14,6 +14,8 @@ import java.util.Optional;
  * @param isCaRequired whether brokers without that CA are rejected
  * @param tls operator-provided inter-broker certificates, with keys such as {@code keystore.location}; empty if not set
  * @param hazelcast a Hazelcast configuration file in XML or YAML
+ * @param initialId the ID for a new cluster; if empty, a random one
+ * @param initialSize the number of brokers that bootstrap a cluster, unless {@code nodes} has several entries
  */
 public record ClusterConfig(
         String name,
@@ -23,7 +25,9 @@ public record ClusterConfig(
         Optional<Path> caFile,
         boolean isCaRequired,
         Optional<PortConfig> tls,
-        Optional<Path> hazelcast) {
+        Optional<Path> hazelcast,
+        Optional<String> initialId,
+        int initialSize) {
     /** The cluster size assumed when a single host name stands for all brokers. */
     private static final int DEFAULT_CLUSTER_SIZE = 3;
 
@@ -38,7 +42,9 @@ public record ClusterConfig(
                 values.text("cluster.ca").filter(file -> !file.isEmpty()).map(Path::of),
                 values.text("cluster.ca.mode").orElse("").equalsIgnoreCase("required"),
                 hasTls ? Optional.of(tls) : Optional.empty(),
-                values.text("cluster.config").filter(file -> !file.isEmpty()).map(Path::of));
+                values.text("cluster.config").filter(file -> !file.isEmpty()).map(Path::of),
+                values.text("cluster.initial.id").filter(id -> !id.isEmpty()),
+                values.integer("cluster.initial.size"));
     }
 
     /** Whether this broker runs without a cluster. */

@@ -60,15 +60,34 @@ public final class ConfigSources {
         }
         for (String name : KafkaSynonyms.synonymsFirst(values.keySet())) {
             String value = Objects.requireNonNull(values.get(name));
-            if (tryPut(name, value, "file " + path)) {
-                continue;
-            }
-            if (KafkaKeys.reason(name).isEmpty()) {
+            if (!tryAdd(name, value, "file " + path)) {
                 throw new ConfigException(ConfigTable.BROKER.unknownKeyMessage(name) + " (file " + path + ")");
             }
-            ignored.put(name, Quotes.strip(ConfigTable.KAFKA.find(name), value));
         }
         return this;
+    }
+
+    /**
+     * Adds a Millrace config, or a Kafka config that is ignored. Returns false if the name is neither.
+     *
+     * @param origin where the value was set, for error messages
+     */
+    public boolean tryAdd(String name, String value, String origin) {
+        if (tryPut(name, value, origin)) {
+            return true;
+        }
+        if (KafkaKeys.reason(name).isEmpty()) {
+            return false;
+        }
+        ignored.put(name, Quotes.strip(ConfigTable.KAFKA.find(name), value));
+        return true;
+    }
+
+    /** Returns the value that the sources so far give a key, before validation. Empty if none of them sets it. */
+    public Optional<String> value(String name) {
+        return Optional.ofNullable(assignments.get(name))
+                .map(Assignment::value)
+                .or(() -> Optional.ofNullable(ignored.get(name)));
     }
 
     /**

@@ -62,12 +62,19 @@ record IgnoredKafkaConfigs(Map<String, String> values) {
         }
         boolean guarded = config.listeners().stream()
                 .anyMatch(listener -> config.protocol(listener) != SecurityProtocol.PLAINTEXT);
-        return SECURITY_PLUGIN_KEYS.stream()
+        return values.keySet().stream()
+                .sorted()
+                .filter(IgnoredKafkaConfigs::namesSecurityPlugin)
                 .filter(name -> guarded && !value(name).isBlank() && !BUILT_IN_PLUGINS.contains(value(name)))
                 .findFirst()
                 .map(name -> "Invalid value '" + value(name) + "' for " + name
                         + ": Kafka plugin classes are not supported. Remove this config if the broker can run without"
                         + " the plugin.");
+    }
+
+    private static boolean namesSecurityPlugin(String name) {
+        return SECURITY_PLUGIN_KEYS.stream()
+                .anyMatch(key -> name.equals(key) || (name.startsWith("listener.name.") && name.endsWith("." + key)));
     }
 
     /** Returns the given values with the controller listeners removed. */

@@ -24,7 +24,7 @@ public final class KafkaSynonyms {
     }
 
     /** Orders names with the synonyms first, so that the key itself wins if a file sets both, as in Kafka. */
-    static List<String> synonymsFirst(Collection<String> names) {
+    public static List<String> synonymsFirst(Collection<String> names) {
         return names.stream()
                 .sorted(Comparator.comparing(name -> !CANONICAL_NAMES.containsKey(name)))
                 .toList();

@@ -87,7 +87,9 @@ public final class ClusterBootstrap {
 
     private BrokerRegistration register(String ownHost) throws IOException {
         DirectoryContents contents = DirectoryContents.inspect(config.logDirs(), config.nodeId());
-        String freshId = TopicId.random(random).toString();
+        String freshId = config.cluster()
+                .initialId()
+                .orElseGet(() -> TopicId.random(random).toString());
         BrokerDecisions decisions = new BrokerDecisions(config);
         List<String> lost = new ArrayList<>();
         Outcome<BrokerRegistration> outcome = commits.commit(state -> {

@@ -82,7 +82,8 @@ public final class HazelcastLink {
                         config.cluster().nodes(),
                         config.cluster().hazelcast(),
                         secured.map(InterBrokerTls::memberTls),
-                        Optional.of(met)),
+                        Optional.of(met),
+                        config.cluster().initialSize()),
                 clock);
         steps.done("cluster membership", node::close);
         node.restartRequested().onSuccess(onLost::accept);

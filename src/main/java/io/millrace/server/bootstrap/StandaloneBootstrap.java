@@ -5,6 +5,7 @@ import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.feature.BrokerResources;
 import io.millrace.feature.StartupSteps;
+import io.millrace.log.directory.DirectoryContents;
 import io.millrace.log.directory.LogManager;
 import io.millrace.log.directory.RestoreDirectories;
 import io.millrace.metadata.ClusterImage;
@@ -31,12 +32,24 @@ public final class StandaloneBootstrap {
         steps.done("the metadata store", store::close);
         boolean tookOver = kafka.importMetadata(store);
         MetadataStartup metadata = new MetadataStartup(config, store);
-        LogManager logs = LogManager.open(config, metadata::topicConfig, clock, heap, Optional.empty());
+        LogManager logs =
+                LogManager.open(config, metadata::topicConfig, clock, heap, idForNewDirectories(config, store));
         steps.done("the logs", logs::close);
         logs.clearLostWals(); // There is no other replica to fetch from.
         ClusterImage before = store.state().image();
         metadata.reconcile(logs, random, tookOver);
         kafka.writeLeaderEpochs(store, before);
         return new BrokerResources(vertx, store, logs, Optional.empty());
+    }
+
+    /** Returns {@code cluster.initial.id}, unless the metadata or a log directory already has a cluster ID. */
+    private static Optional<String> idForNewDirectories(BrokerConfig config, ClusterStore store) throws IOException {
+        Optional<String> wanted = config.cluster().initialId();
+        boolean applies = wanted.isPresent()
+                && store.state().image().clusterId().isEmpty()
+                && DirectoryContents.inspect(config.logDirs(), config.nodeId())
+                        .clusterId()
+                        .isEmpty();
+        return applies ? wanted : Optional.empty();
     }
 }

@@ -41,7 +41,8 @@ final class ClusterProcess {
                 ports.stream().map(port -> "127.0.0.1:" + port).toList(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                3);
         HazelcastNode hazelcast = HazelcastNode.start(settings, SystemClock.INSTANCE);
         Vertx vertx = Vertx.builder()
                 .withClusterManager(hazelcast.clusterManager())

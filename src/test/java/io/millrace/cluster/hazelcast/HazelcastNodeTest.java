@@ -133,7 +133,8 @@ class HazelcastNodeTest {
                 List.of("127.0.0.1:" + port),
                 Optional.empty(),
                 Optional.empty(),
-                met);
+                met,
+                3);
     }
 
     @Test

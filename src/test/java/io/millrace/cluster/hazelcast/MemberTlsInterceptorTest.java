@@ -108,7 +108,8 @@ class MemberTlsInterceptorTest {
                         seeds,
                         Optional.empty(),
                         tls,
-                        Optional.empty()),
+                        Optional.empty(),
+                        3),
                 SystemClock.INSTANCE);
         nodes.add(node);
         return node;

@@ -34,6 +34,23 @@ final class ClusterKeys {
                         any(),
                         "The name of the cluster. Brokers with different cluster names do not join each other."),
                 broker(
+                                "cluster.initial.id",
+                                STRING,
+                                "",
+                                new ValueRule(
+                                        "up to 64 letters, digits, _, - and =",
+                                        value -> ((String) value).matches("[A-Za-z0-9_=-]{0,64}")),
+                                "The cluster ID of a new cluster or standalone broker. If not set, a random ID is generated."
+                                        + " Existing data keeps its ID. Clusters that share a bucket need different IDs.")
+                        .withoutDefault(),
+                broker(
+                        "cluster.initial.size",
+                        INT,
+                        "3",
+                        atLeast(1),
+                        "The number of brokers that must be running to bootstrap a new cluster, if the cluster config"
+                                + " lists fewer than two addresses."),
+                broker(
                                 "cluster.listen",
                                 STRING,
                                 "",

@@ -40,6 +40,7 @@ final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequestD
         }
         ClusterImage image = cluster.image();
         image.brokers().values().stream()
+                .filter(broker -> !broker.controllerOnly())
                 .filter(broker -> broker.reachable() || request.includeFencedBrokers())
                 .forEach(broker -> {
                     AdvertisedAddress address = AdvertisedAddress.of(broker, context);
@@ -53,7 +54,7 @@ final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequestD
                 });
         return Future.succeededFuture(response.setErrorMessage(null)
                 .setClusterId(image.clusterId())
-                .setControllerId(image.controllerId())
+                .setControllerId(image.advertisedControllerId())
                 .setClusterAuthorizedOperations(
                         request.includeClusterAuthorizedOperations()
                                 ? AuthorizedOperations.ofCluster(context.access())

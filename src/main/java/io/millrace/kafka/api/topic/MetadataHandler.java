@@ -246,20 +246,22 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
     private MetadataResponseData brokers(RequestContext context, MetadataRequestData request, ClusterImage image) {
         MetadataResponseData response = new MetadataResponseData()
                 .setClusterId(image.clusterId())
-                .setControllerId(image.controllerId())
+                .setControllerId(image.advertisedControllerId())
                 .setClusterAuthorizedOperations(
                         request.includeClusterAuthorizedOperations()
                                 ? AuthorizedOperations.ofCluster(context.access())
                                 : AuthorizedOperations.OMITTED);
-        image.brokersAdvertisedBy(nodeId).forEach(broker -> {
-            AdvertisedAddress address = AdvertisedAddress.of(broker, context);
-            response.brokers()
-                    .add(new MetadataResponseBroker()
-                            .setNodeId(broker.nodeId())
-                            .setHost(address.host())
-                            .setPort(address.port())
-                            .setRack(broker.rack().orElse(null)));
-        });
+        image.brokersAdvertisedBy(nodeId).stream()
+                .filter(broker -> !broker.controllerOnly())
+                .forEach(broker -> {
+                    AdvertisedAddress address = AdvertisedAddress.of(broker, context);
+                    response.brokers()
+                            .add(new MetadataResponseBroker()
+                                    .setNodeId(broker.nodeId())
+                                    .setHost(address.host())
+                                    .setPort(address.port())
+                                    .setRack(broker.rack().orElse(null)));
+                });
         return response;
     }
 }

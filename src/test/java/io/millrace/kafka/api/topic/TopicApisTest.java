@@ -86,6 +86,19 @@ class TopicApisTest {
     }
 
     @Test
+    void metadataOmitsControllerOnlyNodesAndNamesABrokerAsTheController() {
+        List<Endpoint> hidden = List.of(new Endpoint(BrokerRegistration.CONTROLLER_ONLY, "127.0.0.1", 0));
+        metadata.apply(new MetadataChange.BrokerRegistered(new BrokerRegistration(1, hidden, Optional.empty())));
+        metadata.apply(new MetadataChange.BrokerRegistered(
+                new BrokerRegistration(2, List.of(new Endpoint("PLAINTEXT", "two", 9092)), Optional.empty())));
+
+        MetadataResponseData response = metadata(9, List.of());
+
+        assertThat(response.brokers()).extracting(broker -> broker.nodeId()).containsExactly(2);
+        assertThat(response.controllerId()).isEqualTo(2);
+    }
+
+    @Test
     void emptyListMeansAllTopicsInVersion0AndNoneLater() {
         create("a", 1);
 

@@ -1,0 +1,66 @@
+package io.millrace.server.container;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * What a broker sees of its container.
+ *
+ * @param jaasFile the file in the system property {@code java.security.auth.login.config}
+ * @param isVolume tests whether a path exists and is on a mounted volume
+ * @param warnings receives messages for the operator
+ */
+record Container(
+        Map<String, String> variables,
+        Optional<Path> jaasFile,
+        Path root,
+        Predicate<Path> isVolume,
+        Consumer<String> warnings) {
+
+    static Container ofThisProcess(Consumer<String> warnings) {
+        Path root = Path.of("/");
+        // A leading equals sign tells the JDK to use no other file.
+        Optional<Path> jaasFile = Optional.ofNullable(System.getProperty("java.security.auth.login.config"))
+                .map(name -> Path.of(name.replaceFirst("^=?(file:)?", "")));
+        return new Container(
+                System.getenv(),
+                jaasFile,
+                root,
+                path -> Files.exists(path) && !device(path).equals(device(root)),
+                warnings);
+    }
+
+    private static Object device(Path path) {
+        try {
+            return Files.getAttribute(path, "unix:dev");
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    /** Returns the value of a variable, or empty if it is unset or blank. */
+    Optional<String> variable(String name) {
+        return Optional.ofNullable(variables.get(name)).map(String::strip).filter(value -> !value.isEmpty());
+    }
+
+    String hostName() {
+        return variable("HOSTNAME").orElse("localhost");
+    }
+
+    /** Returns the location of an absolute path of the image. */
+    Path path(String absolute) {
+        return root.resolve(absolute.substring(1));
+    }
+
+    /** Omits the variables, which may include passwords. */
+    @Override
+    public String toString() {
+        return "Container " + hostName();
+    }
+}

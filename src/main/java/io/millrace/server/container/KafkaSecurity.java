@@ -1,0 +1,110 @@
+package io.millrace.server.container;
+
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.ConfigException;
+import io.millrace.common.config.Listener;
+import io.millrace.common.config.PortConfig;
+import io.millrace.common.config.SecurityProtocol;
+import io.millrace.metadata.BrokerRegistration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Extends the security of Kafka's listeners to the ports that Kafka does not have: those between brokers, and HTTP.
+ * Confined to the startup thread.
+ */
+record KafkaSecurity(Settings settings, BrokerConfig config) {
+    private static final List<String> TLS_KEYS = List.of(
+            "keystore.location",
+            "keystore.password",
+            "key.password",
+            "keystore.key",
+            "keystore.certificate.chain",
+            "truststore.location",
+            "truststore.password",
+            "truststore.certificates");
+
+    /** Requires authentication over HTTP if any listener requires it. */
+    void protectHttp() {
+        Stream.concat(config.listeners().stream(), securedControllerListeners().stream())
+                .filter(listener -> !listener.name().equals(BrokerRegistration.CONTROLLER_ONLY))
+                .filter(this::authenticates)
+                .findFirst()
+                .ifPresent(listener -> settings.setIfAbsent("http.login", "true", "listener " + listener.name()));
+    }
+
+    private boolean authenticates(Listener listener) {
+        SecurityProtocol protocol = config.protocol(listener);
+        return protocol.usesSasl()
+                || (protocol.isEncrypted()
+                        && config.of(listener)
+                                .text("ssl.client.auth")
+                                .orElse("")
+                                .equalsIgnoreCase("required"));
+    }
+
+    /**
+     * Enables mutual TLS between brokers if Kafka would have secured that traffic.
+     *
+     * @param isController whether this node has the controller role
+     * @throws ConfigException if the Kafka configs have no equivalent
+     */
+    void protectCluster(boolean isController) throws ConfigException {
+        if (config.cluster().isStandalone()
+                || config.cluster().caFile().isPresent()
+                || config.cluster().tls().isPresent()) {
+            return;
+        }
+        List<Listener> controllers = securedControllerListeners();
+        Optional<String> interBroker =
+                settings.text("inter.broker.listener.name").or(() -> settings.text("security.inter.broker.protocol"));
+        List<Listener> all = Stream.concat(controllers.stream(), secured(interBroker.stream()).stream())
+                .toList();
+        if (all.isEmpty() || config.isOpenAcknowledged()) {
+            return;
+        }
+        Listener first = all.get(0);
+        // A controller with a plaintext listener may have no certificate, so only controllers can rely on theirs.
+        if (!(isController || !controllers.isEmpty()) || !all.stream().allMatch(this::trustsEveryCertificate)) {
+            throw new ConfigException(
+                    "Kafka secures the traffic between nodes with the listener " + first.name() + " ("
+                            + config.protocol(first)
+                            + "), but Millrace needs a CA for that. Create one with 'millrace cluster ca"
+                            + " FILE', mount it on every node, including controllers, and set MILLRACE_CLUSTER_CA=FILE. To run"
+                            + " without encryption and authentication between nodes, set MILLRACE_SECURITY_OPEN_ACKNOWLEDGED=true.");
+        }
+        PortConfig port = config.of(first);
+        for (String key : TLS_KEYS) {
+            String name = port.nameOf("ssl." + key);
+            settings.sources().value(name).ifPresent(value -> settings.set("cluster.tls." + key, value, name));
+        }
+    }
+
+    private List<Listener> securedControllerListeners() {
+        return secured(settings.list("controller.listener.names").stream());
+    }
+
+    private List<Listener> secured(Stream<String> names) {
+        return names.map(name -> new Listener(name.toUpperCase(Locale.ROOT), "", 0))
+                .filter(listener -> config.protocol(listener) != SecurityProtocol.PLAINTEXT)
+                .toList();
+    }
+
+    /**
+     * Any certificate of the truststore can join a Millrace cluster. The same holds in Kafka only if neither SASL nor
+     * ACLs distinguish brokers from clients.
+     */
+    private boolean trustsEveryCertificate(Listener listener) {
+        PortConfig port = config.of(listener);
+        return config.protocol(listener) == SecurityProtocol.SSL
+                && !config.aclsEnabled()
+                && hasEither(port, "ssl.keystore.location", "ssl.keystore.key")
+                && hasEither(port, "ssl.truststore.location", "ssl.truststore.certificates");
+    }
+
+    private boolean hasEither(PortConfig port, String file, String inline) {
+        return settings.has(port.nameOf(file)) || settings.has(port.nameOf(inline));
+    }
+}

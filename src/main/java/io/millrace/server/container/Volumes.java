@@ -1,0 +1,114 @@
+package io.millrace.server.container;
+
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.ConfigException;
+import io.millrace.log.directory.DirectoryContents;
+import io.millrace.metadata.log.StandaloneClusterStore;
+import io.millrace.server.adoption.KafkaMetadataLog;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the data directory of a container, and checks what Kafka left there. Changes nothing on disk. */
+record Volumes(Container container) {
+    static final String DEFAULT_DIRECTORY = "/var/lib/millrace";
+
+    /** Where Kafka's images keep data, depending on the image and on whether it was given any configs. */
+    private static final List<String> KAFKA_DIRECTORIES =
+            List.of("/var/lib/kafka/data", "/tmp/kafka-logs", "/tmp/kraft-combined-logs");
+
+    /**
+     * Returns the directory for a broker without {@code log.dirs}: the one that holds data, or else the one of Kafka's
+     * that is a volume, or else the image's own.
+     */
+    Path defaultDirectory() throws ConfigException {
+        Path own = container.path(DEFAULT_DIRECTORY);
+        if (holdsData(own)) {
+            return own;
+        }
+        List<Path> kafka = KAFKA_DIRECTORIES.stream().map(container::path).toList();
+        List<Path> used = kafka.stream().filter(Volumes::holdsData).toList();
+        if (used.size() > 1) {
+            throw new ConfigException(
+                    "Several directories hold data: " + used + ". Set KAFKA_LOG_DIRS to the ones to use.");
+        }
+        return used.stream()
+                .findFirst()
+                .or(() -> kafka.stream().filter(container.isVolume()).findFirst())
+                .orElse(own);
+    }
+
+    private static boolean holdsData(Path directory) {
+        return Files.exists(directory.resolve("meta.properties"));
+    }
+
+    /** Checks that the broker can use its directories, before it writes to any of them. */
+    void check(BrokerConfig config) throws ConfigException, IOException {
+        List<Path> directories = Stream.concat(config.logDirs().stream(), config.metadataLogDir().stream())
+                .filter(Files::isDirectory)
+                .toList();
+        if (!StandaloneClusterStore.exists(config.logDirs().get(0))) {
+            for (Path directory : directories) {
+                requireWritable(directory);
+                if (!config.cluster().isStandalone()
+                        && KafkaMetadataLog.find(directory).isPresent()) {
+                    throw new ConfigException(
+                            "Cannot start on " + directory + ": it belongs to a node of a Kafka cluster, and only"
+                                    + " the data of a single-node Kafka can be imported. Nothing was changed. Start Millrace on new"
+                                    + " volumes, and copy the data from the running Kafka cluster with 'millrace migrate'.");
+                }
+            }
+        }
+        Optional<String> existing =
+                DirectoryContents.inspect(config.logDirs(), config.nodeId()).clusterId();
+        Optional<String> wanted = config.cluster().initialId();
+        if (existing.isPresent() && wanted.isPresent() && !existing.equals(wanted)) {
+            container
+                    .warnings()
+                    .accept("Ignoring the cluster ID " + wanted.get()
+                            + ", because the existing data belongs to cluster " + existing.get() + ".");
+        }
+    }
+
+    /** Kafka's image runs as another user. An import that failed halfway would leave files of both. */
+    private static void requireWritable(Path directory) throws ConfigException, IOException {
+        Optional<Path> readOnly = firstReadOnly(directory);
+        if (readOnly.isPresent()) {
+            Object owner = Files.getAttribute(readOnly.get(), "unix:uid");
+            throw new ConfigException(
+                    "Cannot write to " + readOnly.get() + ", which belongs to user " + owner + ". Nothing was"
+                            + " changed. Mount the volume writable, and run the container as its owner (--user " + owner
+                            + ", or 'user:' in"
+                            + " Compose). Alternatively, change the owner of all its files to the container's user, by default 10001.");
+        }
+    }
+
+    private static Optional<Path> firstReadOnly(Path path) throws IOException {
+        if (!Files.isWritable(path)) {
+            return Optional.of(path);
+        }
+        if (!Files.isDirectory(path)) {
+            return Optional.empty();
+        }
+        try (Stream<Path> entries = Files.list(path)) {
+            for (Path entry : entries.filter(Volumes::isKafkaFile).toList()) {
+                Optional<Path> found = firstReadOnly(entry);
+                if (found.isPresent()) {
+                    return found;
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Kafka writes partition directories, segments and checkpoints. A volume can hold other things, such as lost+found. */
+    private static boolean isKafkaFile(Path entry) {
+        return !Files.isSymbolicLink(entry)
+                && entry.getFileName()
+                        .toString()
+                        .matches(".+-\\d+|\\d{20}\\.(log|index|timeindex)|.+-checkpoint|meta\\.properties|\\.lock");
+    }
+}

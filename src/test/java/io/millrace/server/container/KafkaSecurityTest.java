@@ -1,0 +1,126 @@
+package io.millrace.server.container;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.millrace.common.Secret;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.PortConfig;
+import io.millrace.security.login.JaasUsers;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class KafkaSecurityTest {
+    private final FakeContainer container;
+
+    KafkaSecurityTest(@TempDir Path root) {
+        container = new FakeContainer(root);
+    }
+
+    private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
+    private static final String TLS = """
+    KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=INTERNAL:SSL,CONTROLLER:PLAINTEXT KAFKA_SSL_CLIENT_AUTH=required
+    KAFKA_SSL_KEYSTORE_FILENAME=key.jks KAFKA_SSL_TRUSTSTORE_FILENAME=trust.jks
+    """;
+
+    @Test
+    void usesTheListenersCertificatesBetweenBrokers() throws IOException {
+        container.write("etc/kafka/secrets/creds", "open sesame\r\n");
+        container.with(FakeContainer.FIRST_OF_THREE).with(TLS).with("KAFKA_SSL_KEYSTORE_CREDENTIALS=creds");
+
+        BrokerConfig config = container.load();
+
+        PortConfig tls = config.cluster().tls().orElseThrow();
+        assertThat(tls.text("keystore.location")).contains(container.root + "/etc/kafka/secrets/key.jks");
+        assertThat(tls.text("truststore.location")).contains(container.root + "/etc/kafka/secrets/trust.jks");
+        assertThat(tls.secret("keystore.password").reveal()).isEqualTo("open sesame");
+        assertThat(config.http().authenticationRequired()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=INTERNAL:SASL_SSL,CONTROLLER:PLAINTEXT",
+                "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=INTERNAL:PLAINTEXT,CONTROLLER:SASL_PLAINTEXT",
+                "KAFKA_INTER_BROKER_LISTENER_NAME= KAFKA_SECURITY_INTER_BROKER_PROTOCOL=SASL_PLAINTEXT",
+                "KAFKA_AUTHORIZER_CLASS_NAME=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                "KAFKA_SSL_TRUSTSTORE_FILENAME= KAFKA_SSL_CLIENT_AUTH=none",
+                "KAFKA_PROCESS_ROLES=broker KAFKA_NODE_ID=4"
+            })
+    void requiresACaWhereCertificatesWouldBeWeakerThanKafka(String variables) {
+        container.with(FakeContainer.FIRST_OF_THREE).with(TLS).with(variables);
+
+        assertThatThrownBy(container::load).hasMessageContaining("MILLRACE_CLUSTER_CA");
+        assertThat(container.with("MILLRACE_CLUSTER_CA=ca.pem").load().cluster().caFile())
+                .isPresent();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    KAFKA_SSL_CLIENT_AUHT=required                                        | ssl.client.auth
+    KAFKA_LISTENER_NAME_SASL__SSL_SSL_CLIENT_AUT=required                 | ssl.client.auth
+    KAFKA_AUTHORISER_CLASS_NAME=x                                         | authorizer.class.name
+    KAFKA_AUTHORIZER_CLASS_NAME=com.example.Opa                           | authorizer.class.name
+    KAFKA_CREATE_TOPIC_POLICY_CLASS_NAME=com.example.Policy               | create.topic.policy.class.name
+    KAFKA_LISTENER_NAME_SASL_SSL_PLAIN_SASL_SERVER_CALLBACK_HANDLER_CLASS=com.example.Ldap | com.example.Ldap
+    KAFKA_CONFIG_PROVIDERS=env KAFKA_DELEGATION_TOKEN_SECRET_KEY=${env:KEY} | delegation.token.secret.key.file
+    """)
+    void rejectsSecurityConfigsThatWouldBeIgnored(String variables, String cause) {
+        container
+                .with("KAFKA_LISTENERS=SASL_SSL://:9092 KAFKA_SSL_KEYSTORE_FILENAME=key.jks")
+                .with(variables);
+
+        assertThatThrownBy(container::load).hasMessageContaining(cause);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SASL__PLAINTEXT", "SASL_PLAINTEXT"})
+    void readsAJaasConfigThatSpansLines(String listener) {
+        container
+                .with("KAFKA_LISTENERS=SASL_PLAINTEXT://:9092")
+                .set(
+                        "KAFKA_LISTENER_NAME_" + listener + "_PLAIN_SASL_JAAS_CONFIG",
+                        PLAIN + "\\\r\n  user_ann=\"a\"\n  user_bob=\"b\";\n");
+
+        assertThat(users(container.load(), 0)).containsOnlyKeys("ann", "bob");
+    }
+
+    @Test
+    void readsUsersFromTheListenersSectionOfAJaasFile() throws IOException {
+        container.with(
+                "KAFKA_LISTENERS=A://:1,B://:2 KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=A:SASL_PLAINTEXT,B:SASL_PLAINTEXT");
+        container.jaas("// users\r\nKafkaServer {\r\n" + PLAIN + "user_ann=\"a\\\"\\\\;\";\r\n};\r\n"
+                + "b.KafkaServer { " + PLAIN + "user_bob=\"b\"; };\r\nClient { com.example.Other required; };");
+
+        BrokerConfig config = container.load();
+
+        assertThat(users(config, 0))
+                .containsOnlyKeys("ann")
+                .hasEntrySatisfying(
+                        "ann", password -> assertThat(password.reveal()).isEqualTo("a\"\\;"));
+        assertThat(users(config, 1)).containsOnlyKeys("bob");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    KafkaServer { a.B required user_ann "hunter2"; };   | line 1
+    KafkaServer { a.B required user_ann="a" hunter2; }; | line 1
+    KafkaServer { a.Ldap required key="hunter2"; };     | a.Ldap
+    KafkaClient { a.B required key="hunter2"; };        | no section KafkaServer
+    """)
+    void rejectsAnUnusableJaasFileWithoutQuotingIt(String text, String cause) throws IOException {
+        container.with("KAFKA_LISTENERS=SASL_PLAINTEXT://:9092").jaas(text);
+
+        assertThatThrownBy(container::load).hasMessageContaining(cause).hasMessageNotContaining("hunter2");
+    }
+
+    private static Map<String, Secret> users(BrokerConfig config, int listener) {
+        return JaasUsers.of(config.of(config.listeners().get(listener)).secret("plain.sasl.jaas.config"));
+    }
+}
