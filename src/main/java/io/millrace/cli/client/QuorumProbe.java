@@ -4,6 +4,7 @@ import io.millrace.cli.terminal.CommandFailure;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -39,6 +40,17 @@ public final class QuorumProbe {
                 .filter(node -> !node.isFenced() && probe.responds(new InetSocketAddress(node.host(), node.port())))
                 .map(Node::id)
                 .collect(Collectors.toSet());
+    }
+
+    /** Adds the voters that are not listed as brokers and so cannot be probed, if the quorum reports their offset. */
+    public static Set<Integer> withControllers(Set<Integer> responding, Collection<Node> nodes, QuorumInfo quorum) {
+        Set<Integer> all = new HashSet<>(responding);
+        for (QuorumInfo.ReplicaState voter : quorum.voters()) {
+            if (voter.logEndOffset() >= 0 && nodes.stream().noneMatch(node -> node.id() == voter.replicaId())) {
+                all.add(voter.replicaId());
+            }
+        }
+        return all;
     }
 
     public static long reachableVoters(Set<Integer> responding, QuorumInfo quorum) {
@@ -89,6 +101,6 @@ public final class QuorumProbe {
         QuorumInfo quorum = admin.describeMetadataQuorum(new DescribeMetadataQuorumOptions().timeoutMs(TIMEOUT_MS))
                 .quorumInfo()
                 .get();
-        return isLost(responding(client, nodes.get()), quorum);
+        return isLost(withControllers(responding(client, nodes.get()), nodes.get(), quorum), quorum);
     }
 }

@@ -66,7 +66,8 @@ final class ClusterStatusCommand implements Callable<Integer> {
             Collection<TopicDescription> described = topics.describe(names).values();
             Set<Integer> answering = QuorumProbe.responding(client, nodes);
             QuorumInfo quorum = admin.describeMetadataQuorum().quorumInfo().get();
-            boolean stale = QuorumProbe.isLost(answering, quorum);
+            Set<Integer> voting = QuorumProbe.withControllers(answering, nodes, quorum);
+            boolean stale = QuorumProbe.isLost(voting, quorum);
             if (stale) {
                 console.println(QuorumProbe.NO_QUORUM);
             }
@@ -74,7 +75,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
                     + ", controller "
                     + (stale ? UNKNOWN : cluster.controller().get().idString()));
             nodes(nodes, answering, described, stale).print(console);
-            console.println(quorumSummary(answering, quorum));
+            console.println(quorumSummary(voting, quorum));
             boolean available = partitions(described, stale);
             disks(admin.describeLogDirs(answering).allDescriptions().get());
             return check && !available ? ExitCode.FAILED : ExitCode.OK;
