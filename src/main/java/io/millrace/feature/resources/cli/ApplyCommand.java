@@ -114,14 +114,14 @@ public final class ApplyCommand implements Callable<Integer> {
         JsonObject secrets = new JsonObject();
         if (!resources.secrets().isEmpty()) {
             // The broker rejects secrets on an unencrypted connection. Find that out before sending any.
-            JsonObject probe = new JsonObject().put("content", "{}").put("secrets", Map.of("env:NONE", ""));
+            JsonObject probe = new JsonObject().put("content", "{}").put("credentials", Map.of("env:NONE", ""));
             http.httpClient().post(PATH + "?dry_run=true", probe);
             resources.secrets().forEach((reference, secret) -> secrets.put(reference, secret.reveal()));
         }
         return new JsonObject()
                 .put("name", resources.name())
                 .put("content", resources.text())
-                .put("secrets", secrets)
+                .put("credentials", secrets)
                 .put("schema_files", resources.schemaFiles())
                 .put("prune", prune);
     }

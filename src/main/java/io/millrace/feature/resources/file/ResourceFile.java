@@ -26,7 +26,7 @@ public record ResourceFile(String name, String text, Map<String, Secret> secrets
 
     @Override
     public Secret secret(String reference) throws IOException {
-        return attached(secrets, "secrets", reference);
+        return attached(secrets, "credentials", reference);
     }
 
     @Override

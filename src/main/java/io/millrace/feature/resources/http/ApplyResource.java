@@ -81,7 +81,7 @@ public final class ApplyResource {
                 .post(PATH, CHECKED_BY_RESOURCE, this::submit, "dry_run")
                 .body(object().withRequired("content", text())
                         .with("name", text())
-                        .with("secrets", stringMap())
+                        .with("credentials", stringMap())
                         .with("schema_files", stringMap())
                         .with("prune", flag())
                         .with("confirmed", listOf(text())));
@@ -124,7 +124,8 @@ public final class ApplyResource {
     private static Submission read(ApiRequest request) {
         JsonFields body = request.json();
         Map<String, Secret> secrets = new HashMap<>();
-        body.stringMap("secrets").forEach((reference, value) -> secrets.put(reference, Secret.of(value.orElse(""))));
+        body.stringMap("credentials")
+                .forEach((reference, value) -> secrets.put(reference, Secret.of(value.orElse(""))));
         if (!secrets.isEmpty()) {
             SecureTransportCheck.rejection(request).ifPresent(problem -> {
                 throw new RequestRejectedException(problem);
