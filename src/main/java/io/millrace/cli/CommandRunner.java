@@ -81,7 +81,7 @@ public final class CommandRunner {
         commands.add("user", () -> UserCommand.withSubcommands(console));
         Supplier<RecordSerdes> serdes =
                 () -> context.extensions().get().find(RecordSerdes.class).orElse(RecordSerdes.UNAVAILABLE);
-        commands.add("produce", () -> new ProduceCommand(console, serdes));
+        commands.add("produce", () -> new ProduceCommand(console, clock, serdes));
         commands.add("consume", () -> new ConsumeCommand(console, clock, serdes));
         commands.add(
                 "group",

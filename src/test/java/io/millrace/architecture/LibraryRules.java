@@ -64,6 +64,9 @@ final class LibraryRules {
     static final ArchRule picocli = confined("picocli..", "cli..", "feature.*.cli..");
 
     @ArchTest
+    static final ArchRule fastcsv = confined("de.siegmar.fastcsv..", "cli.csv");
+
+    @ArchTest
     static final ArchRule cel = confined("dev.cel..", "log.filter.cel");
 
     @ArchTest

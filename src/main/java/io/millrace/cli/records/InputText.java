@@ -38,6 +38,15 @@ final class InputText {
         return new ByteLines(source, maxLineBytes, !raw);
     }
 
+    boolean isRaw() {
+        return raw;
+    }
+
+    /** Converts input that must be text to UTF-8. UTF-16 is detected even without a byte order mark. */
+    InputStream text(InputStream input) {
+        return new TranscodingInputStream(input, Utf8Transcoder.ofText(encoding.map(InputText::charset)));
+    }
+
     private static Charset charset(String name) {
         try {
             return Charset.forName(name);

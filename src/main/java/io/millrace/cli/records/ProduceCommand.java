@@ -4,10 +4,13 @@ import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.client.ProducerOptions;
 import io.millrace.cli.client.Topics;
+import io.millrace.cli.csv.CsvOptions;
+import io.millrace.cli.csv.CsvRecords;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.common.Clock;
 import io.millrace.common.logging.ProducerErrorCapture;
 import io.millrace.common.text.UnreadableTextException;
 import java.io.IOException;
@@ -39,7 +42,7 @@ import picocli.CommandLine.Parameters;
         name = "produce",
         description = {
             "Produce records to a topic from arguments, a file or standard input.",
-            "Each input line is one record. A byte order mark (BOM) and Windows line endings are"
+            "Each input line, or with --csv each row, is one record. A byte order mark (BOM) and Windows line endings are"
                     + " stripped, and UTF-16 is converted to UTF-8. Use --raw to keep every byte between two line"
                     + " feeds unchanged."
         })
@@ -48,6 +51,7 @@ public final class ProduceCommand implements Callable<Integer> {
     private static final int MAX_RECORD_BYTES = 32 << 20;
 
     private final Console console;
+    private final Clock clock;
     private final Supplier<RecordSerdes> serdes;
 
     @Mixin
@@ -72,6 +76,9 @@ public final class ProduceCommand implements Callable<Integer> {
     @Mixin
     private InputText inputText = new InputText();
 
+    @Mixin
+    private CsvOptions csv = new CsvOptions();
+
     @Option(names = "--key", paramLabel = "key", description = "Key to use for every record.")
     private Optional<String> key = Optional.empty();
 
@@ -84,7 +91,7 @@ public final class ProduceCommand implements Callable<Integer> {
     @Option(
             names = "--null-marker",
             paramLabel = "text",
-            description = "Produce null for a key or value that equals this text.")
+            description = "Produce null for a key, value or CSV cell that equals this text.")
     private Optional<String> nullMarker = Optional.empty();
 
     @Option(
@@ -119,7 +126,8 @@ public final class ProduceCommand implements Callable<Integer> {
     private Optional<Long> timestampMs = Optional.empty();
 
     /** Creates the command. It asks for {@code serdes} only if {@code --encode} is given. */
-    public ProduceCommand(Console console, Supplier<RecordSerdes> serdes) {
+    public ProduceCommand(Console console, Clock clock, Supplier<RecordSerdes> serdes) {
+        this.clock = clock;
         this.console = console;
         this.serdes = serdes;
     }
@@ -131,6 +139,10 @@ public final class ProduceCommand implements Callable<Integer> {
                 headers.stream().map(ProduceCommand::header).toList();
         client.requireReachable();
         try (ProducerErrorCapture refusals = ProducerErrorCapture.listen()) {
+            if (csv.isEnabled()) {
+                sendCsv(recordHeaders, refusals);
+                return ExitCode.OK;
+            }
             SendTracker sendTracker = new SendTracker(refusals);
             send(recordHeaders, sendTracker);
             sendTracker.requireNoFailure();
@@ -140,19 +152,50 @@ public final class ProduceCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
+    /** A regular file is read twice, so that nothing is produced from one with an invalid row. */
+    private void sendCsv(List<Header> recordHeaders, ProducerErrorCapture refusals) throws IOException {
+        try (InputStream input = input();
+                var producer = producer()) {
+            int partitionCount = requirePartition(producer);
+            RecordSerdes.Encoder encoder = encoder();
+            CsvProduction production = new CsvProduction(
+                    console,
+                    clock,
+                    csv,
+                    new CsvRecords.Target(partitionCount, encoder.columns(), nullMarker),
+                    new CsvProduction.Template(topic, key, partition, timestampMs, recordHeaders, encoder));
+            if (csv.isDryRun()) {
+                production.check(inputText.text(input));
+                return;
+            }
+            if (file.filter(Files::isRegularFile).isPresent()) {
+                try (InputStream firstPass = input()) {
+                    production.check(inputText.text(firstPass));
+                }
+            }
+            production.produce(inputText.text(input), producer, refusals);
+        }
+    }
+
+    private Producer<byte[], byte[]> producer() {
+        return new KafkaProducer<>(properties(), new ByteArraySerializer(), new ByteArraySerializer());
+    }
+
+    private RecordSerdes.Encoder encoder() {
+        return encode ? serdes.get().encoder(client.http(http), topic) : (line, where) -> line;
+    }
+
     private void send(List<Header> recordHeaders, SendTracker sendTracker) throws IOException {
         try (InputStream input = input();
-                var producer =
-                        new KafkaProducer<>(properties(), new ByteArraySerializer(), new ByteArraySerializer())) {
+                var producer = producer()) {
             requirePartition(producer);
             LineFormat format = new LineFormat(keySeparator, nullMarker, key);
-            RecordSerdes.Encoder encoding =
-                    encode ? serdes.get().encoder(client.http(http), topic) : (line, where) -> line;
+            RecordSerdes.Encoder encoder = encoder();
             int number = 0;
             for (String value : values) {
                 String where = "Value " + ++number;
                 LineFormat.KeyValue parsed = format.parse(value.getBytes(StandardCharsets.UTF_8), where);
-                send(producer, encoding.encode(parsed, where), recordHeaders, sendTracker);
+                send(producer, encode(encoder, parsed, where), recordHeaders, sendTracker);
             }
             ByteLines lines = inputText.lines(input, MAX_RECORD_BYTES);
             long emptyLine = 0; // First empty line since the last record; files often end in some.
@@ -164,12 +207,21 @@ public final class ProduceCommand implements Callable<Integer> {
                 requireNoneEmpty(emptyLine);
                 inputText.warnIfNotText(line.get(), lines.lineNumber(), console);
                 String where = "Line " + lines.lineNumber();
-                send(producer, encoding.encode(format.parse(line.get(), where), where), recordHeaders, sendTracker);
+                send(producer, encode(encoder, format.parse(line.get(), where), where), recordHeaders, sendTracker);
             }
             producer.flush();
         } catch (UnreadableTextException unreadable) {
             throw CommandFailure.failed("Cannot read the input as text: " + unreadable.getMessage()
                     + ". Specify its --encoding, or use --raw for binary input.");
+        }
+    }
+
+    private static LineFormat.KeyValue encode(RecordSerdes.Encoder encoder, LineFormat.KeyValue line, String where) {
+        try {
+            return encoder.encode(line, where);
+        } catch (CommandFailure invalid) {
+            throw CommandFailure.failed(
+                    invalid.message() + " This record and the following records were not produced.", invalid);
         }
     }
 
@@ -199,6 +251,11 @@ public final class ProduceCommand implements Callable<Integer> {
     }
 
     private void requireOneSource() {
+        csv.check(key.isPresent(), partition.isPresent(), timestampMs.isPresent());
+        if (csv.isEnabled() && (!values.isEmpty() || keySeparator.isPresent() || inputText.isRaw())) {
+            throw CommandFailure.usage("--csv reads text from --file or standard input. It cannot be used with value"
+                    + " arguments, --key-separator or --raw.");
+        }
         if (file.isPresent() && !values.isEmpty()) {
             throw CommandFailure.usage("Value arguments and --file cannot be used together.");
         }
@@ -225,12 +282,14 @@ public final class ProduceCommand implements Callable<Integer> {
         return values.isEmpty() ? console.in() : InputStream.nullInputStream();
     }
 
-    private void requirePartition(Producer<byte[], byte[]> producer) {
+    /** Returns the number of partitions. */
+    private int requirePartition(Producer<byte[], byte[]> producer) {
         try {
             int count = producer.partitionsFor(topic).size();
             if (partition.isPresent() && (partition.get() < 0 || partition.get() >= count)) {
                 throw Topics.unknownPartitionError(topic, partition.get(), count);
             }
+            return count;
         } catch (TimeoutException e) {
             // The client waits for missing topics to appear, and reports the last error when it times out.
             throw e.getCause() instanceof UnknownTopicOrPartitionException

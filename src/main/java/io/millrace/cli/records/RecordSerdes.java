@@ -1,6 +1,7 @@
 package io.millrace.cli.records;
 
 import io.millrace.cli.client.BrokerHttpClient;
+import io.millrace.cli.csv.SchemaColumns;
 import io.millrace.cli.records.LineFormat.KeyValue;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
@@ -34,6 +35,11 @@ public interface RecordSerdes {
 
         /** Encodes one line. An error message starts with {@code where}, the location of the line. */
         KeyValue encode(KeyValue line, String where);
+
+        /** Returns the types in which {@link #encode} expects the cells of CSV input. */
+        default SchemaColumns columns() {
+            return SchemaColumns.NONE;
+        }
     }
 
     /** Returns an encoder of JSON lines. Fails the command if the topic has no value schema. */

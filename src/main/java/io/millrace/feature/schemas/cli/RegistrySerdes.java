@@ -11,7 +11,7 @@ public final class RegistrySerdes implements RecordSerdes {
 
     @Override
     public RecordSerdes.Encoder encoder(BrokerHttpClient registry, String topic) {
-        return new SchemaEncoder(new SchemaClient(registry), topic)::encode;
+        return new SchemaEncoder(new SchemaClient(registry), topic);
     }
 
     @Override

@@ -1,7 +1,9 @@
 package io.millrace.feature.schemas.cli;
 
+import io.millrace.cli.csv.SchemaColumns;
 import io.millrace.cli.records.LineFormat;
 import io.millrace.cli.records.LineFormat.KeyValue;
+import io.millrace.cli.records.RecordSerdes;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.common.Outcome;
 import io.millrace.common.Outcome.Done;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Serializes JSON with the latest schemas of a topic, as a registry serializer would. Keys remain text if the topic has
  * no key schema. Immutable.
  */
-final class SchemaEncoder {
+final class SchemaEncoder implements RecordSerdes.Encoder {
     private final Optional<RegisteredSchema> key;
     private final Optional<RegisteredSchema> value;
 
@@ -36,11 +38,18 @@ final class SchemaEncoder {
     private static Optional<RegisteredSchema> latestSchema(SchemaClient registry, String subject) {
         return registry.latest(subject)
                 .map(latest ->
-                        new RegisteredSchema(latest.id(), orFailure(latest.schema(), "Subject " + subject + ": ", "")));
+                        new RegisteredSchema(latest.id(), orFailure(latest.schema(), "Subject " + subject + ": ")));
     }
 
-    /** @param where the location of the JSON, used at the start of an error message */
-    KeyValue encode(KeyValue json, String where) {
+    @Override
+    public SchemaColumns columns() {
+        return new SchemaColumns(
+                key.map(latest -> ColumnTypes.ofWhole(latest.schema())),
+                ColumnTypes.ofFields(value.orElseThrow().schema()));
+    }
+
+    @Override
+    public KeyValue encode(KeyValue json, String where) {
         return new KeyValue(encode(json.key(), key, where), encode(json.value(), value, where));
     }
 
@@ -52,17 +61,16 @@ final class SchemaEncoder {
         String text = new String(json, StandardCharsets.UTF_8);
         byte[] encoded = orFailure(
                 latestSchema.get().schema().encode(text, JsonForm.PLAIN),
-                where + ": cannot serialize " + LineFormat.shortened(json) + ". ",
-                " This record and the following records were not produced.");
+                where + ": cannot serialize " + LineFormat.shortened(json) + ". ");
         return WireFormat.withId(latestSchema.get().id(), encoded);
     }
 
-    private static <T> T orFailure(Outcome<T> outcome, String before, String after) {
+    private static <T> T orFailure(Outcome<T> outcome, String before) {
         if (outcome instanceof Done<T> done) {
             return done.value();
         }
         // Each document is one line, and the message already starts with the input line number.
         String why = ((Refused<T>) outcome).error().message().replace("(line 1, column ", "(column ");
-        throw CommandFailure.failed(before + why + after);
+        throw CommandFailure.failed(before + why);
     }
 }
