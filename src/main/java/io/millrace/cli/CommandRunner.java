@@ -11,6 +11,7 @@ import io.millrace.cli.cluster.ClusterCommand;
 import io.millrace.cli.cluster.NodeCommand;
 import io.millrace.cli.cluster.PartitionCommand;
 import io.millrace.cli.completion.CompletionCommand;
+import io.millrace.cli.debug.DebugCommand;
 import io.millrace.cli.group.GroupCommand;
 import io.millrace.cli.group.GroupSubcommand;
 import io.millrace.cli.profile.ProfileCommand;
@@ -90,6 +91,7 @@ public final class CommandRunner {
         commands.add("transaction", () -> TransactionCommand.withSubcommands(console, clock));
         commands.add("bench", () -> new BenchCommand(console, clock));
         commands.add("dump-log", () -> new DumpLogCommand(console));
+        commands.add("debug", () -> DebugCommand.withSubcommands(console, clock));
         commands.add("profile", () -> ProfileCommand.withSubcommands(console, profiles));
         commands.add(
                 "completion",

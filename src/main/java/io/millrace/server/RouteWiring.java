@@ -26,6 +26,7 @@ import io.millrace.http.consumers.ConsumerResource;
 import io.millrace.http.consumers.ConsumerType;
 import io.millrace.http.consumers.InternalConsumerClient;
 import io.millrace.http.decoding.PayloadCodec;
+import io.millrace.http.diagnostics.DiagnosticsResource;
 import io.millrace.http.proxy.ProduceResource;
 import io.millrace.http.proxy.RecordResource;
 import io.millrace.http.proxy.TopicResource;
@@ -126,6 +127,9 @@ final class RouteWiring {
         Supplier<JsonObject> state = new AdminRouteWiring(http, clock, features, extensions.find(ReadSource.class))
                 .addTo(vertx, routes, offsets, forwarded, allBrokers, health, isServing);
         metrics.addTo(routes);
+        DiagnosticsResource.Sources sources = new DiagnosticsResource.Sources(
+                services.cluster(), services.configs(), metrics::text, state, health, BuildVersion.text());
+        new DiagnosticsResource(vertx, sources, forwarded).addTo(routes);
         new ClusterStream(vertx, state, isServing).addTo(routes);
         new ConsoleRoutes(vertx).addTo(routes);
         Future.all(appends.serve(), reads.serve(), offsets.serve(), forwarded.serve())

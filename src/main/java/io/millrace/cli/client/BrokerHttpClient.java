@@ -16,6 +16,7 @@ import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -26,6 +27,10 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.apache.kafka.common.config.SslConfigs;
@@ -50,6 +55,9 @@ public final class BrokerHttpClient {
     private final Map<String, String> settings;
     private final Optional<HttpCredentials> credentials;
 
+    /** Replaces the default timeouts. */
+    private final Optional<Duration> timeout;
+
     /**
      * Creates a client for an address such as {@code 127.0.0.1:8080} or {@code https://ann@node.example:8080}. For TLS,
      * it trusts the file named by {@code SSL_CERT_FILE}, as curl does, and the truststore in the settings.
@@ -62,6 +70,20 @@ public final class BrokerHttpClient {
         this.settings = Map.copyOf(settings);
         this.credentials = HttpCredentials.find(
                 uri(), System.getenv(), settings, name -> Console.promptPassword("Password for " + name + ": "));
+        this.timeout = Optional.empty();
+    }
+
+    private BrokerHttpClient(BrokerHttpClient original, Duration timeout) {
+        this.address = original.address;
+        this.displayAddress = original.displayAddress;
+        this.settings = original.settings;
+        this.credentials = original.credentials;
+        this.timeout = Optional.of(timeout);
+    }
+
+    /** Returns a client whose requests, including the response body, take at most this long. */
+    public BrokerHttpClient withTimeout(Duration limit) {
+        return new BrokerHttpClient(this, limit);
     }
 
     private URI uri() {
@@ -103,7 +125,7 @@ public final class BrokerHttpClient {
         URI node = uri();
         String host = node.getRawAuthority().replaceFirst(".*@", "");
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(node.getScheme() + "://" + host + path))
-                .timeout(method.equals("GET") ? TIMEOUT : WRITE_TIMEOUT)
+                .timeout(timeout.orElse(method.equals("GET") ? TIMEOUT : WRITE_TIMEOUT))
                 .method(
                         method,
                         body.isEmpty()
@@ -197,6 +219,23 @@ public final class BrokerHttpClient {
                         + " for the password.");
     }
 
+    /** A request's own timeout ends with the response headers. */
+    private HttpResponse<String> exchange(HttpRequest request) throws IOException, InterruptedException {
+        HttpResponse.BodyHandler<String> text = HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8);
+        if (timeout.isEmpty()) {
+            return client().send(request, text);
+        }
+        Future<HttpResponse<String>> response = client().sendAsync(request, text);
+        try {
+            return response.get(timeout.get().toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException late) {
+            response.cancel(true);
+            throw new HttpTimeoutException("request timed out");
+        } catch (ExecutionException failed) {
+            throw failed.getCause() instanceof IOException cause ? cause : new IOException(failed.getCause());
+        }
+    }
+
     /**
      * Sends a request and returns the response, regardless of its status.
      *
@@ -204,8 +243,7 @@ public final class BrokerHttpClient {
      */
     public Response send(String method, String path, String body) throws InterruptedException {
         try {
-            HttpResponse<String> response = client().send(
-                            request(method, path, body), HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8));
+            HttpResponse<String> response = exchange(request(method, path, body));
             if (response.body().contains("speaks HTTPS")) {
                 throw CommandFailure.failed("The port at " + displayAddress + " requires HTTPS. Use --http https://"
                         + displayAddress.replaceFirst(".*//", "") + ". " + TRUSTSTORE_HINT);

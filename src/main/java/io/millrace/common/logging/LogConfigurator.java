@@ -41,6 +41,10 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
         ch.qos.logback.classic.Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
         root.setLevel(level);
         root.addAppender(appender);
+        RecentLog.OF_PROCESS.setContext(context);
+        RecentLog.OF_PROCESS.addFilter(new StoppedWorkerFilter());
+        RecentLog.OF_PROCESS.start();
+        root.addAppender(RecentLog.OF_PROCESS);
         if (level.isGreaterOrEqual(Level.INFO)) {
             // The client library logs every failed connection attempt; commands report the failure once.
             context.getLogger("org.apache.kafka").setLevel(Level.ERROR);

@@ -39,4 +39,9 @@ public final class MetricsResource {
         return scraper.compose(scrape ->
                 vertx.executeBlocking(() -> ApiReply.of(200, format, Buffer.buffer(scrape.apply(format))), false));
     }
+
+    /** Returns the current metrics in Prometheus's text format. */
+    public Future<String> text() {
+        return scraper.compose(scrape -> vertx.executeBlocking(() -> scrape.apply(TEXT), false));
+    }
 }

@@ -22,6 +22,9 @@ record AuditedHttpRequest(
         Map<String, String> query,
         boolean mutating,
         List<RoutePermission> permissions) {
+    /** It changes nothing, but reveals so much that it is audited by default. */
+    private static final String DIAGNOSTICS = "/admin/brokers/{broker}/diagnostics";
+
     private static final List<String> OF_THE_CLUSTER = List.of(
             "/admin/users",
             "/admin/acls",
@@ -47,6 +50,9 @@ record AuditedHttpRequest(
     AuditKind kind() {
         if (route.startsWith("/consumers/")) {
             return AuditKind.CONSUME;
+        }
+        if (route.equals(DIAGNOSTICS)) {
+            return AuditKind.ADMIN;
         }
         if (!mutating) {
             return permissions.stream().anyMatch(routePermission -> routePermission.operation() == Operation.READ)

@@ -1,0 +1,66 @@
+package io.millrace.cli.debug;
+
+import io.millrace.cli.terminal.CommandFailure;
+import java.io.BufferedOutputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+
+/**
+ * A ZIP file that only its owner can read. It gets its name when it is complete, and never replaces another file.
+ * Confined to its command.
+ */
+final class BundleArchive implements Closeable {
+    private final Path target;
+    private final Path partial;
+    private final String root;
+    private final ZipOutputStream zip;
+
+    /** Creates the archive; all entries go into the directory {@code root}. */
+    BundleArchive(Path target, String root) throws IOException {
+        if (Files.exists(target)) {
+            throw CommandFailure.failed(target + " already exists. Choose another file with --output.");
+        }
+        this.target = target;
+        this.root = root;
+        Path directory = target.toAbsolutePath().resolveSibling("");
+        try {
+            this.partial = Files.createTempFile(directory, ".millrace-debug-", ".partial");
+        } catch (NoSuchFileException absent) {
+            throw CommandFailure.failed("The directory " + directory + " does not exist. Check --output.", absent);
+        }
+        partial.toFile().deleteOnExit(); // For Ctrl-C.
+        this.zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(partial)));
+    }
+
+    void add(String name, String text) throws IOException {
+        zip.putNextEntry(new ZipEntry(root + "/" + name));
+        zip.write(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    void add(String name, InputStream content) throws IOException {
+        zip.putNextEntry(new ZipEntry(root + "/" + name));
+        content.transferTo(zip);
+    }
+
+    /** Completes the archive and returns its size in bytes. */
+    long finish() throws IOException {
+        zip.close();
+        return Files.size(Files.move(partial, target));
+    }
+
+    @Override
+    public void close() throws IOException {
+        try {
+            zip.close();
+        } finally {
+            Files.deleteIfExists(partial);
+        }
+    }
+}
