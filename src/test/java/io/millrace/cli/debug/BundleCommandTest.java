@@ -51,6 +51,8 @@ class BundleCommandTest {
                 "org.apache.kafka.common.security.plain.PlainLoginModule required user_ann=\"PLANTED-ann\" user_bob=\"PLANTED-bob\";",
                 "authorizer.class.name",
                 "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                "http.login",
+                "true",
                 "super.users",
                 "User:ann",
                 "alert.webhook.url",
