@@ -64,8 +64,8 @@ class ProduceCsvTest {
         int exitCode = run(
                 "",
                 "produce parts --csv --key-column id --partition-column p --omit-column p --omit-column at"
-                        + " --timestamp-column at --time-zone +01:00 --header-column from --file",
-                file.toString());
+                        + " --timestamp-column at --time-zone +01:00 --header-column from",
+                "--file=" + file);
 
         assertThat(exitCode).as(last.err()).isZero();
         JsonObject record = new JsonObject(consume("parts --json").get(0));
@@ -81,7 +81,7 @@ class ProduceCsvTest {
         node().http().createTopic("checked", 1);
         Path file = Files.writeString(dir.resolve("in.csv"), "a,b\n1,2\n3\n");
 
-        int exitCode = run("", "produce checked --csv --file", file.toString());
+        int exitCode = run("", "produce checked --csv", "--file=" + file);
 
         assertThat(exitCode).isEqualTo(ExitCode.FAILED);
         assertThat(last.err()).contains("Line 3", "Nothing was produced");
