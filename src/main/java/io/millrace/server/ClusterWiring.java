@@ -47,7 +47,8 @@ final class ClusterWiring {
                 metadata.controller(),
                 broker.config().aclsEnabled());
         rights.start();
-        this.partitions = new PartitionWiring(broker, metadata, open, replication.partitions(), rights);
+        this.partitions =
+                new PartitionWiring(broker, metadata, open, replication.partitions(), rights, rights::minorityError);
         MetadataStallWatchdog heldUp = new MetadataStallWatchdog(
                 clusterResources.membership(), metadata.controller(), broker.clock(), clusterResources.leave());
         replication.partitions().onDiskStall(heldUp::onDiskStall);

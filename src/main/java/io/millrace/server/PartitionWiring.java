@@ -25,18 +25,21 @@ final class PartitionWiring {
     private final OpenPartitions openPartitions;
     private final PartitionVerticles owners;
     private final Supplier<Optional<OperationError>> staleAclError;
+    private final Supplier<Optional<OperationError>> minorityError;
 
     PartitionWiring(
             BrokerContext broker,
             MetadataWiring metadata,
             OpenPartitions openPartitions,
             PartitionVerticles owners,
-            Supplier<Optional<OperationError>> staleAclError) {
+            Supplier<Optional<OperationError>> staleAclError,
+            Supplier<Optional<OperationError>> minorityError) {
         this.broker = broker;
         this.metadata = metadata;
         this.openPartitions = openPartitions;
         this.owners = owners;
         this.staleAclError = staleAclError;
+        this.minorityError = minorityError;
     }
 
     /** Creates the partitions of a standalone broker, without replication. */
@@ -47,7 +50,7 @@ final class PartitionWiring {
                 broker.clock(),
                 openPartitions.directory(),
                 new SocketWorkers(broker.vertx())::contextOn);
-        return new PartitionWiring(broker, metadata, openPartitions, owners, Optional::empty);
+        return new PartitionWiring(broker, metadata, openPartitions, owners, Optional::empty, Optional::empty);
     }
 
     /** Starts the partition owners, initially without partitions. */
@@ -117,6 +120,11 @@ final class PartitionWiring {
     /** Supplies the error for clients while this broker's credentials and ACLs may be stale. */
     Supplier<Optional<OperationError>> staleAclError() {
         return staleAclError;
+    }
+
+    /** Supplies the error for clients while a majority may be running without this broker. */
+    Supplier<Optional<OperationError>> minorityError() {
+        return minorityError;
     }
 
     PartitionVerticles owners() {

@@ -8,9 +8,10 @@ import io.millrace.testkit.ExactlyOncePipeline.Step;
 import io.millrace.testkit.WireClient;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -24,8 +25,9 @@ import org.apache.kafka.common.protocol.Errors;
 final class DeposedCoordinator {
     private static final Duration SILENCE_MAX = Duration.ofSeconds(20);
 
-    /** The last one for a single group. */
+    // The last versions for a single group.
     private static final int FETCH_VERSION = 7;
+    private static final int FIND_VERSION = 3;
 
     private final WatchedTransactions load;
     private final TransactionParts parts;
@@ -47,8 +49,7 @@ final class DeposedCoordinator {
             }
             steps.pass();
             load.at(Step.ABORTING, () -> {}); // The consumer knows the coordinator from here on.
-            Errors said = whileCutOff(nodeId, Step.BEGUN, () -> askForPositions(deposed));
-            assertThat(said).as("what a deposed coordinator says of positions").isEqualTo(Errors.NOT_COORDINATOR);
+            whileCutOff(nodeId, Step.BEGUN, () -> assertRedirectsConsumers(deposed));
             return steps::pass;
         });
     }
@@ -56,33 +57,37 @@ final class DeposedCoordinator {
     /** The coordinator of the transactions, which is left with a decision that it can neither commit nor forget. */
     Fault ofTransactions() {
         return new Fault("deposed transaction coordinator", Duration.ZERO, SILENCE_MAX, (cluster, random) -> {
-            whileCutOff(parts.nodeOf(Part.COORDINATOR, random), Step.OFFSETS_SENT, () -> Errors.NONE);
+            whileCutOff(parts.nodeOf(Part.COORDINATOR, random), Step.OFFSETS_SENT, () -> {});
             return steps::pass;
         });
     }
 
     /** Transactions must go on although the cut lasts. */
-    private Errors whileCutOff(int nodeId, Step from, Supplier<Errors> question) throws Exception {
+    private void whileCutOff(int nodeId, Step from, Runnable check) throws Exception {
         Remedy[] mend = {() -> {}};
         try {
             load.at(from, () -> mend[0] = NetworkFaults.isolate(load.cluster(), nodeId));
             steps.pass();
             load.at(Step.ABORTING, () -> {});
             steps.pass();
-            return question.get();
+            check.run();
         } finally {
             mend[0].apply();
         }
     }
 
-    private Errors askForPositions(Node node) {
+    /** A consumer that is connected only to this broker must not be sent back to it. */
+    private void assertRedirectsConsumers(Node node) {
         OffsetFetchRequestData all = new OffsetFetchRequestData()
                 .setGroupId(load.groupId())
                 .setRequireStable(true)
                 .setTopics(List.of());
         try (WireClient wire = new WireClient(node.host(), node.port())) {
-            return Errors.forCode(
-                    ((OffsetFetchResponseData) wire.ask(ApiKeys.OFFSET_FETCH, FETCH_VERSION, all)).errorCode());
+            var offsets = (OffsetFetchResponseData) wire.ask(ApiKeys.OFFSET_FETCH, FETCH_VERSION, all);
+            var coordinator = (FindCoordinatorResponseData) wire.ask(
+                    ApiKeys.FIND_COORDINATOR, FIND_VERSION, new FindCoordinatorRequestData().setKey(load.groupId()));
+            assertThat(Errors.forCode(offsets.errorCode())).isEqualTo(Errors.NOT_COORDINATOR);
+            assertThat(Errors.forCode(coordinator.errorCode())).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
         }
     }
 }

@@ -65,6 +65,7 @@ public final class ComposedApis {
                         internal,
                         BrokerConfig.defaults().groups().offsetsTopic(),
                         BrokerConfig.defaults().transactions().stateTopic(),
+                        Optional::empty,
                         Optional::empty),
                 new ScriptedGroups(),
                 metadata);

@@ -24,17 +24,20 @@ public final class CoordinatorLookup {
     private final InternalTopic offsetsTopic;
     private final InternalTopic transactionTopic;
     private final Supplier<Optional<OperationError>> quorumLossError;
+    private final Supplier<Optional<OperationError>> minorityError;
 
     /**
      * Creates the lookup. {@code quorumLossError} supplies an error while this broker is isolated from the quorum and may
-     * not know the leaders.
+     * not know the leaders. {@code minorityError} does so only if a majority may be running elsewhere.
      */
     public CoordinatorLookup(
             ClusterView cluster,
             InternalTopicService topics,
             InternalTopic offsetsTopic,
             InternalTopic transactionTopic,
-            Supplier<Optional<OperationError>> quorumLossError) {
+            Supplier<Optional<OperationError>> quorumLossError,
+            Supplier<Optional<OperationError>> minorityError) {
+        this.minorityError = minorityError;
         this.quorumLossError = quorumLossError;
         this.cluster = cluster;
         this.topics = topics;
@@ -42,9 +45,12 @@ public final class CoordinatorLookup {
         this.transactionTopic = transactionTopic;
     }
 
-    /** Returns a group's coordinator, or COORDINATOR_NOT_AVAILABLE if there is currently none. */
+    /**
+     * Returns a group's coordinator. Fails with COORDINATOR_NOT_AVAILABLE if there is currently none, and with SEPARATED
+     * if a majority may have replaced it. The last running broker still responds, because its consumers can keep fetching.
+     */
     public Future<Outcome<BrokerRegistration>> ofGroup(String groupId) {
-        return find(InternalTopics.CONSUMER_OFFSETS, offsetsTopic, groupId);
+        return find(InternalTopics.CONSUMER_OFFSETS, offsetsTopic, groupId, minorityError.get());
     }
 
     /**
@@ -52,16 +58,13 @@ public final class CoordinatorLookup {
      * with SEPARATED if it may have changed while this broker is isolated.
      */
     public Future<Outcome<BrokerRegistration>> ofTransaction(String transactionalId) {
-        Optional<OperationError> doubt = quorumLossError.get().filter(separated -> canFailOver(transactionalId));
-        return doubt.isPresent()
-                ? Future.succeededFuture(new Outcome.Refused<>(doubt.get()))
-                : find(InternalTopics.TRANSACTION_STATE, transactionTopic, transactionalId);
+        return find(InternalTopics.TRANSACTION_STATE, transactionTopic, transactionalId, quorumLossError.get());
     }
 
-    private boolean canFailOver(String transactionalId) {
+    private boolean canFailOver(String name, String key) {
         return cluster.image()
-                .topic(InternalTopics.TRANSACTION_STATE)
-                .filter(topic -> shardOf(topic, transactionalId).isr().size() > 1)
+                .topic(name)
+                .filter(topic -> shardOf(topic, key).isr().size() > 1)
                 .isPresent();
     }
 
@@ -94,7 +97,11 @@ public final class CoordinatorLookup {
                         "Transactional ID '" + transactionalId + "' does not exist."));
     }
 
-    private Future<Outcome<BrokerRegistration>> find(String name, InternalTopic wanted, String key) {
+    private Future<Outcome<BrokerRegistration>> find(
+            String name, InternalTopic wanted, String key, Optional<OperationError> isolation) {
+        if (isolation.isPresent() && canFailOver(name, key)) {
+            return Future.succeededFuture(new Outcome.Refused<>(isolation.get()));
+        }
         return topics.ensure(name, wanted)
                 .map(outcome -> outcome instanceof Outcome.Done<TopicRegistration> done
                         ? leader(done.value(), key)

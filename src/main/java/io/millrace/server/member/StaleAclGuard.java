@@ -98,6 +98,11 @@ public final class StaleAclGuard implements Supplier<Optional<OperationError>> {
         return doubts && usesAccessControl() ? STALE_ACL_ERROR : Optional.empty();
     }
 
+    /** Returns an error while a majority may be running without this broker, with or without ACLs; normally empty. */
+    public Optional<OperationError> minorityError() {
+        return majority.isPartitioned() && !isSurvivor ? majority.get() : Optional.empty();
+    }
+
     private boolean usesAccessControl() {
         return aclsEnabled || cluster.image().security().hasCredentials();
     }
@@ -109,17 +114,20 @@ public final class StaleAclGuard implements Supplier<Optional<OperationError>> {
         if (requestInFlight || !mayBeBehind) {
             return Future.succeededFuture();
         }
-        if (!usesAccessControl()) {
-            mayBeBehind = isOut;
-            return Future.succeededFuture();
-        }
         if (majority.isPartitioned()) {
             long beganMs = clock.monotonicMs();
             return trackRequest(
                     vertx.executeBlocking(membership::stopped, false).onSuccess(stopped -> evaluate(stopped, beganMs)));
         }
         isSurvivor = false;
-        return isOut ? Future.succeededFuture() : trackRequest(catchUp());
+        if (isOut) {
+            return Future.succeededFuture();
+        }
+        if (usesAccessControl()) {
+            return trackRequest(catchUp());
+        }
+        onCaughtUp();
+        return Future.succeededFuture();
     }
 
     private Future<?> trackRequest(Future<?> question) {
@@ -140,10 +148,12 @@ public final class StaleAclGuard implements Supplier<Optional<OperationError>> {
         }
         if (mayCommit && !wasLongIsolated && beganMs - isolatedSinceMs.orElseThrow() > GRACE_PERIOD_MS) {
             wasLongIsolated = true;
-            log.warn(
-                    "Brokers {} may be changing users and ACLs without this broker. Rejecting reads and writes of"
-                            + " records until the quorum is reachable again",
-                    elsewhere);
+            if (usesAccessControl()) {
+                log.warn(
+                        "Brokers {} may be changing users and ACLs without this broker. Rejecting reads and writes of"
+                                + " records until the quorum is reachable again",
+                        elsewhere);
+            }
         }
         isSurvivor = !mayCommit && !wasLongIsolated;
     }
@@ -156,10 +166,14 @@ public final class StaleAclGuard implements Supplier<Optional<OperationError>> {
                 .timeout(COMMIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .onSuccess(outcome -> {
                     if (outcome instanceof Outcome.Done) {
-                        mayBeBehind = false;
-                        isolatedSinceMs = OptionalLong.empty();
-                        wasLongIsolated = false;
+                        onCaughtUp();
                     }
                 });
+    }
+
+    private void onCaughtUp() {
+        mayBeBehind = false;
+        isolatedSinceMs = OptionalLong.empty();
+        wasLongIsolated = false;
     }
 }

@@ -144,6 +144,30 @@ class StaleAclGuardTest {
         assertThat(rights.get()).isEmpty();
     }
 
+    @Test
+    void knowsWithoutAclsWhetherAMajorityMayBeRunningElsewhere() {
+        StaleAclGuard guard = among(3, false);
+        members.leave(2);
+        members.leave(3);
+        guard.check().await();
+        clock.advanceMs(StaleAclGuard.GRACE_PERIOD_MS + 1);
+        guard.check().await();
+        assertThat(guard.minorityError()).as("isolated").isPresent();
+
+        members.join(2, new UUID(2, 2));
+        for (int second = 0; second < 7; second++) {
+            processPauseDetector.tick();
+            clock.advanceMs(1_000);
+        }
+        guard.check().await();
+        assertThat(guard.minorityError()).as("a member again").isEmpty();
+
+        members.stop(2);
+        members.stop(3);
+        guard.check().await();
+        assertThat(guard.minorityError()).as("the last running broker").isEmpty();
+    }
+
     private StaleAclGuard among(int nodes, boolean hasRules) {
         for (int node = 1; node <= nodes; node++) {
             state = state.apply(

@@ -84,7 +84,7 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
                 .setPort(address.port());
     }
 
-    /** A producer keeps retrying on the same connection; only closing it sends the producer to another broker. */
+    /** A client keeps retrying on the same connection; only closing it sends the client to another broker. */
     private static Coordinator failed(RequestContext context, String key, OperationError operationError) {
         if (operationError.reason() == OperationError.Reason.SEPARATED) {
             context.closeConnection(operationError.message());

@@ -27,6 +27,7 @@ class FindCoordinatorHandlerTest {
 
     private final BrokerConfig config = BrokerConfig.defaults();
     private final FakeMetadata metadata = new FakeMetadata(config);
+    private boolean isLastBroker;
     private Optional<OperationError> separation = Optional.empty();
     private int nodeCount = 1;
 
@@ -126,6 +127,26 @@ class FindCoordinatorHandlerTest {
         assertThat(context.closeReason()).contains("this node sees 1 of 3 nodes");
     }
 
+    @Test
+    void redirectsConsumersOnlyIfAMajorityMayBeRunningElsewhere() {
+        FindCoordinatorRequestData billing = new FindCoordinatorRequestData().setKey("billing");
+        ask(3, billing);
+        TopicRegistration topic = metadata.image().topic(OFFSETS).orElseThrow();
+        int shard = ShardHash.partitionOf("billing", topic.partitions().size());
+        metadata.apply(new PartitionChanged(
+                topic.id(), new PartitionRegistration(shard, 1, 0, 1, List.of(1, 2), List.of(1, 2))));
+        separation = Optional.of(new OperationError(OperationError.Reason.SEPARATED, "isolated"));
+        FakeRequestContext context = new FakeRequestContext(3);
+
+        isLastBroker = true;
+        assertThat(ask(context, billing).nodeId()).isEqualTo(1);
+        assertThat(context.closeReason()).isEmpty();
+
+        isLastBroker = false;
+        assertThat(Errors.forCode(ask(context, billing).errorCode())).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
+        assertThat(context.closeReason()).contains("isolated");
+    }
+
     private FindCoordinatorResponseData ask(int version, FindCoordinatorRequestData request) {
         return ask(new FakeRequestContext(version), request);
     }
@@ -136,7 +157,8 @@ class FindCoordinatorHandlerTest {
                 new InternalTopicService(metadata, metadata.topics(), nodeCount),
                 config.groups().offsetsTopic(),
                 config.transactions().stateTopic(),
-                () -> separation);
+                () -> separation,
+                () -> separation.filter(error -> !isLastBroker));
         return new FindCoordinatorHandler(lookup).handle(context, request).result();
     }
 }
