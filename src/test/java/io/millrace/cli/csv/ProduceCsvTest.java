@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -56,9 +58,10 @@ class ProduceCsvTest {
     @Test
     void takesKeyPartitionTimestampAndHeadersFromColumns(@TempDir Path dir) throws IOException {
         node().http().createTopic("parts", 2);
+        LocalDate yesterday = LocalDate.now(ZoneOffset.UTC).minusDays(1); // Neither in the future nor expired.
         Path file = Files.writeString(
                 dir.resolve("in.csv"),
-                "id\tp\tat\tfrom\r\n007\t1\t2100-01-01 01:00\tZo\u00eb\r\n",
+                "id\tp\tat\tfrom\r\n007\t1\t" + yesterday + " 01:00\tZo\u00eb\r\n",
                 StandardCharsets.UTF_16);
 
         int exitCode = run(
@@ -71,7 +74,7 @@ class ProduceCsvTest {
         JsonObject record = new JsonObject(consume("parts --json").get(0));
         assertThat(record.getValue("key")).isEqualTo("007");
         assertThat(record.getValue("partition")).isEqualTo(1);
-        assertThat(record.getValue("timestamp")).isEqualTo(4_102_444_800_000L);
+        assertThat(record.getValue("timestamp")).isEqualTo(yesterday.toEpochDay() * 86_400_000);
         assertThat(record.getValue("headers").toString()).contains("from", "Zo\u00eb");
         assertThat(consume("parts")).containsExactly("{\"id\":\"007\",\"from\":\"Zo\u00eb\"}");
     }
