@@ -1,6 +1,7 @@
 package io.millrace.cli.debug;
 
 import io.millrace.cli.terminal.CommandFailure;
+import io.millrace.common.file.FileReplacement;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -24,9 +25,7 @@ final class BundleArchive implements Closeable {
 
     /** Creates the archive; all entries go into the directory {@code root}. */
     BundleArchive(Path target, String root) throws IOException {
-        if (Files.exists(target)) {
-            throw CommandFailure.failed(target + " already exists. Choose another file with --output.");
-        }
+        requireAbsent(target);
         this.target = target;
         this.root = root;
         Path directory = target.toAbsolutePath().resolveSibling("");
@@ -37,6 +36,12 @@ final class BundleArchive implements Closeable {
         }
         partial.toFile().deleteOnExit(); // For Ctrl-C.
         this.zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(partial)));
+    }
+
+    private static void requireAbsent(Path file) {
+        if (Files.exists(file)) {
+            throw CommandFailure.failed(file + " already exists. Choose another file with --output.");
+        }
     }
 
     void add(String name, String text) throws IOException {
@@ -52,7 +57,10 @@ final class BundleArchive implements Closeable {
     /** Completes the archive and returns its size in bytes. */
     long finish() throws IOException {
         zip.close();
-        return Files.size(Files.move(partial, target));
+        FileReplacement.fsync(partial);
+        requireAbsent(target);
+        FileReplacement.move(partial, target);
+        return Files.size(target);
     }
 
     @Override
