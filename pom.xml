@@ -54,6 +54,7 @@
     <jsonschema.version>2.0.8</jsonschema.version>
     <snakeyaml.version>3.2</snakeyaml.version>
     <fastcsv.version>4.1.0</fastcsv.version>
+    <cronutils.version>9.2.1</cronutils.version>
     <picocli.version>4.7.7</picocli.version>
     <jose4j.version>0.9.7</jose4j.version>
     <!-- Named again in http.console.BrowserLibraries, as paths. -->
@@ -317,6 +318,12 @@
       <groupId>de.siegmar</groupId>
       <artifactId>fastcsv</artifactId>
       <version>${fastcsv.version}</version>
+    </dependency>
+    <!-- The deliver-cron header of schedule topics. -->
+    <dependency>
+      <groupId>com.cronutils</groupId>
+      <artifactId>cron-utils</artifactId>
+      <version>${cronutils.version}</version>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

@@ -22,6 +22,7 @@ const REASONS = {
   SUPER_USER: () => html`The principal is in <code>super.users</code>, so ACLs do not apply`,
   NO_RULES: ({ allowed }) => html`The resource has no ACLs, so <code>allow.everyone.if.no.acl.found=${String(allowed)}</code> applies`,
   NO_MATCH: ({ acls_total: total }) => (total === 1 ? 'The only ACL on the resource does not allow this operation' : `None of the ${count(total)} ACLs on the resource allows this operation`),
+  SCHEDULE_TARGET: () => html`This is a schedule topic, and the principal may not write to its <code>schedule.target</code>`,
   RULE: ({ acls, acls_total: total }) => html`${acls.slice(0, SHOWN).map(ruled).join('; ')}${total > SHOWN && ` and ${count(total - SHOWN)} more`}`,
 };
 

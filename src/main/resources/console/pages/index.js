@@ -14,6 +14,8 @@ import MirrorsPage from './mirrors.js';
 import OverviewPage from './overview.js';
 import PartitionPage from './partition.js';
 import PartitionsPage from './partitions.js';
+import SchedulePage from './schedule.js';
+import SchedulesPage from './schedules.js';
 import SubjectPage from './subject.js';
 import SubjectsPage from './subjects.js';
 import TablePage from './table.js';
@@ -34,6 +36,7 @@ export const NAVIGATION = [
   { name: 'partitions', label: 'Partitions', href: '/console/partitions', key: 'p', icon: 'partitions' },
   { name: 'groups', label: 'Groups', href: '/console/groups', key: 'g', icon: 'groups' },
   { name: 'dead-letters', label: 'Dead-letter queues', href: '/console/dead-letters', key: 'd', icon: 'dlq', ofCluster: true },
+  { name: 'schedules', label: 'Schedules', href: '/console/schedules', key: 'l', icon: 'clock' },
   { name: 'transactions', label: 'Transactions', href: '/console/transactions', key: 'x', icon: 'transactions' },
   { name: 'subjects', label: 'Schemas', href: '/console/subjects', key: 's', icon: 'schemas' },
   { name: 'tables', label: 'Tables', href: '/console/tables', key: 'q', icon: 'tables' },
@@ -58,6 +61,8 @@ const PAGES = [
   { pattern: '/console/groups/:group', section: 'groups', page: GroupPage, crumb: ({ group }) => group },
   { pattern: '/console/dead-letters', section: 'dead-letters', page: DeadLettersPage },
   { pattern: '/console/dead-letters/:topic', section: 'dead-letters', page: DeadLetterPage, crumb: ({ topic }) => topic },
+  { pattern: '/console/schedules', section: 'schedules', page: SchedulesPage },
+  { pattern: '/console/schedules/:topic', section: 'schedules', page: SchedulePage, crumb: ({ topic }) => topic },
   { pattern: '/console/transactions', section: 'transactions', page: TransactionsPage },
   { pattern: '/console/subjects', section: 'subjects', page: SubjectsPage },
   { pattern: '/console/subjects/:subject', section: 'subjects', page: SubjectPage, crumb: ({ subject }) => subject },

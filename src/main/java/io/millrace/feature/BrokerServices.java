@@ -13,6 +13,7 @@ import io.millrace.coordinator.transaction.service.TransactionOwners;
 import io.millrace.coordinator.transaction.service.TransactionService;
 import io.millrace.kafka.api.data.DataApis;
 import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.ScheduleTopics;
 import io.millrace.metadata.controller.Controller;
 import io.millrace.metadata.runtime.MetadataCommands;
 import io.millrace.metadata.service.ConfigService;
@@ -68,7 +69,10 @@ public record BrokerServices(
         Optional<AccessPolicy> policy = config.aclsEnabled()
                 ? Optional.of(new AccessPolicy(Set.copyOf(config.superUsers()), config.allowEveryoneIfNoAcl()))
                 : Optional.empty();
-        return new AclAuthorizer(policy, () -> cluster.image().security().acls());
+        return new AclAuthorizer(
+                policy,
+                () -> cluster.image().security().acls(),
+                topic -> ScheduleTopics.targetOf(cluster.image(), topic));
     }
 
     /** Returns a view of these services that rejects all mutations. */

@@ -49,6 +49,10 @@ public record RoutePermission(Operation operation, ResourceKind kind, String nam
         if (isGrantedBy(access)) {
             return Optional.empty();
         }
+        String denied = access.deniedResource(operation, kind, name);
+        if (!denied.equals(name)) {
+            return new RoutePermission(operation, kind, denied).denial(access, principal);
+        }
         if (operation == Operation.DESCRIBE && kind == ResourceKind.TOPIC) {
             return Optional.of(new Problem(ProblemCode.TOPIC_NOT_FOUND, "Topic '" + name + "' does not exist."));
         }

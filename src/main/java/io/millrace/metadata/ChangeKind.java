@@ -37,7 +37,9 @@ public enum ChangeKind {
     BACKUP_BUNDLES(65, "Backup bundles"),
     BALANCER_MOVE(70, "The balancer's moves"),
     /** Has no metadata change. Brokers at this level fetch missed entries and snapshot chunks from each other. */
-    QUORUM_CATCH_UP(75, "Incremental catch-up of the metadata log");
+    QUORUM_CATCH_UP(75, "Incremental catch-up of the metadata log"),
+    /** Has no metadata change. Brokers at this level keep and deliver the pending records of schedule topics. */
+    SCHEDULE_TOPICS(85, "Schedule topics");
 
     /** The highest feature level that this version supports. */
     public static final int HIGHEST = values()[values().length - 1].number;

@@ -6,6 +6,7 @@ import io.millrace.log.LogPosition;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.compaction.CleaningPlan;
 import io.millrace.log.compaction.CleaningPolicy;
+import io.millrace.log.compaction.LiveRecords;
 import io.millrace.log.compaction.LogCleaner;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.metadata.RemoteLogRange;
@@ -26,8 +27,10 @@ final class LogCleanup {
 
     private final PartitionLog partitionLog;
     private final StorageHealth health;
+    private final PartitionHolds holds;
 
-    LogCleanup(PartitionLog partitionLog, StorageHealth health) {
+    LogCleanup(PartitionLog partitionLog, StorageHealth health, PartitionHolds holds) {
+        this.holds = holds;
         this.partitionLog = partitionLog;
         this.health = health;
     }
@@ -49,6 +52,10 @@ final class LogCleanup {
                     partitionLog.topicPartition() + ": cannot delete records before offset " + target
                             + ", because the high watermark is " + highWatermark);
         }
+        Optional<String> held = holds.deletionError(target);
+        if (held.isPresent()) {
+            return Outcome.refused(OperationError.Reason.POLICY_VIOLATION, held.get());
+        }
         try {
             partitionLog.advanceLogStart(target);
             return Outcome.done(target);
@@ -58,7 +65,7 @@ final class LogCleanup {
     }
 
     /** Deletes the expired segments that are not held. After a failure they remain until the next round. */
-    void applyRetention(long highWatermark, Optional<RemoteLogRange> remote, PartitionHolds holds) {
+    void applyRetention(long highWatermark, Optional<RemoteLogRange> remote) {
         try {
             partitionLog.applyRetention(highWatermark, holds.copiedEndOffset(remote), holds.localHold(remote));
         } catch (IOException failure) {
@@ -87,7 +94,10 @@ final class LogCleanup {
     Optional<CleaningPlan> planCompaction(OptionalLong checkpoint, LogPosition lastStable, long nowMs) {
         try {
             partitionLog.rollForCompaction();
-            return CleaningPolicy.plan(partitionLog, checkpoint, lastStable, nowMs);
+            Optional<LiveRecords> live = holds.liveRecords();
+            return live.isPresent()
+                    ? CleaningPolicy.plan(partitionLog, checkpoint, lastStable, nowMs, live)
+                    : CleaningPolicy.plan(partitionLog, checkpoint, lastStable, nowMs);
         } catch (IOException | CorruptRecordException failure) {
             log.warn(
                     "{}: failed to check whether the log needs compaction: {}",
@@ -100,6 +110,13 @@ final class LogCleanup {
     /** Swaps in the cleaned segments and returns whether all were installed. */
     boolean installCompacted(LogCleaner.Cleaned cleaned) {
         try {
+            Optional<LiveRecords> live = holds.liveRecords();
+            if (live.isPresent()
+                    && CleaningPolicy.cleanableEndOffset(partitionLog, live.get()) < cleaned.firstDirtyOffset()) {
+                // A new reader, such as an added replica, could get a record but miss the one that made it obsolete.
+                LogCleaner.discard(cleaned.segments());
+                return false;
+            }
             return LogCleaner.install(partitionLog, cleaned);
         } catch (IOException failure) {
             log.warn(

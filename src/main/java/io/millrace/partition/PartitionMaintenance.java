@@ -36,6 +36,11 @@ public final class PartitionMaintenance {
         return partition.call(caller, writer -> writer.installCompacted(cleaned));
     }
 
+    /** Completes once the owner has run the steps that were queued or running before this call. */
+    public Future<Boolean> awaitEarlierSteps(Context caller) {
+        return partition.call(caller, writer -> true);
+    }
+
     /** Switches to the future replica. The result is false if too much remains to be copied. */
     public Future<Outcome<Boolean>> promoteFutureReplica(Context caller, LogMoves moves, FutureReplica copy) {
         return partition.call(caller, writer -> writer.promoteFutureReplica(moves, copy));

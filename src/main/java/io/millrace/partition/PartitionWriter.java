@@ -70,7 +70,7 @@ final class PartitionWriter implements FlushMember {
         this.flushState = new FlushState(partitionLog);
         this.health = new StorageHealth(partitionLog);
         this.withdrawal = new IsrWithdrawal(partition, health);
-        this.cleanup = new LogCleanup(partitionLog, health);
+        this.cleanup = new LogCleanup(partitionLog, health, partition.holds());
         this.appends = new LeaderAppends(partition, state, assignment, flushState, health, this::goOffline);
         this.deletions = new RecordDeletions(partitionLog, state, assignment, cleanup);
         this.followers = new FollowerTracking(partition, state, assignment, appends);
@@ -147,7 +147,7 @@ final class PartitionWriter implements FlushMember {
 
     void applyRetention() {
         if (!state.down()) {
-            cleanup.applyRetention(state.highWatermark(), partition.remoteRange(), partition.holds());
+            cleanup.applyRetention(state.highWatermark(), partition.remoteRange());
         }
     }
 
@@ -172,13 +172,18 @@ final class PartitionWriter implements FlushMember {
         if (state.down()) {
             return Optional.empty();
         }
-        if (state.role() instanceof ReplicaRole.Leader) {
-            partitionLog.setFullyReplicatedOffset(state.leader().fullyReplicatedOffset());
-        }
+        updateFullyReplicatedOffset();
         return cleanup.planCompaction(checkpoint, partition.snapshot().lastStable(), nowMs);
     }
 
+    private void updateFullyReplicatedOffset() {
+        if (state.role() instanceof ReplicaRole.Leader) {
+            partitionLog.setFullyReplicatedOffset(state.leader().fullyReplicatedOffset());
+        }
+    }
+
     boolean installCompacted(LogCleaner.Cleaned cleaned) {
+        updateFullyReplicatedOffset();
         return !state.retired() && cleanup.installCompacted(cleaned);
     }
 

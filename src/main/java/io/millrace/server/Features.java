@@ -21,6 +21,7 @@ public final class Features {
         features.add(new io.millrace.feature.search.SearchFeature());
         features.add(new io.millrace.feature.balancer.BalancerFeature());
         features.add(new io.millrace.feature.resources.ResourcesFeature());
+        features.add(new io.millrace.feature.schedules.SchedulesFeature());
         return features;
     }
 

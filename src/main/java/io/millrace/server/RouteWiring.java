@@ -150,7 +150,7 @@ final class RouteWiring {
         new TopicResource(
                         services.cluster(), mutatingServices.topics(), services.configs(), offsets, BuildVersion.text())
                 .addTo(routes);
-        new ProduceResource(autoCreation, producer, codec).addTo(routes);
+        new ProduceResource(autoCreation, producer, codec, services.cluster()).addTo(routes);
         new RecordResource(new TopicViews(services.cluster()), reads, offsets, codec, memory).addTo(routes);
     }
 

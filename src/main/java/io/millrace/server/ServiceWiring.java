@@ -43,6 +43,7 @@ import io.millrace.partition.service.ProduceValidator;
 import io.millrace.partition.service.ReadSource;
 import io.millrace.partition.service.RemoteRangeDeletions;
 import io.millrace.partition.service.ReplicaSelector;
+import io.millrace.partition.service.ScheduleValidator;
 import io.millrace.partition.service.StaleAclFetchGuard;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.security.audit.AuditLog;
@@ -198,6 +199,7 @@ final class ServiceWiring {
                         cluster,
                         coordinators.transactions().verification(),
                         validator,
+                        extensions.find(ScheduleValidator.class).orElse(ScheduleValidator.UNAVAILABLE),
                         reserve,
                         partitions.staleAclError()),
                 new StaleAclFetchGuard(fetches, partitions.staleAclError(), vertx),

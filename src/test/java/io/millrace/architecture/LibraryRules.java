@@ -70,6 +70,9 @@ final class LibraryRules {
     static final ArchRule cel = confined("dev.cel..", "log.filter.cel");
 
     @ArchTest
+    static final ArchRule cron = confined("com.cronutils..", "feature.schedules.timing");
+
+    @ArchTest
     static final ArchRule jose = confined("org.jose4j..", "security.token");
 
     @ArchTest

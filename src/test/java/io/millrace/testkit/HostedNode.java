@@ -33,6 +33,7 @@ import io.millrace.partition.service.HostedTransactionMarkers;
 import io.millrace.partition.service.PartitionRef;
 import io.millrace.partition.service.ProduceValidator;
 import io.millrace.partition.service.ReplicaSelector;
+import io.millrace.partition.service.ScheduleValidator;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -102,6 +103,7 @@ public final class HostedNode implements AutoCloseable {
                 () -> image,
                 transactions,
                 ProduceValidator.NONE,
+                ScheduleValidator.UNAVAILABLE,
                 new LowDiskSpaceState(),
                 Optional::empty);
         fetch = new HostedFetchService(

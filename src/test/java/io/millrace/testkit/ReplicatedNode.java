@@ -28,6 +28,7 @@ import io.millrace.partition.replication.ReplicationThrottle.Side;
 import io.millrace.partition.retention.PartitionHold;
 import io.millrace.partition.service.HostedProduceService;
 import io.millrace.partition.service.ProduceValidator;
+import io.millrace.partition.service.ScheduleValidator;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -145,6 +146,7 @@ public final class ReplicatedNode {
                 () -> image,
                 new FakeVerification(),
                 ProduceValidator.NONE,
+                ScheduleValidator.UNAVAILABLE,
                 disks.lowSpaceState(),
                 Optional::empty);
     }

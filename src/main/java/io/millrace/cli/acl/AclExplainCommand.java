@@ -4,6 +4,7 @@ import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.security.access.AccessPolicy;
 import io.millrace.security.access.AclAccess;
 import io.millrace.security.access.AclEntry;
@@ -14,6 +15,7 @@ import io.millrace.security.access.Operation;
 import io.millrace.security.access.PrincipalParser;
 import io.millrace.security.access.ResourceKind;
 import io.millrace.security.access.Roles;
+import io.millrace.security.access.ScheduleTargets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -24,9 +26,14 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.InvalidTopicException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -80,7 +87,8 @@ final class AclExplainCommand implements Callable<Integer> {
                     .toList();
             AclSet index = AclSet.NONE.with(rules).with(Roles.of(rules));
             Caller caller = new Caller(subject.principal(), host, groups);
-            AuthorizationDecision authorizationDecision = new AclAccess(policy(admin), index, caller)
+            AuthorizationDecision authorizationDecision = new AclAccess(
+                            policy(admin), index, caller, targets(admin, asked))
                     .explain(
                             Operation.of(subject.operation().code()).orElseThrow(),
                             ResourceKind.of(asked.resourceType().code()).orElseThrow(),
@@ -112,7 +120,37 @@ final class AclExplainCommand implements Callable<Integer> {
                 "The resource has no ACLs, so allow.everyone.if.no.acl.found=" + authorizationDecision.allowed()
                         + " applies.";
             case NO_MATCH -> "None of the ACLs on the resource allows this operation:";
+            case SCHEDULE_TARGET -> "This is a schedule topic, and the principal may not write to its schedule.target.";
         };
+    }
+
+    /** Looks up the target of the topic in question, if a decision can depend on it. */
+    private ScheduleTargets targets(Admin admin, ResourcePattern asked)
+            throws InterruptedException, ExecutionException {
+        if (asked.resourceType() != ResourceType.TOPIC || subject.operation() != AclOperation.WRITE) {
+            return ScheduleTargets.NONE;
+        }
+        ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, asked.name());
+        try {
+            Config config = admin.describeConfigs(List.of(topic))
+                    .values()
+                    .values()
+                    .iterator()
+                    .next()
+                    .get();
+            ConfigEntry target = config.get(ScheduleSettings.TARGET_KEY);
+            return name ->
+                    target != null && name.equals(asked.name()) ? target.value().trim() : "";
+        } catch (ExecutionException failure) {
+            if (failure.getCause() instanceof TopicAuthorizationException) {
+                console.printErr("You may not describe the configs of " + asked.name()
+                        + ", so it is assumed not to be a schedule topic.");
+            } else if (!(failure.getCause() instanceof UnknownTopicOrPartitionException
+                    || failure.getCause() instanceof InvalidTopicException)) {
+                throw failure;
+            }
+            return ScheduleTargets.NONE;
+        }
     }
 
     private static AccessPolicy policy(Admin admin) throws InterruptedException, ExecutionException {

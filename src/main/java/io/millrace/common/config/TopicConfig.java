@@ -1,6 +1,8 @@
 package io.millrace.common.config;
 
+import io.millrace.common.config.key.ConfigKey;
 import io.millrace.common.config.key.ConfigTable;
+import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.common.config.topic.SchemaChecks;
 import io.millrace.common.config.topic.TableSettings;
 import io.millrace.common.config.topic.ThrottledReplicas;
@@ -21,14 +23,21 @@ public final class TopicConfig {
     private final Map<String, String> overrides;
     private final TopicSettings settings;
     private final TierSettings tier;
+    private final boolean validatesRecords;
 
     private TopicConfig(BrokerConfig broker, Map<String, String> overrides) {
         this.broker = broker;
         this.overrides = Map.copyOf(overrides);
-        this.settings = TopicSettings.read(key -> broker.layers()
-                .resource(key, this.overrides, ConfigSource.DYNAMIC_TOPIC)
-                .value());
+        this.settings = TopicSettings.read(key -> resolve(key).value());
         this.tier = broker.hasRemoteStore() ? settings.tier() : settings.tier().withoutRemoteStorage();
+        this.validatesRecords =
+                settings.schemaChecks().isEnabled() || settings.schedule().enabled();
+    }
+
+    private ConfigValue resolve(ConfigKey key) {
+        return ScheduleSettings.isEnabled(overrides) && !overrides.containsKey(key.name())
+                ? broker.layers().resource(key, ScheduleSettings.DEFAULTS, ConfigSource.DEFAULT)
+                : broker.layers().resource(key, overrides, ConfigSource.DYNAMIC_TOPIC);
     }
 
     /** Returns the config of a topic without overrides on a broker with the default configuration. */
@@ -64,14 +73,41 @@ public final class TopicConfig {
             return Optional.of("min.compaction.lag.ms (%d) must not be greater than max.compaction.lag.ms (%d)."
                     .formatted(config.minCompactionLagMs(), config.maxCompactionLagMs()));
         }
-        return config.settings.tier().validationError(config, broker.hasRemoteStore());
+        return config.scheduleConflict()
+                .map(conflict -> "A schedule topic cannot have " + conflict)
+                .or(() -> config.settings.tier().validationError(config, broker.hasRemoteStore()));
+    }
+
+    private Optional<String> scheduleConflict() {
+        if (!schedule().enabled()) {
+            return Optional.empty();
+        }
+        if (policyIncludesCompact()) {
+            return Optional.of("cleanup.policy=compact, because compaction would remove pending records that share a"
+                    + " key. Use the schedule-id header to replace records.");
+        }
+        if (!logAppendTime()) {
+            return Optional.of("message.timestamp.type=CreateTime, because delays count from the log append time.");
+        }
+        if (settings.tier().enabled()) {
+            return Optional.of(
+                    "remote.storage.enable=true, because pending records must stay on local disk. Enable it on the target topic instead.");
+        }
+        if (isDeadLetterTopic()) {
+            return Optional.of(
+                    "errors.deadletterqueue.group.enable=true, because any group could then write to its target.");
+        }
+        return table().enabled()
+                ? Optional.of(
+                        "table.enable=true, because its records are removed once they are delivered. Enable it on the target topic instead.")
+                : Optional.empty();
     }
 
     /** Returns every listed or set key with its value and source, in table order. */
     public List<ConfigValue> describe() {
         return ConfigTable.TOPIC.keys().stream()
                 .filter(key -> !key.hidden() || overrides.containsKey(key.name()))
-                .map(key -> broker.layers().resource(key, overrides, ConfigSource.DYNAMIC_TOPIC))
+                .map(this::resolve)
                 .toList();
     }
 
@@ -223,6 +259,11 @@ public final class TopicConfig {
         return tier;
     }
 
+    /** Whether produced records are read before they are appended, for their schemas or their due times. */
+    public boolean validatesRecords() {
+        return validatesRecords;
+    }
+
     /** The schema validation configs. */
     public SchemaChecks schemaChecks() {
         return settings.schemaChecks();
@@ -233,6 +274,11 @@ public final class TopicConfig {
         return settings.table();
     }
 
+    /** The configs that make the topic a schedule topic. */
+    public ScheduleSettings schedule() {
+        return settings.schedule();
+    }
+
     /** Returns the enabled keys that make retention wait until the records have been copied elsewhere. */
     public List<String> retentionHoldKeys() {
         List<String> keys = new ArrayList<>();
@@ -241,6 +287,9 @@ public final class TopicConfig {
         }
         if (table().enabled() && table().holdRetentionMs() > 0) {
             keys.add(TableSettings.ENABLE_KEY);
+        }
+        if (schedule().enabled()) {
+            keys.add(ScheduleSettings.TARGET_KEY);
         }
         return keys;
     }

@@ -2,6 +2,7 @@ package io.millrace.common.config;
 
 import io.millrace.common.config.key.ConfigKey;
 import io.millrace.common.config.key.ConfigTable;
+import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.common.config.topic.SchemaChecks;
 import io.millrace.common.config.topic.TableSettings;
 import io.millrace.common.config.topic.ThrottledReplicas;
@@ -41,6 +42,7 @@ record TopicSettings(
         ThrottledReplicas followerThrottled,
         boolean takesDeadLetters,
         SchemaChecks schemaChecks,
+        ScheduleSettings schedule,
         TierSettings tier,
         TableSettings table) {
 
@@ -85,6 +87,10 @@ record TopicSettings(
                         values.flag("confluent.value.schema.validation"),
                         subject(values.enumValue("confluent.key.subject.name.strategy")),
                         subject(values.enumValue("confluent.value.subject.name.strategy"))),
+                new ScheduleSettings(
+                        values.text(ScheduleSettings.TARGET_KEY).orElse("").trim(),
+                        values.number(ScheduleSettings.MAX_DELAY_KEY),
+                        values.number(ScheduleSettings.DELIVERY_TIMEOUT_KEY)),
                 TierSettings.of(values),
                 new TableSettings(
                         values.flag("table.enable"),

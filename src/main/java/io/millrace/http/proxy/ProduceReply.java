@@ -1,6 +1,7 @@
 package io.millrace.http.proxy;
 
 import io.millrace.common.Outcome;
+import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ErrorFormat;
 import io.millrace.http.MediaTypes;
@@ -42,6 +43,9 @@ final class ProduceReply {
             offsets.add(answer);
         }
         JsonObject body = new JsonObject().put("offsets", offsets);
+        if (ScheduleSettings.isEnabled(topic.overrides())) {
+            body.put("schedule_topic", topic.name()); // The request may have named its target.
+        }
         if (errorFormat == ErrorFormat.CONFLUENT || encoded.valueSchema().isPresent()) {
             body.put("key_schema_id", encoded.keySchema().orElse(null))
                     .put("value_schema_id", encoded.valueSchema().orElse(null));

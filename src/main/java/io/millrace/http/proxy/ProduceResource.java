@@ -9,6 +9,7 @@ import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.WRITE;
 
 import io.millrace.common.Outcome;
+import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.BodySchema;
@@ -16,6 +17,7 @@ import io.millrace.http.ErrorFormat;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.StrimziValidation;
 import io.millrace.http.decoding.EncodedRecords;
@@ -26,6 +28,10 @@ import io.millrace.http.records.IncomingRecord;
 import io.millrace.http.records.RecordParser;
 import io.millrace.http.records.RecordProducer;
 import io.millrace.http.records.RecordProducer.RecordLocation;
+import io.millrace.http.records.ScheduleFields;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.ScheduleTopics;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.service.TopicAutoCreation;
 import io.vertx.core.Future;
@@ -42,8 +48,10 @@ public final class ProduceResource {
     private final TopicAutoCreation topics;
     private final RecordProducer producer;
     private final PayloadCodec codec;
+    private final ClusterView cluster;
 
-    public ProduceResource(TopicAutoCreation topics, RecordProducer producer, PayloadCodec codec) {
+    public ProduceResource(TopicAutoCreation topics, RecordProducer producer, PayloadCodec codec, ClusterView cluster) {
+        this.cluster = cluster;
         this.codec = codec;
         this.topics = topics;
         this.producer = producer;
@@ -56,6 +64,9 @@ public final class ProduceResource {
                 .with("headers", listOf(header))
                 .with("timestamp", number())
                 .with("partition", number());
+        for (String field : ScheduleFields.NAMES) {
+            record = record.with(field, anyValue());
+        }
         BodySchema body = object().withRequired("records", listOf(record))
                 .with("key_schema_id", number())
                 .with("key_schema", text())
@@ -80,18 +91,52 @@ public final class ProduceResource {
         EmbeddedFormat format = EmbeddedFormat.ofBody(request.mediaType());
         boolean async = request.queryFlag("async");
         boolean valuesNeeded = request.errorFormat() == ErrorFormat.STRIMZI;
-        List<IncomingRecord> read = RecordParser.records(request.body().getBytes(), format, valuesNeeded);
+        ScheduleFields schedule = new ScheduleFields();
+        List<IncomingRecord> read = RecordParser.records(request.body().getBytes(), format, valuesNeeded, schedule);
         List<IncomingRecord> records = partition.isEmpty()
                 ? read
                 : read.stream().map(record -> on(record, partition)).toList();
         SchemaFields schemas =
                 format.hasSchema() ? SchemaFields.read(request.body().getBytes()) : SchemaFields.NONE;
-        String name = request.pathParameter("topic");
+        String name = schedule.isUsed() ? scheduleTopic(request) : request.pathParameter("topic");
         return topics.findOrCreate(name, () -> request.permissions().requireCreation(name))
                 .map(Problems::valueOf)
                 .compose(topic -> codec.visibleTo(request.permissions())
-                        .encode(topic.name(), format, schemas, records)
+                        .encode(schemaTopic(topic), format, schemas, records)
                         .compose(encoded -> produce(topic, encoded, request.errorFormat(), async)));
+    }
+
+    /** Returns the request's topic if it is a schedule topic, and otherwise the one schedule topic that delivers to it. */
+    private String scheduleTopic(ApiRequest request) {
+        String name = request.pathParameter("topic");
+        ClusterImage image = cluster.image();
+        if (!ScheduleTopics.targetOf(image, name).isEmpty()) {
+            return name;
+        }
+        List<String> found = image.topicsByName().values().stream()
+                .filter(topic -> ScheduleSettings.targetOf(topic.overrides()).equals(name)
+                        && request.permissions().canSeeTopic(topic.name()))
+                .map(TopicRegistration::name)
+                .sorted()
+                .toList();
+        if (found.size() != 1) {
+            throw new RequestRejectedException(
+                    ProblemCode.UNPROCESSABLE,
+                    found.isEmpty()
+                            ? "The records have scheduling fields, but no schedule topic delivers to '" + name
+                                    + "'. Create one with: millrace topic create " + name + "-later -c schedule.target="
+                                    + name
+                            : "Several schedule topics deliver to '" + name + "', including " + found.get(0) + " and "
+                                    + found.get(1) + ". Produce to one of them.");
+        }
+        request.permissions().require(RoutePermission.onTopic(WRITE, found.get(0)));
+        return found.get(0);
+    }
+
+    /** A scheduled record is read from its target, so its schemas belong to that topic's subjects. */
+    private static String schemaTopic(TopicRegistration topic) {
+        String target = ScheduleSettings.targetOf(topic.overrides());
+        return target.isEmpty() ? topic.name() : target;
     }
 
     private Future<ApiReply> produce(

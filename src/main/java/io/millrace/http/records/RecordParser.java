@@ -20,6 +20,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,12 @@ public final class RecordParser {
      * @param valuesNeeded whether a record without a value is rejected instead of getting a null value
      */
     public static List<IncomingRecord> records(byte[] body, EmbeddedFormat format, boolean valuesNeeded) {
+        return records(body, format, valuesNeeded, null);
+    }
+
+    /** As {@link #records(byte[], EmbeddedFormat, boolean)}, also accepting scheduling fields unless {@code schedule} is null. */
+    public static List<IncomingRecord> records(
+            byte[] body, EmbeddedFormat format, boolean valuesNeeded, @Nullable ScheduleFields schedule) {
         try (JsonParser parser = JSON.createParser(body)) {
             if (parser.nextToken() == null) {
                 throw new RequestRejectedException(
@@ -56,7 +63,7 @@ public final class RecordParser {
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
                 if (parser.currentName().equals("records")) {
                     expect(parser, parser.nextToken(), JsonToken.START_ARRAY, "records", 1);
-                    readAll(parser, body, format, valuesNeeded, records);
+                    readAll(parser, body, format, valuesNeeded, schedule, records);
                 } else if (SCHEMAS.contains(parser.currentName()) && format.hasSchema()) {
                     parser.nextToken(); // SchemaFields reads them.
                     parser.skipChildren();
@@ -75,7 +82,12 @@ public final class RecordParser {
     }
 
     private static void readAll(
-            JsonParser parser, byte[] body, EmbeddedFormat format, boolean valuesNeeded, List<IncomingRecord> records)
+            JsonParser parser,
+            byte[] body,
+            EmbeddedFormat format,
+            boolean valuesNeeded,
+            @Nullable ScheduleFields schedule,
+            List<IncomingRecord> records)
             throws IOException {
         while (parser.nextToken() != JsonToken.END_ARRAY) {
             if (records.size() == MAX_RECORDS) {
@@ -84,7 +96,7 @@ public final class RecordParser {
                         "The request body contains more than " + MAX_RECORDS + " records. Send them as NDJSON.");
             }
             try {
-                records.add(record(parser, body, 0, format, valuesNeeded, 1));
+                records.add(record(parser, body, 0, format, valuesNeeded, schedule, 1));
             } catch (RequestRejectedException refused) {
                 Problem problem = refused.problem();
                 throw new RequestRejectedException(new Problem(
@@ -103,7 +115,7 @@ public final class RecordParser {
     public static IncomingRecord line(byte[] bytes, int from, int length, EmbeddedFormat format, long number) {
         try (JsonParser parser = JSON.createParser(bytes, from, length)) {
             parser.nextToken();
-            IncomingRecord record = record(parser, bytes, from, format, false, number);
+            IncomingRecord record = record(parser, bytes, from, format, false, null, number);
             end(parser, number);
             return record;
         } catch (IOException malformed) {
@@ -113,13 +125,20 @@ public final class RecordParser {
 
     /** Parses the parser's current object. {@code from} is the offset of the parser's input in {@code bytes}. */
     private static IncomingRecord record(
-            JsonParser parser, byte[] bytes, int from, EmbeddedFormat format, boolean valueNeeded, long firstLine)
+            JsonParser parser,
+            byte[] bytes,
+            int from,
+            EmbeddedFormat format,
+            boolean valueNeeded,
+            @Nullable ScheduleFields schedule,
+            long firstLine)
             throws IOException {
         expect(parser, parser.currentToken(), JsonToken.START_OBJECT, "a record", firstLine);
         ByteBuffer key = null;
         ByteBuffer value = null;
         boolean valued = !valueNeeded;
         List<RecordHeader> headers = List.of();
+        List<RecordHeader> timing = List.of();
         Optional<Integer> partition = Optional.empty();
         long timestampMs = IncomingRecord.NOW;
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
@@ -140,7 +159,17 @@ public final class RecordParser {
                     timestampMs = token == JsonToken.VALUE_NULL
                             ? IncomingRecord.NOW
                             : number(parser, "timestamp", Long.MAX_VALUE);
-                default -> throw unknown(parser, "a record", "headers, key, partition, timestamp, value");
+                default -> {
+                    if (schedule == null || !ScheduleFields.NAMES.contains(field)) {
+                        throw unknown(
+                                parser,
+                                "a record",
+                                "headers, key, partition, timestamp, value"
+                                        + (schedule == null ? "" : ", " + String.join(", ", ScheduleFields.NAMES)));
+                    }
+                    timing =
+                            concat(timing, schedule.read(parser, field).stream().toList());
+                }
             }
         }
         if (!valued) {
@@ -149,7 +178,13 @@ public final class RecordParser {
                     "A record has no 'value' field. To send a null value, set it to null.",
                     "Instance does not have required property \"value\"");
         }
-        return new IncomingRecord(partition, timestampMs, key, value, headers);
+        return new IncomingRecord(partition, timestampMs, key, value, concat(headers, timing));
+    }
+
+    private static List<RecordHeader> concat(List<RecordHeader> first, List<RecordHeader> second) {
+        return second.isEmpty()
+                ? first
+                : Stream.concat(first.stream(), second.stream()).toList();
     }
 
     private static @Nullable ByteBuffer key(JsonParser parser, byte[] bytes, int from, EmbeddedFormat format)

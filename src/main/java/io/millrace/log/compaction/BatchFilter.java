@@ -35,9 +35,13 @@ final class BatchFilter {
     }
 
     private final KeyOffsetMap lastOffsets;
+    /** If present, it decides in place of {@link #lastOffsets}. */
+    private final @Nullable LiveRecords live;
+
     private final Round round;
 
-    BatchFilter(KeyOffsetMap lastOffsets, Round round) {
+    BatchFilter(KeyOffsetMap lastOffsets, @Nullable LiveRecords live, Round round) {
+        this.live = live;
         this.lastOffsets = lastOffsets;
         this.round = round;
     }
@@ -76,7 +80,10 @@ final class BatchFilter {
         return kept == batch.recordCount() && !newHorizon ? retainWhole(batch) : copyOf(batch, newHorizon);
     }
 
-    private boolean shouldRetain(RecordBatch batch, RecordReader record) {
+    private boolean shouldRetain(RecordBatch batch, RecordReader record) throws CorruptRecordException {
+        if (live != null && !batch.isControl()) {
+            return live.isLive(record);
+        }
         if (batch.isControl() || record.offset() > lastOffsets.latestOffset()) {
             return true;
         }

@@ -5,6 +5,7 @@ import io.millrace.log.CleanableSegment;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.producer.LastWrites;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The plan for one compaction of a log, based on the owner's view of the log. Immutable.
@@ -12,6 +13,7 @@ import java.util.List;
  * @param segments the sealed segments from the log start, oldest first
  * @param firstDirtyOffset the first offset that has never been compacted
  * @param fullyReplicatedOffset tombstones and markers at or after this offset are retained, because some replica may not have them
+ * @param liveRecords selects the records to retain; empty to retain the latest record of each key
  */
 public record CleaningPlan(
         PartitionLog log,
@@ -20,7 +22,8 @@ public record CleaningPlan(
         LastWrites lastWrites,
         long fullyReplicatedOffset,
         TopicConfig config,
-        long nowMs) {
+        long nowMs,
+        Optional<LiveRecords> liveRecords) {
     /** Returns the end of the cleanable range (exclusive). */
     long endOffset() {
         return segments.get(segments.size() - 1).endOffset();

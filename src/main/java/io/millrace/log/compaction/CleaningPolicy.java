@@ -24,12 +24,21 @@ public final class CleaningPolicy {
      */
     public static Optional<CleaningPlan> plan(PartitionLog log, OptionalLong checkpoint, LogPosition stable, long nowMs)
             throws IOException, CorruptRecordException {
+        return log.config().cleanupCompact()
+                ? plan(log, checkpoint, stable, nowMs, Optional.empty())
+                : Optional.empty();
+    }
+
+    /** As {@link #plan(PartitionLog, OptionalLong, LogPosition, long)}, whatever the log's cleanup policy is. */
+    public static Optional<CleaningPlan> plan(
+            PartitionLog log, OptionalLong checkpoint, LogPosition stable, long nowMs, Optional<LiveRecords> live)
+            throws IOException, CorruptRecordException {
         TopicConfig config = log.config();
-        if (!config.cleanupCompact()) {
-            return Optional.empty();
-        }
-        List<CleanableSegment> sealed = log.swap().cleanable(stable);
-        long firstDirtyOffset = firstDirtyOffset(log, checkpoint, sealed);
+        List<CleanableSegment> all = log.swap().cleanable(stable);
+        long firstDirtyOffset = firstDirtyOffset(log, checkpoint, all);
+        long limit = live.map(records -> cleanableEndOffset(log, records)).orElse(Long.MAX_VALUE);
+        List<CleanableSegment> sealed =
+                all.stream().takeWhile(segment -> segment.endOffset() <= limit).toList();
         List<CleanableSegment> segments = applyMinCompactionLag(sealed, firstDirtyOffset, config, nowMs);
         long cleanBytes = 0;
         long dirtyBytes = 0;
@@ -52,8 +61,14 @@ public final class CleaningPolicy {
                         log.swap().lastWrites(),
                         log.fullyReplicatedOffset(),
                         config,
-                        nowMs))
+                        nowMs,
+                        live))
                 : Optional.empty();
+    }
+
+    /** Returns the offset up to which records that are no longer live can be removed. */
+    public static long cleanableEndOffset(PartitionLog log, LiveRecords live) {
+        return Math.min(live.endOffset(), log.fullyReplicatedOffset());
     }
 
     /** Ignores a checkpoint outside the log, which belongs to an earlier topic or predates a truncation. */

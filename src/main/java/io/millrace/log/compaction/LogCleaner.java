@@ -61,6 +61,10 @@ public final class LogCleaner {
 
     /** Executes a plan. Reads and writes files, but changes nothing that readers see. */
     public Cleaned clean(CleaningPlan plan) throws IOException, CorruptRecordException {
+        if (plan.liveRecords().isPresent()) {
+            return new Cleaned(
+                    copy(plan, new KeyOffsetMap(KeyOffsetMap.bytesFor(1)), plan.endOffset()), plan.endOffset());
+        }
         long dirtyCount = plan.endOffset() - plan.firstDirtyOffset();
         KeyOffsetMap map = new KeyOffsetMap(Math.min(mapBytes, KeyOffsetMap.bytesFor(dirtyCount)));
         buildOffsetMap(plan, map);
@@ -126,6 +130,7 @@ public final class LogCleaner {
                 plan.log().abortedTransactions(plan.segments().get(0).baseOffset(), plan.endOffset()));
         BatchFilter filter = new BatchFilter(
                 map,
+                plan.liveRecords().orElse(null),
                 new BatchFilter.Round(
                         plan.lastWrites(),
                         endOffset,
@@ -192,7 +197,8 @@ public final class LogCleaner {
         return groups;
     }
 
-    private static void discard(List<CleanedSegment> outputs) throws IOException {
+    /** Deletes cleaned segments that will not be installed. */
+    public static void discard(List<CleanedSegment> outputs) throws IOException {
         for (CleanedSegment output : outputs) {
             output.discard();
         }

@@ -17,6 +17,7 @@ import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
 import io.millrace.metadata.MetadataChange.ClientMetricsChanged;
 import io.millrace.metadata.MetadataChange.GroupConfigChanged;
 import io.millrace.metadata.MetadataChange.TopicConfigChanged;
+import io.millrace.metadata.ScheduleTopics;
 import io.millrace.metadata.TopicNames;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.AlterConfig.BrokerTarget;
@@ -101,6 +102,7 @@ final class ConfigDecisions {
         if (after instanceof Outcome.Done<Map<String, String>> done) {
             Optional<String> complaint = TopicConfig.validationError(broker, done.value())
                     .or(() -> TopicDecisions.tieringError(name, done.value()))
+                    .or(() -> ScheduleTopics.alterationError(found.get(), done.value()))
                     .or(() -> TopicConfig.of(broker, done.value())
                             .tier()
                             .transitionError(TopicConfig.of(broker, before).tier()));

@@ -2,6 +2,7 @@ package io.millrace.metadata.controller;
 
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
@@ -61,10 +62,18 @@ public final class FeatureLevelDecisions {
     private static Optional<ChangeKind> firstUnsupported(ClusterState state, List<MetadataChange> changes) {
         return changes.stream()
                 .filter(change -> !(change instanceof FeatureLevelRaised))
-                .map(MetadataChange::kind)
+                .map(FeatureLevelDecisions::requiredKind)
                 .distinct()
                 .filter(kind -> !state.isSupported(kind))
                 .findFirst();
+    }
+
+    /** Every version can store a topic's configs, but an older one would treat a schedule topic as an ordinary one. */
+    private static ChangeKind requiredKind(MetadataChange change) {
+        return change instanceof MetadataChange.TopicCreated created
+                        && ScheduleSettings.isEnabled(created.topic().overrides())
+                ? ChangeKind.SCHEDULE_TOPICS
+                : change.kind();
     }
 
     private static String errorMessage(ClusterState state, ChangeKind kind, Map<Integer, Integer> followed) {

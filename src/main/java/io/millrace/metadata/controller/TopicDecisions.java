@@ -6,6 +6,7 @@ import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.TopicConfig;
+import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.common.text.Amounts;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.EffectiveConfigs;
@@ -15,6 +16,7 @@ import io.millrace.metadata.MetadataChange.TopicCreated;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.MirrorTopic;
 import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.ScheduleTopics;
 import io.millrace.metadata.TopicNames;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.placement.ReplicaPlacement;
@@ -47,7 +49,8 @@ final class TopicDecisions {
             return new Outcome.Refused<>(refused.error());
         }
         Map<String, String> overrides = ((Outcome.Done<Map<String, String>>) configs).value();
-        Optional<String> misplaced = tieringError(command.name(), overrides);
+        Optional<String> misplaced = tieringError(command.name(), overrides)
+                .or(() -> ScheduleTopics.creationError(image, command.name(), overrides));
         if (misplaced.isPresent()) {
             return Outcome.refused(Reason.INVALID_CONFIG, misplaced.get());
         }
@@ -100,6 +103,12 @@ final class TopicDecisions {
                     ("%s is a mirror topic, and its partition count follows the source topic at %s. Add the"
                                     + " partitions in the source cluster.")
                             .formatted(topic.name(), source.get().address()));
+        }
+        if (ScheduleSettings.isEnabled(topic.overrides())) {
+            return Outcome.refused(
+                    Reason.POLICY_VIOLATION,
+                    topic.name() + " is a schedule topic. With more partitions, keys would map to other partitions, and"
+                            + " pending records could no longer be canceled or replaced. Create another schedule topic with the same target.");
         }
         int present = topic.partitions().size();
         if (command.count() <= present) {

@@ -79,7 +79,7 @@ final class FeatureChangeCodec {
         ChangeKind kind = ChangeKind.forNumber(number)
                 .orElseThrow(() -> new NewerVersionException("a metadata record of type " + number + " was"));
         return switch (kind) {
-            case FIRST, STREAMS_GROUPS, TERM_CHECKS, BACKUP_BUNDLES, QUORUM_CATCH_UP ->
+            case FIRST, STREAMS_GROUPS, TERM_CHECKS, BACKUP_BUNDLES, QUORUM_CATCH_UP, SCHEDULE_TOPICS ->
                 throw new IOException("unexpected metadata record type " + number);
             case KAFKA_TAKEN_OVER ->
                 new KafkaImported(

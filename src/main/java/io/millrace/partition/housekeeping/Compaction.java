@@ -70,7 +70,8 @@ final class Compaction {
     Future<Void> round() {
         progressed = false;
         List<HostedPartition> compacted = hostedPartitions.all().stream()
-                .filter(hosted -> hosted.log().config().cleanupCompact())
+                .filter(hosted -> hosted.log().config().cleanupCompact()
+                        || hosted.log().config().schedule().enabled())
                 .toList();
         failing.retainAll(new HashSet<>(compacted));
         topicIds.keySet()

@@ -3,6 +3,7 @@ package io.millrace.partition.retention;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.RetentionHold;
 import io.millrace.log.RetentionHold.OffsetRange;
+import io.millrace.log.compaction.LiveRecords;
 import io.millrace.metadata.RemoteLogRange;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +37,16 @@ public interface PartitionHold {
      * @param remote the same range that {@link #copiedEndOffset} was given in this round
      */
     int deletableCount(List<OffsetRange> expired, Optional<RemoteLogRange> remote, long nowMs);
+
+    /** Returns why DeleteRecords may not remove the records before an offset; normally empty. */
+    default Optional<String> deletionError(long beforeOffset) {
+        return Optional.empty();
+    }
+
+    /** Returns what lets the log cleaner remove the records that this hold no longer needs; normally empty. */
+    default Optional<LiveRecords> liveRecords() {
+        return Optional.empty();
+    }
 
     /** Creates a hold on the partition's expired remote segments, which is confined to the caller. Any thread. */
     default RetentionHold newRemoteHold() {

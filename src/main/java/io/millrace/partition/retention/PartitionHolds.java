@@ -3,6 +3,7 @@ package io.millrace.partition.retention;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.RetentionHold;
 import io.millrace.log.RetentionHold.OffsetRange;
+import io.millrace.log.compaction.LiveRecords;
 import io.millrace.metadata.RemoteLogRange;
 import java.util.List;
 import java.util.Optional;
@@ -71,6 +72,22 @@ public final class PartitionHolds {
         };
     }
 
+    /** Returns the first {@link PartitionHold#deletionError}. */
+    public Optional<String> deletionError(long beforeOffset) {
+        if (partitionLog.config().schedule().enabled() && isHoldMissing()) {
+            return Optional.of(partitionLog.topicPartition() + " belongs to a schedule topic, and this build cannot"
+                    + " determine which of its records are pending. Run a build that includes schedules.");
+        }
+        return holds.stream()
+                .flatMap(hold -> hold.deletionError(beforeOffset).stream())
+                .findFirst();
+    }
+
+    /** Returns the first {@link PartitionHold#liveRecords}. */
+    public Optional<LiveRecords> liveRecords() {
+        return holds.stream().flatMap(hold -> hold.liveRecords().stream()).findFirst();
+    }
+
     private int countBelowLogStart(List<OffsetRange> expired) {
         long logStartOffset = partitionLog.logStartOffset();
         return (int) expired.stream()
@@ -83,7 +100,7 @@ public final class PartitionHolds {
             if (holds.stream().noneMatch(hold -> hold.configKey().equals(key))) {
                 if (!warned.getAndSet(true)) {
                     log.warn(
-                            "{}: retention is suspended, because the topic has {}=true and this build does not include"
+                            "{}: retention is suspended, because the topic sets {} and this build does not include"
                                     + " that feature. Run a build that includes it, or disable it for the topic",
                             partitionLog.topicPartition(),
                             key);

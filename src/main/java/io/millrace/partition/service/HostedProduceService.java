@@ -41,6 +41,7 @@ public final class HostedProduceService implements ProduceService {
      *
      * @param coordinators consulted before the first append of a transaction
      * @param guard consulted before every append to a topic that has record validation enabled
+     * @param schedules consulted before every append to a schedule topic
      * @param lowSpaceState the free disk space state
      * @param staleAclError the reason why credentials and ACLs may be stale; normally empty
      */
@@ -52,6 +53,7 @@ public final class HostedProduceService implements ProduceService {
             ClusterView cluster,
             TransactionVerification coordinators,
             ProduceValidator guard,
+            ScheduleValidator schedules,
             LowDiskSpaceState lowSpaceState,
             Supplier<Optional<OperationError>> staleAclError) {
         this.vertx = vertx;
@@ -59,7 +61,7 @@ public final class HostedProduceService implements ProduceService {
         this.verticles = verticles;
         this.lookup = new PartitionLookup(directory, cluster);
         this.coordinators = coordinators;
-        this.validationQueue = new OrderedValidationQueue(guard);
+        this.validationQueue = new OrderedValidationQueue(guard, schedules);
         this.lowSpaceState = lowSpaceState;
         this.staleAclError = staleAclError;
     }
@@ -107,7 +109,7 @@ public final class HostedProduceService implements ProduceService {
         } else if (lowSpaceState.isAnyLow() && !hasDiskSpace(hosted.get())) {
             lowSpaceState.recordRejected();
             hosted.get().reject(batch, slot, command.records(), diskFullError(hosted.get()));
-        } else if (hosted.get().log().config().schemaChecks().isEnabled()) {
+        } else if (hosted.get().log().config().validatesRecords()) {
             validateAndAppend(caller, batch, slot, hosted.get(), command);
         } else {
             hosted.get().append(batch, slot, command.records());
@@ -116,15 +118,14 @@ public final class HostedProduceService implements ProduceService {
 
     private void validateAndAppend(
             Context caller, AppendBatch batch, int slot, HostedPartition partition, AppendCommand command) {
-        validationQueue.validate(
-                caller, partition, command.records(), partition.log().config().schemaChecks(), complaint -> {
-                    if (complaint.isPresent()) {
-                        partition.reject(batch, slot, command.records(), complaint.get());
-                    } else {
-                        partition.append(batch, slot, command.records());
-                        verticles.wakeOwners();
-                    }
-                });
+        validationQueue.validate(caller, partition, command.records(), complaint -> {
+            if (complaint.isPresent()) {
+                partition.reject(batch, slot, command.records(), complaint.get());
+            } else {
+                partition.append(batch, slot, command.records());
+                verticles.wakeOwners();
+            }
+        });
     }
 
     private boolean hasDiskSpace(HostedPartition partition) {

@@ -1,7 +1,7 @@
 package io.millrace.partition.service;
 
 import io.millrace.common.OperationError;
-import io.millrace.common.config.topic.SchemaChecks;
+import io.millrace.common.config.TopicConfig;
 import io.millrace.partition.HostedPartition;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -22,9 +22,11 @@ final class OrderedValidationQueue {
     private static final Logger log = LoggerFactory.getLogger(OrderedValidationQueue.class);
 
     private final ProduceValidator validator;
+    private final ScheduleValidator schedules;
     private final ConcurrentHashMap<HostedPartition, Future<Void>> waiting = new ConcurrentHashMap<>();
 
-    OrderedValidationQueue(ProduceValidator validator) {
+    OrderedValidationQueue(ProduceValidator validator, ScheduleValidator schedules) {
+        this.schedules = schedules;
         this.validator = validator;
     }
 
@@ -34,21 +36,14 @@ final class OrderedValidationQueue {
      * @param verdict receives the reason for rejection, or empty if the records may be appended
      */
     void validate(
-            Context caller,
-            HostedPartition partition,
-            ByteBuffer records,
-            SchemaChecks checks,
-            Consumer<Optional<OperationError>> verdict) {
-        Future<Optional<OperationError>> looked = validator
-                .validate(partition.topicPartition().topic(), records, checks)
-                .otherwise(failure -> {
-                    log.error("{}: failed to validate records", partition.topicPartition(), failure);
-                    return Optional.of(
-                            new OperationError(
-                                    OperationError.Reason.UNKNOWN_SERVER_ERROR,
-                                    partition.topicPartition()
-                                            + ": schema validation failed with an internal error. See the broker log for details."));
-                });
+            Context caller, HostedPartition partition, ByteBuffer records, Consumer<Optional<OperationError>> verdict) {
+        Future<Optional<OperationError>> looked = check(partition, records).otherwise(failure -> {
+            log.error("{}: failed to validate records", partition.topicPartition(), failure);
+            return Optional.of(new OperationError(
+                    OperationError.Reason.UNKNOWN_SERVER_ERROR,
+                    partition.topicPartition()
+                            + ": record validation failed with an internal error. See the broker log for details."));
+        });
         if (looked.isComplete() && !waiting.containsKey(partition)) {
             verdict.accept(looked.result());
             return;
@@ -64,5 +59,17 @@ final class OrderedValidationQueue {
                             done.future()); // Completing earlier would let the next append overtake this one.
                     done.complete();
                 }));
+    }
+
+    private Future<Optional<OperationError>> check(HostedPartition partition, ByteBuffer records) {
+        String topic = partition.topicPartition().topic();
+        TopicConfig config = partition.log().config();
+        Future<Optional<OperationError>> verdict = config.schemaChecks().isEnabled()
+                ? validator.validate(topic, records, config.schemaChecks())
+                : Future.succeededFuture(Optional.empty());
+        return config.schedule().enabled()
+                ? verdict.compose(
+                        error -> error.isPresent() ? Future.succeededFuture(error) : schedules.validate(topic, records))
+                : verdict;
     }
 }

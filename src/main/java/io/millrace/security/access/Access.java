@@ -25,6 +25,11 @@ public interface Access {
         return (authorizedOperations(kind, name) & operation.bit()) != 0;
     }
 
+    /** Returns the resource that a denied caller lacks the permission on: the named one, or a schedule topic's target. */
+    default String deniedResource(Operation operation, ResourceKind kind, String name) {
+        return name;
+    }
+
     /** Returns whether the operation is allowed on the cluster resource. */
     default boolean allowsOnCluster(Operation operation) {
         return allows(operation, ResourceKind.CLUSTER, ResourcePattern.CLUSTER_NAME);

@@ -21,11 +21,18 @@ public final class AclAccess implements Access {
     private final AccessPolicy policy;
     private final AclSet acls;
     private final Caller caller;
+    private final ScheduleTargets targets;
     private final CallerPrincipals callerPrincipals;
     private final boolean isSuperUser;
     private final Map<ResourceKind, Map<String, Integer>> decisionCache = new EnumMap<>(ResourceKind.class);
 
     public AclAccess(AccessPolicy policy, AclSet acls, Caller caller) {
+        this(policy, acls, caller, ScheduleTargets.NONE);
+    }
+
+    /** Creates permissions in which WRITE on a schedule topic also requires WRITE on its target. */
+    public AclAccess(AccessPolicy policy, AclSet acls, Caller caller, ScheduleTargets targets) {
+        this.targets = targets;
         this.policy = policy;
         this.acls = acls;
         this.caller = caller;
@@ -50,6 +57,27 @@ public final class AclAccess implements Access {
         if (isSuperUser) {
             return Operation.ALL_MASK;
         }
+        int granted = grantedByAcls(kind, name);
+        return isTargetDenied(kind, name, granted) ? granted & ~Operation.WRITE.bit() : granted;
+    }
+
+    /** Not cached, because topics are created and deleted while the ACLs stay the same. */
+    private boolean isTargetDenied(ResourceKind kind, String name, int granted) {
+        if (kind != ResourceKind.TOPIC || (granted & Operation.WRITE.bit()) == 0) {
+            return false;
+        }
+        String target = targets.targetOf(name);
+        return !target.isEmpty() && (grantedByAcls(kind, target) & Operation.WRITE.bit()) == 0;
+    }
+
+    @Override
+    public String deniedResource(Operation operation, ResourceKind kind, String name) {
+        return operation == Operation.WRITE && !isSuperUser && isTargetDenied(kind, name, grantedByAcls(kind, name))
+                ? targets.targetOf(name)
+                : name;
+    }
+
+    private int grantedByAcls(ResourceKind kind, String name) {
         Map<String, Integer> known = decisionCache.getOrDefault(kind, Map.of());
         Integer answer = known.get(name);
         if (answer != null) {
@@ -111,6 +139,9 @@ public final class AclAccess implements Access {
     public AuthorizationDecision explain(Operation operation, ResourceKind kind, String name) {
         if (isSuperUser) {
             return new AuthorizationDecision(true, AuthorizationDecision.Reason.SUPER_USER, List.of());
+        }
+        if (!deniedResource(operation, kind, name).equals(name)) {
+            return new AuthorizationDecision(false, AuthorizationDecision.Reason.SCHEDULE_TARGET, List.of());
         }
         Optional<AuthorizationDecision> whole =
                 ResourcePattern.maskedTopic(kind, name).map(topic -> explain(operation, kind, topic));

@@ -15,6 +15,7 @@ public final class AclAuthorizer {
 
     private final Optional<AccessPolicy> policy;
     private final Supplier<AclSet> acls;
+    private final ScheduleTargets targets;
     private final Map<Caller, AclAccess> accessCache = new ConcurrentHashMap<>();
 
     /**
@@ -24,13 +25,19 @@ public final class AclAuthorizer {
      * @param acls supplies the current ACLs; called on every use
      */
     public AclAuthorizer(Optional<AccessPolicy> policy, Supplier<AclSet> acls) {
+        this(policy, acls, ScheduleTargets.NONE);
+    }
+
+    /** Creates an authorizer for which WRITE on a schedule topic also requires WRITE on its target. */
+    public AclAuthorizer(Optional<AccessPolicy> policy, Supplier<AclSet> acls, ScheduleTargets targets) {
+        this.targets = targets;
         this.policy = policy;
         this.acls = acls;
     }
 
     /** Returns an authorizer with the same policy and different ACLs, to preview their effect. */
     public AclAuthorizer withAcls(AclSet others) {
-        return new AclAuthorizer(policy, () -> others);
+        return new AclAuthorizer(policy, () -> others, targets);
     }
 
     public boolean isEnabled() {
@@ -52,6 +59,11 @@ public final class AclAuthorizer {
                     @Override
                     public int authorizedOperations(ResourceKind kind, String name) {
                         return of(caller).authorizedOperations(kind, name);
+                    }
+
+                    @Override
+                    public String deniedResource(Operation operation, ResourceKind kind, String name) {
+                        return of(caller).deniedResource(operation, kind, name);
                     }
 
                     @Override
@@ -85,7 +97,7 @@ public final class AclAuthorizer {
             if (accessCache.size() >= MAX_CALLERS) {
                 accessCache.clear();
             }
-            access = new AclAccess(policy, now, caller);
+            access = new AclAccess(policy, now, caller, targets);
             accessCache.put(caller, access);
         }
         return access;

@@ -19,6 +19,8 @@ public record AuthorizationDecision(boolean allowed, Reason reason, List<AclEntr
         /** No ACL matches the resource. */
         NO_RULES,
         /** The resource has ACLs, but none matches this caller and operation. */
-        NO_MATCH
+        NO_MATCH,
+        /** The caller may write to a schedule topic, but not to its target. */
+        SCHEDULE_TARGET
     }
 }

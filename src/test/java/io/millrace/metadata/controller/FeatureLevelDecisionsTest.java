@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.Secret;
+import io.millrace.common.TopicId;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterState;
@@ -14,6 +15,7 @@ import io.millrace.metadata.MetadataChange.FeatureLevelRaised;
 import io.millrace.metadata.MetadataChange.ProducerIdsAllocated;
 import io.millrace.metadata.MetadataChange.RoleChanged;
 import io.millrace.metadata.MetadataChange.SharedSecretSet;
+import io.millrace.metadata.TopicRegistration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +57,17 @@ class FeatureLevelDecisionsTest {
 
         assertUnsupported(
                 outcome, "Roles cannot be changed", "Brokers 2, 3 are running an older version", "Upgrade them");
+    }
+
+    @Test
+    void rejectsAScheduleTopicWhileABrokerWouldIgnoreItsTarget() {
+        MetadataChange created = new MetadataChange.TopicCreated(
+                new TopicRegistration(new TopicId(7, 7), "later", Map.of("schedule.target", "orders"), List.of()));
+
+        Outcome<List<MetadataChange>> outcome =
+                FeatureLevelDecisions.admit(three, List.of(created), Map.of(1, THIS, 2, THIS, 3, OLDER));
+
+        assertUnsupported(outcome, "Schedule topics", "Broker 3");
     }
 
     @Test

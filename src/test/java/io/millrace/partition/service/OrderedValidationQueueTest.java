@@ -46,6 +46,7 @@ class OrderedValidationQueueTest {
                 node::publishedImage,
                 node.transactions,
                 (name, records, checks) -> verdicts.remove(),
+                ScheduleValidator.UNAVAILABLE,
                 new LowDiskSpaceState(),
                 Optional::empty);
         producer = node.vertx.getOrCreateContext();

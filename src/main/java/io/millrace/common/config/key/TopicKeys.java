@@ -35,7 +35,7 @@ final class TopicKeys {
     private TopicKeys() {}
 
     static List<ConfigKey> all() {
-        return Stream.of(segments(), retention(), messages(), schemas(), durability(), tables(), tiering())
+        return Stream.of(segments(), retention(), messages(), schemas(), durability(), tables(), tiering(), schedules())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -393,6 +393,31 @@ final class TopicKeys {
                         atLeast(-1),
                         "The age at which rows are deleted from the table, independently of the topic's retention."
                                 + " Rows are deleted in whole files. If -1, rows are kept indefinitely."));
+    }
+
+    private static List<ConfigKey> schedules() {
+        return List.of(
+                topic(
+                        "schedule.target",
+                        STRING,
+                        "",
+                        any(),
+                        "The topic to which this topic's records are delivered when they are due. It makes this"
+                                + " topic a schedule topic, and can be set only when the topic is created."),
+                topic(
+                        "schedule.max.delay.ms",
+                        LONG,
+                        "31622400000",
+                        between(0, 3_155_760_000_000L),
+                        "The maximum time between the append of a record to a schedule topic and its due time. The"
+                                + " default is 366 days."),
+                topic(
+                        "schedule.delivery.timeout.ms",
+                        LONG,
+                        "600000",
+                        atLeast(0),
+                        "The time for which due records wait for a target that is missing, offline or full, before"
+                                + " they are written to the schedule topic's DLQ."));
     }
 
     private static List<ConfigKey> tiering() {

@@ -3,6 +3,7 @@ package io.millrace.feature.mirror.controller;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.common.memory.HeapAccount;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.memory.HeapUse;
@@ -237,6 +238,12 @@ public final class MirrorDecisions {
     private Outcome<List<MetadataChange>> mirror(ClusterImage image, String link, SourceTopic topic, boolean existing) {
         if (!image.mirrors().links().containsKey(link)) {
             return Outcome.refused(Reason.INVALID_REQUEST, "Link '" + link + "' no longer exists.");
+        }
+        if (ScheduleSettings.isEnabled(topic.configs())) {
+            return Outcome.refused(
+                    Reason.POLICY_VIOLATION,
+                    topic.name() + " is a schedule topic and cannot be mirrored, because a failover could deliver its"
+                            + " records twice or not at all. Exclude it from the link, and mirror its target topic.");
         }
         MirrorTopic known = image.mirrors().topics().get(topic.id());
         TopicRegistration here = image.topicsByName().get(topic.name());

@@ -76,7 +76,10 @@ class ConfigTableTest {
                         "owner",
                         "key.schema.subject",
                         "value.schema.subject",
-                        "masked.fields");
+                        "masked.fields",
+                        "schedule.target",
+                        "schedule.max.delay.ms",
+                        "schedule.delivery.timeout.ms");
     }
 
     @Test

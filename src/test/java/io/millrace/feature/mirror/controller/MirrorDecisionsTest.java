@@ -73,6 +73,12 @@ class MirrorDecisionsTest {
         assertThat(state.image().mirrors().sourceOf(ID)).isPresent();
     }
 
+    @Test
+    void rejectsAScheduleTopic() {
+        assertThat(refusal(linked, orders(ID, 1, Map.of("schedule.target", "other"))))
+                .contains("schedule topic", "mirror its target");
+    }
+
     /** The broker has heap for 60 replicas and not for 120. */
     @Test
     void rejectsATopicThatExceedsThePartitionHeapLimit() {

@@ -1,0 +1,56 @@
+package io.millrace.feature.schedules.cli;
+
+import io.millrace.cli.client.BrokerHttpClient;
+import io.millrace.cli.terminal.Console;
+import io.vertx.core.json.JsonObject;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The parent of the commands for schedule topics. */
+@Command(
+        name = "schedule",
+        synopsisSubcommandLabel = "COMMAND",
+        description = {
+            "List and cancel records that are scheduled for later delivery.",
+            "To create a schedule topic, run: millrace topic create NAME -c schedule.target=TOPIC"
+        })
+public final class ScheduleCommand implements Runnable {
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    public static CommandLine withSubcommands(Console console) {
+        return new CommandLine(new ScheduleCommand())
+                .addSubcommand("list", new ScheduleListCommand(console))
+                .addSubcommand("describe", new ScheduleDescribeCommand(console))
+                .addSubcommand("cancel", new ScheduleCancelCommand(console));
+    }
+
+    static String path(String topic) {
+        return "/admin/schedules/" + BrokerHttpClient.urlEncode(topic);
+    }
+
+    static List<JsonObject> objects(JsonObject response, String field) {
+        return response.getJsonArray(field).stream().map(JsonObject.class::cast).toList();
+    }
+
+    static String time(@Nullable Long timeMs) {
+        return timeMs == null ? "-" : Instant.ofEpochMilli(timeMs).toString();
+    }
+
+    /** Returns a field that can be null. */
+    static String text(JsonObject object, String field) {
+        String text = object.getString(field);
+        return text == null ? "-" : text;
+    }
+
+    @Override
+    public void run() {
+        throw new ParameterException(spec.commandLine(), "Missing schedule subcommand.");
+    }
+}

@@ -1,0 +1,5 @@
+/** The {@code schedule} command. */
+@NullMarked
+package io.millrace.feature.schedules.cli;
+
+import org.jspecify.annotations.NullMarked;

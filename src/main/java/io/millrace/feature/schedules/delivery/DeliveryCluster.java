@@ -1,0 +1,41 @@
+package io.millrace.feature.schedules.delivery;
+
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.transaction.ProducerIdentity;
+import io.vertx.core.Future;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cluster as the leader of one schedule partition sees it, in one leader epoch. Futures complete on the calling
+ * thread, within a timeout. A request that returned an error may have been executed anyway, or may still be executed.
+ */
+public interface DeliveryCluster {
+    /** Initializes the partition's transactional producer. It completes once any earlier transaction has ended. */
+    Future<Outcome<ProducerIdentity>> initProducer();
+
+    /** Adds partitions to the producer's transaction. */
+    Future<Optional<OperationError>> addPartitions(ProducerIdentity producer, List<TopicPartition> partitions);
+
+    /** Appends a transactional batch to a partition on any broker, with the same validation as for a client. */
+    Future<Optional<OperationError>> append(TopicPartition partition, ByteBuffer batch);
+
+    /** Appends a batch to the schedule partition with acks=all, only in this leader epoch, and returns its offset. */
+    Future<Outcome<Long>> appendProgress(ByteBuffer batch);
+
+    /** Ends the transaction, and returns the identity for the next one. */
+    Future<Outcome<ProducerIdentity>> end(ProducerIdentity producer, boolean commit);
+
+    /** Returns the target partition for a key, or an error if the metadata shows that it cannot accept records now. */
+    Outcome<TopicPartition> targetOf(@Nullable ByteBuffer key);
+
+    /** Returns the DLQ partition, after creating its topic if necessary. */
+    Future<Outcome<TopicPartition>> deadLetterPartition();
+
+    /** Completes after a delay. */
+    Future<Void> pause(long delayMs);
+}

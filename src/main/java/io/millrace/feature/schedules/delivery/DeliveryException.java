@@ -1,0 +1,20 @@
+package io.millrace.feature.schedules.delivery;
+
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+
+/** Fails the future of a step of delivery whose error leaves the transaction in an unknown state. */
+final class DeliveryException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    DeliveryException(OperationError error) {
+        super(error.message(), null, false, false);
+    }
+
+    static <T> T valueOf(Outcome<T> outcome) {
+        if (outcome instanceof Outcome.Done<T> done) {
+            return done.value();
+        }
+        throw new DeliveryException(((Outcome.Refused<T>) outcome).error());
+    }
+}

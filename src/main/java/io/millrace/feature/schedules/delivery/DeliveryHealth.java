@@ -1,0 +1,87 @@
+package io.millrace.feature.schedules.delivery;
+
+import io.millrace.common.Clock;
+import io.millrace.common.TopicPartition;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The errors of one dispatcher, and the backoff that follows from them. Confined to the dispatcher's thread. */
+final class DeliveryHealth {
+    private static final Logger log = LoggerFactory.getLogger(DeliveryHealth.class);
+    private static final long MIN_BACKOFF_MS = 50;
+    private static final long MAX_BACKOFF_MS = 1_000;
+
+    private final TopicPartition partition;
+    private final Clock clock;
+    private final DeliveryTotals totals;
+    private long backoffMs;
+    private long backoffEndMs;
+    private OptionalLong unavailableSinceMs = OptionalLong.empty();
+    private Optional<String> error = Optional.empty();
+    private Optional<String> postponement = Optional.empty();
+    private long postponementEndMs;
+
+    DeliveryHealth(TopicPartition partition, Clock clock, DeliveryTotals totals) {
+        this.partition = partition;
+        this.clock = clock;
+        this.totals = totals;
+        this.backoffEndMs = clock.monotonicMs();
+    }
+
+    /** Returns why due records are waiting. */
+    Optional<String> error() {
+        return error;
+    }
+
+    /** Returns why records were recently postponed. They are no longer overdue, but still need an operator. */
+    Optional<String> postponement() {
+        return postponement.filter(cause -> clock.monotonicMs() < postponementEndMs);
+    }
+
+    /** Returns the rest of the backoff, which is 0 or less if there is none. */
+    long waitMs() {
+        return backoffEndMs - clock.monotonicMs();
+    }
+
+    /** Returns whether due records have been waiting for their target for this long. */
+    boolean isUnavailableFor(long timeoutMs) {
+        return unavailableSinceMs.isPresent() && clock.monotonicMs() - unavailableSinceMs.getAsLong() >= timeoutMs;
+    }
+
+    /** Called when no due record is waiting. */
+    void onHealthy() {
+        unavailableSinceMs = OptionalLong.empty();
+        error = Optional.empty();
+        backoffMs = 0;
+    }
+
+    void onEnded(DeliveryRound round) {
+        round.deadLetterError().ifPresent(cause -> {
+            if (postponement().isEmpty()) {
+                log.warn("{}: postponing scheduled records: {}", partition, cause);
+            }
+            totals.onFailure();
+            postponement = Optional.of(cause);
+            postponementEndMs = clock.monotonicMs() + 2 * DeliveryRound.POSTPONE_MS;
+        });
+        Optional<String> unavailable = round.unavailable();
+        if (unavailable.isEmpty()) {
+            onHealthy();
+        } else if (!round.givesUp()) {
+            unavailableSinceMs = OptionalLong.of(unavailableSinceMs.orElse(clock.monotonicMs()));
+            onError(unavailable.get());
+        }
+    }
+
+    void onError(String cause) {
+        backoffMs = Math.min(MAX_BACKOFF_MS, Math.max(MIN_BACKOFF_MS, 2 * backoffMs));
+        backoffEndMs = clock.monotonicMs() + backoffMs;
+        totals.onFailure();
+        if (error.isEmpty()) {
+            log.warn("{}: failed to deliver scheduled records, will retry: {}", partition, cause);
+        }
+        error = Optional.of(cause);
+    }
+}

@@ -1,0 +1,47 @@
+package io.millrace.feature.schedules.delivery;
+
+import java.util.concurrent.atomic.LongAdder;
+
+/** What the dispatchers of one broker share: the memory for records in flight, and the counters. */
+public final class DeliveryTotals {
+    private static final long MAX_BYTES_IN_FLIGHT = 8 << 20;
+
+    private final LongAdder delivered = new LongAdder();
+    private final LongAdder deadLettered = new LongAdder();
+    private final LongAdder failures = new LongAdder();
+
+    /** Confined to the dispatchers' thread. */
+    private long bytesInFlight;
+
+    /** Any thread. */
+    public long delivered() {
+        return delivered.sum();
+    }
+
+    /** Any thread. */
+    public long deadLettered() {
+        return deadLettered.sum();
+    }
+
+    /** Any thread. */
+    public long failures() {
+        return failures.sum();
+    }
+
+    boolean hasMemory() {
+        return bytesInFlight < MAX_BYTES_IN_FLIGHT;
+    }
+
+    void addBytesInFlight(long bytes) {
+        bytesInFlight += bytes;
+    }
+
+    void onCommitted(DeliveryRound round) {
+        delivered.add(round.delivered());
+        deadLettered.add(round.deadLettered());
+    }
+
+    void onFailure() {
+        failures.increment();
+    }
+}

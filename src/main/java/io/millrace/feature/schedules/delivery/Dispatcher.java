@@ -1,0 +1,256 @@
+package io.millrace.feature.schedules.delivery;
+
+import io.millrace.common.Clock;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.transaction.ProducerIdentity;
+import io.millrace.feature.schedules.index.DueRecord;
+import io.millrace.feature.schedules.index.PendingRecords;
+import io.millrace.feature.schedules.index.Progress;
+import io.millrace.feature.schedules.index.RecordLoader;
+import io.millrace.feature.schedules.index.ScheduleIndex;
+import io.millrace.feature.schedules.index.ScheduleLog;
+import io.millrace.feature.schedules.index.ScheduledRecord;
+import io.millrace.log.record.CorruptRecordException;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.record.RecordBatchBuilder;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Delivers the due records of one partition during one leader epoch. It runs one step at a time, and starts the next
+ * only when the index has applied the progress record of the last. The log thus remains the only state.
+ *
+ * <p>After any failure it starts over. Initializing the producer fences earlier leaders and ends their transactions. An
+ * empty progress record then proves that this broker still leads, and marks how far the index must read to see them.
+ * Confined to the index's thread.
+ */
+public final class Dispatcher {
+    /** The result of {@link #poll} when there is nothing to do until a step completes or the index advances. */
+    public static final long NO_TIMER = Long.MAX_VALUE;
+
+    private static final Logger log = LoggerFactory.getLogger(Dispatcher.class);
+    private static final int MAX_ROUND_RECORDS = 1_000;
+    private static final int MAX_WAITING_CANCELS = 1_000;
+    private static final long MEMORY_WAIT_MS = 10;
+
+    private final Partition partition;
+    private final DeliveryCluster cluster;
+    private final Clock clock;
+    private final DeliveryTotals totals;
+    private final Runnable wake;
+    private final DeliveryHealth health;
+    private final List<Cancel> cancels = new ArrayList<>();
+    private Future<?> step = Future.succeededFuture();
+    private @Nullable ProducerIdentity producer;
+    private @Nullable Horizon horizon;
+    private long progressProducerId = RecordBatch.NO_PRODUCER_ID;
+    private long progressOffset = -1;
+    private boolean cancelsGoFirst = true;
+
+    /** The local replica. {@code deliveryTimeoutMs} supplies the current value of that topic config. */
+    public record Partition(
+            TopicPartition name, ScheduleLog log, ScheduleIndex index, LongSupplier deliveryTimeoutMs) {}
+
+    /** Everything that was acknowledged before a time is below an offset, including the cancellations. */
+    private record Horizon(long timeMs, long offset) {}
+
+    private record Cancel(
+            Function<PendingRecords, Optional<DueRecord>> selector, Promise<Outcome<Optional<DueRecord>>> result) {}
+
+    /** Creates a dispatcher. {@code wake} must cause a later call of {@link #poll}. */
+    public Dispatcher(Partition partition, DeliveryCluster cluster, Clock clock, DeliveryTotals totals, Runnable wake) {
+        this.partition = partition;
+        this.cluster = cluster;
+        this.clock = clock;
+        this.totals = totals;
+        this.wake = wake;
+        this.health = new DeliveryHealth(partition.name(), clock, totals);
+    }
+
+    /** Returns why due records are waiting. */
+    public Optional<String> error() {
+        return health.error();
+    }
+
+    /** Returns why records that neither the target nor the DLQ accepts were recently postponed. */
+    public Optional<String> postponement() {
+        return health.postponement();
+    }
+
+    /** Cancels a pending record between two rounds. The result is empty if the selector finds none. */
+    public Future<Outcome<Optional<DueRecord>>> cancel(Function<PendingRecords, Optional<DueRecord>> selector) {
+        if (cancels.size() >= MAX_WAITING_CANCELS) {
+            return Future.succeededFuture(Outcome.refused(
+                    Reason.THROTTLED,
+                    "Too many cancellations are waiting for " + partition.name() + ". Retry the request."));
+        }
+        Cancel cancel = new Cancel(selector, Promise.promise());
+        cancels.add(cancel);
+        wake.run();
+        return cancel.result().future();
+    }
+
+    /** Fails the waiting cancellations. The caller must not poll again. Completes when the current step has ended. */
+    public Future<?> close() {
+        failCancels(new OperationError(
+                Reason.NOT_LEADER, "The leader of " + partition.name() + " has changed. Retry the request."));
+        return step.otherwiseEmpty();
+    }
+
+    /** Starts the next step if it can, and returns the milliseconds after which it must be called again. */
+    public long poll() {
+        if (!step.isComplete()) {
+            return NO_TIMER;
+        }
+        ScheduleIndex index = partition.index();
+        long waitMs = health.waitMs();
+        ProducerIdentity current = producer;
+        if (current == null) {
+            if (index.pending().count() == 0 && cancels.isEmpty()) {
+                health.onHealthy();
+                return NO_TIMER;
+            }
+            return waitMs > 0 ? waitMs : start(this::initialize);
+        }
+        if (horizon == null) {
+            horizon = new Horizon(clock.nowMs(), partition.log().highWatermark());
+        }
+        if (!index.hasApplied(progressProducerId, progressOffset) || index.position() < horizon.offset()) {
+            return NO_TIMER;
+        }
+        long nowMs = clock.nowMs();
+        long dueByMs = Math.min(horizon.timeMs(), nowMs); // The clock may have been set back.
+        horizon = null;
+        long firstDueMs = index.pending().first().map(DueRecord::dueMs).orElse(NO_TIMER);
+        if (!cancels.isEmpty() && (cancelsGoFirst || waitMs > 0 || firstDueMs > dueByMs)) {
+            cancelsGoFirst = false;
+            return start(this::writeCancels);
+        }
+        cancelsGoFirst = true;
+        if (firstDueMs > dueByMs) {
+            health.onHealthy();
+            return firstDueMs == NO_TIMER ? NO_TIMER : Math.max(0, firstDueMs - nowMs);
+        }
+        if (waitMs > 0 || !totals.hasMemory()) {
+            return Math.max(waitMs, MEMORY_WAIT_MS);
+        }
+        return start(() -> deliver(current, dueByMs));
+    }
+
+    private long start(Supplier<Future<?>> work) {
+        step = Future.succeededFuture().compose(ignored -> work.get()).andThen(result -> {
+            if (result.failed()) {
+                onFailure(result.cause());
+            }
+            wake.run();
+        });
+        return NO_TIMER;
+    }
+
+    private Future<?> initialize() {
+        return cluster.initProducer()
+                .map(DeliveryException::valueOf)
+                .compose(identity -> appendProgress(List.of()).map(identity))
+                .map(identity -> producer = identity);
+    }
+
+    private Future<?> appendProgress(List<Progress.Entry> entries) {
+        return cluster.appendProgress(new Progress(entries).toBatch(RecordBatchBuilder.uncompressed(), clock.nowMs()))
+                .map(DeliveryException::valueOf)
+                .map(offset -> {
+                    progressProducerId = RecordBatch.NO_PRODUCER_ID;
+                    progressOffset = offset;
+                    return offset;
+                });
+    }
+
+    private Future<?> writeCancels() {
+        List<Cancel> waiting = List.copyOf(cancels);
+        cancels.clear();
+        List<Optional<DueRecord>> found = waiting.stream()
+                .map(cancel -> cancel.selector().apply(partition.index().pending()))
+                .toList();
+        List<Progress.Entry> entries = found.stream()
+                .flatMap(Optional::stream)
+                .map(due -> Progress.Entry.finished(due.offset()))
+                .toList();
+        return (entries.isEmpty() ? Future.succeededFuture() : appendProgress(entries)).onComplete(written -> {
+            for (int index = 0; index < waiting.size(); index++) {
+                waiting.get(index)
+                        .result()
+                        .complete(
+                                written.succeeded()
+                                        ? Outcome.done(found.get(index))
+                                        : new Outcome.Refused<>(cancelError(written.cause())));
+            }
+        });
+    }
+
+    private Future<?> deliver(ProducerIdentity identity, long dueByMs) {
+        List<ScheduledRecord> records;
+        try {
+            records = RecordLoader.load(
+                    partition.log(),
+                    partition.index().pending().range(new DueRecord(Long.MIN_VALUE, 0), dueByMs, MAX_ROUND_RECORDS));
+        } catch (IOException | CorruptRecordException unreadable) {
+            health.onError("Failed to read a due record: " + unreadable.getMessage());
+            return Future.succeededFuture();
+        }
+        boolean givesUp = health.isUnavailableFor(partition.deliveryTimeoutMs().getAsLong());
+        DeliveryRound round = new DeliveryRound(partition.name(), cluster, records, dueByMs, givesUp);
+        if (round.isEmpty()) {
+            health.onEnded(round);
+            return Future.succeededFuture();
+        }
+        long sizeBytes = records.stream().mapToLong(ScheduledRecord::sizeBytes).sum();
+        Future<DeliveryRound.Committed> run = round.run(new DeliveryTransaction(cluster, clock, identity));
+        totals.addBytesInFlight(sizeBytes);
+        return run.andThen(ended -> totals.addBytesInFlight(-sizeBytes))
+                // The next initialization would abort it too, but the topic may have been deleted.
+                .recover(failure -> cluster.end(identity, false).transform(aborted -> Future.failedFuture(failure)))
+                .map(committed -> {
+                    producer = committed.next();
+                    progressProducerId = identity.producerId();
+                    progressOffset = committed.progressOffset();
+                    totals.onCommitted(round);
+                    health.onEnded(round);
+                    return committed;
+                });
+    }
+
+    private void onFailure(Throwable failure) {
+        if (!(failure instanceof DeliveryException)) {
+            log.error("{}: delivery failed unexpectedly", partition.name(), failure);
+        }
+        producer = null;
+        horizon = null;
+        failCancels(cancelError(failure));
+        health.onError(String.valueOf(failure.getMessage()));
+    }
+
+    private OperationError cancelError(Throwable failure) {
+        return new OperationError(
+                Reason.NOT_ENOUGH_REPLICAS,
+                "The cancellation in " + partition.name() + " is not confirmed. Retry the request. Cause: "
+                        + failure.getMessage());
+    }
+
+    private void failCancels(OperationError reason) {
+        List<Cancel> waiting = List.copyOf(cancels);
+        cancels.clear();
+        waiting.forEach(cancel -> cancel.result().complete(new Outcome.Refused<>(reason)));
+    }
+}

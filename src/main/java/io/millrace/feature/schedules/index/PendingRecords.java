@@ -1,0 +1,152 @@
+package io.millrace.feature.schedules.index;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The pending records of one partition, by offset, by due time and by ID. An ID is represented by 128 bits of its hash.
+ * Not thread-safe. After an {@link IOException}, the only valid call is {@link #clear}.
+ */
+public final class PendingRecords {
+    /** (offset, due time) */
+    private final PagedSet dueByOffset;
+
+    /** (due time, offset) */
+    private final PagedSet byDue;
+
+    /** (offset, upper half of the hash, lower half), only for records with an ID */
+    private final PagedSet idByOffset;
+
+    /** (upper half of the hash, offset) */
+    private final PagedSet byId;
+
+    private final MessageDigest digest = sha256();
+
+    private record IdHash(long upper, long lower) {}
+
+    PendingRecords(Pages pages) {
+        dueByOffset = new PagedSet(pages, 2);
+        byDue = new PagedSet(pages, 2);
+        idByOffset = new PagedSet(pages, 3);
+        byId = new PagedSet(pages, 2);
+    }
+
+    public long count() {
+        return byDue.size();
+    }
+
+    /** Returns the pending record at an offset. */
+    public Optional<DueRecord> at(long offset) {
+        long[] entry = dueByOffset.find(offset);
+        return entry == null ? Optional.empty() : Optional.of(new DueRecord(entry[1], offset));
+    }
+
+    /** Returns the pending record with an ID. */
+    public Optional<DueRecord> withId(String id) {
+        return at(offsetOf(hash(id)));
+    }
+
+    /** Returns the record that is due first. */
+    public Optional<DueRecord> first() {
+        return range(new DueRecord(Long.MIN_VALUE, 0), Long.MAX_VALUE, 1).stream()
+                .findFirst();
+    }
+
+    /** Returns at most {@code limit} records in the order of delivery. Both bounds are inclusive. */
+    public List<DueRecord> range(DueRecord from, long toMs, int limit) {
+        List<DueRecord> found = new ArrayList<>();
+        long[] entry = byDue.ceiling(from.dueMs(), from.offset());
+        while (entry != null && entry[0] <= toMs && found.size() < limit) {
+            found.add(new DueRecord(entry[0], entry[1]));
+            entry = byDue.ceiling(entry[0], entry[1] + 1);
+        }
+        return found;
+    }
+
+    /** Returns the lowest offset of a pending record, or {@link Long#MAX_VALUE}. */
+    long firstOffset() {
+        long[] entry = dueByOffset.ceiling(0, 0);
+        return entry == null ? Long.MAX_VALUE : entry[0];
+    }
+
+    /** Adds a record. Of two records with the same ID, the one with the higher offset remains. */
+    void add(long offset, long dueMs, Optional<String> id) throws IOException {
+        if (id.isPresent()) {
+            IdHash hash = hash(id.get());
+            long other = offsetOf(hash);
+            if (other > offset) {
+                return; // This record's transaction was committed after the other record had been appended.
+            }
+            if (other >= 0) {
+                remove(other);
+            }
+            idByOffset.add(offset, hash.upper(), hash.lower());
+            byId.add(hash.upper(), offset);
+        }
+        dueByOffset.add(offset, dueMs);
+        byDue.add(dueMs, offset);
+    }
+
+    /** Removes the record at an offset, if it is pending. */
+    void remove(long offset) {
+        removeDue(offset);
+        long[] id = idByOffset.find(offset);
+        if (id != null) {
+            idByOffset.remove(offset, id[1]);
+            byId.remove(id[1], offset);
+        }
+    }
+
+    /** Changes the due time of the record at an offset, if it is pending. */
+    void reschedule(long offset, long dueMs) throws IOException {
+        if (removeDue(offset)) {
+            dueByOffset.add(offset, dueMs);
+            byDue.add(dueMs, offset);
+        }
+    }
+
+    void clear() {
+        List.of(dueByOffset, byDue, idByOffset, byId).forEach(PagedSet::clear);
+    }
+
+    private boolean removeDue(long offset) {
+        long[] entry = dueByOffset.find(offset);
+        if (entry != null) {
+            dueByOffset.remove(offset, entry[1]);
+            byDue.remove(entry[1], offset);
+        }
+        return entry != null;
+    }
+
+    /** Returns -1 if no record has the ID. */
+    private long offsetOf(IdHash hash) {
+        long[] entry = byId.find(hash.upper());
+        while (entry != null && entry[0] == hash.upper()) {
+            long[] id = idByOffset.find(entry[1]);
+            if (id != null && id[2] == hash.lower()) {
+                return entry[1];
+            }
+            entry = byId.ceiling(entry[0], entry[1] + 1);
+        }
+        return -1;
+    }
+
+    private IdHash hash(String id) {
+        ByteBuffer hash = ByteBuffer.wrap(digest.digest(id.getBytes(StandardCharsets.UTF_8)));
+        return new IdHash(hash.getLong(), hash.getLong());
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("every JDK has SHA-256", impossible);
+        }
+    }
+}

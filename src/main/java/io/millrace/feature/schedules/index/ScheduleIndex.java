@@ -1,0 +1,230 @@
+package io.millrace.feature.schedules.index;
+
+import io.millrace.common.Outcome;
+import io.millrace.feature.schedules.timing.Instruction;
+import io.millrace.feature.schedules.timing.ScheduleHeaders;
+import io.millrace.log.compaction.LiveRecords;
+import io.millrace.log.record.ControlRecord;
+import io.millrace.log.record.CorruptRecordException;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.record.RecordHeader;
+import io.millrace.log.record.RecordReader;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Follows the committed part of a partition's log, and tracks which of its records are pending. Every replica has one.
+ * A transaction is applied at its commit marker, so an open one delays no other records.
+ *
+ * <p>Invariant: whether a record is pending depends only on records with higher offsets. A log therefore yields the same
+ * state after any prefix of it has lost records that are not {@linkplain #isLive live}.
+ *
+ * <p>Confined to one thread, except for the methods marked <em>any thread</em>. The lock is for the log cleaner.
+ */
+public final class ScheduleIndex implements LiveRecords {
+    private final ScheduleLog log;
+    private final PendingRecords pending;
+    private final ReentrantLock lock = new ReentrantLock();
+
+    /** The base offsets of the batches of each open transaction, by producer ID. */
+    private final Map<Long, Deque<Long>> openTransactions = new HashMap<>();
+
+    private long position;
+    private int lastEpoch = RecordBatch.NO_LEADER_EPOCH;
+    private volatile long decidedOffset;
+    private volatile long firstNeededOffset;
+
+    public ScheduleIndex(ScheduleLog log, Pages pages) {
+        this.log = log;
+        this.pending = new PendingRecords(pages);
+    }
+
+    public PendingRecords pending() {
+        return pending;
+    }
+
+    /** Returns the offset of the next batch to read. */
+    public long position() {
+        return position;
+    }
+
+    /** Returns whether the batch at an offset has been read, and its transaction, if it has one, has ended. */
+    public boolean hasApplied(long producerId, long offset) {
+        return offset < position && !openTransactions.containsKey(producerId);
+    }
+
+    /** Returns the offset below which retention may delete the log. Any thread. */
+    public long firstNeededOffset() {
+        return firstNeededOffset;
+    }
+
+    /** Any thread. */
+    @Override
+    public long endOffset() {
+        return decidedOffset;
+    }
+
+    /** A record is live if it is pending, or if it holds the current due time of a pending record. Any thread. */
+    @Override
+    public boolean isLive(RecordReader record) throws CorruptRecordException {
+        Optional<Progress> progress = Progress.read(record, record.headers());
+        lock.lock();
+        try {
+            return record.offset() >= decidedOffset
+                    || pending.at(record.offset()).isPresent()
+                    || (progress.isPresent()
+                            && progress.get().entries().stream().anyMatch(this::isCurrent));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private boolean isCurrent(Progress.Entry entry) {
+        return entry.nextDueMs().isPresent()
+                && pending.at(entry.offset())
+                        .filter(due -> due.dueMs() == entry.nextDueMs().getAsLong())
+                        .isPresent();
+    }
+
+    /** Returns whether the log no longer continues what has been read. The caller must then {@link #clear} the index. */
+    public boolean isStale() {
+        long startOffset = log.startOffset();
+        return position > 0
+                && (firstNeededOffset < startOffset
+                        || (position > startOffset && log.wasTruncated(position - 1, lastEpoch)));
+    }
+
+    /**
+     * Applies about {@code maxBytes} of the log. After an exception, the caller must {@link #clear} the index.
+     *
+     * @return whether committed batches remain
+     */
+    public boolean advance(int maxBytes) throws IOException, CorruptRecordException {
+        if (position == 0) {
+            position = log.startOffset();
+        }
+        long highWatermark = log.highWatermark();
+        ByteBuffer batches = position < highWatermark ? log.read(position, maxBytes) : ByteBuffer.allocate(0);
+        if (position > log.startOffset() && log.wasTruncated(position - 1, lastEpoch)) {
+            throw new IOException("the log was truncated before offset " + position);
+        }
+        lock.lock();
+        try {
+            applyAll(batches, maxBytes);
+            decidedOffset = openTransactions.values().stream()
+                    .mapToLong(Deque::getFirst)
+                    .min()
+                    .orElse(position);
+            firstNeededOffset = Math.min(decidedOffset, pending.firstOffset());
+        } finally {
+            lock.unlock();
+        }
+        return position < log.highWatermark();
+    }
+
+    private void applyAll(ByteBuffer batches, int maxBytes) throws IOException, CorruptRecordException {
+        RecordBatch batch = new RecordBatch();
+        int rereadBytes = 0;
+        for (int at = batches.position(); isWhole(batch, batches, at); at += batch.sizeBytes()) {
+            if (batch.isControl()) {
+                Deque<Long> offsets = openTransactions.get(batch.producerId());
+                if (offsets != null && isCommit(batch)) {
+                    while (!offsets.isEmpty()) {
+                        if (rereadBytes >= maxBytes) {
+                            return; // The next call continues at this marker.
+                        }
+                        long offset = offsets.removeFirst();
+                        RecordBatch committed = new RecordBatch().wrap(log.read(offset, 1), 0);
+                        apply(committed, offset);
+                        rereadBytes += committed.sizeBytes();
+                    }
+                }
+                openTransactions.remove(batch.producerId());
+            } else if (!batch.isTransactional()) {
+                apply(batch, position);
+            } else if (batch.recordCount() > 0) {
+                openTransactions
+                        .computeIfAbsent(batch.producerId(), id -> new ArrayDeque<>())
+                        .add(Math.max(position, batch.baseOffset()));
+            }
+            position = batch.nextOffset();
+            lastEpoch = batch.leaderEpoch();
+        }
+    }
+
+    private static boolean isWhole(RecordBatch batch, ByteBuffer batches, int at) {
+        int remaining = batches.limit() - at;
+        return remaining >= RecordBatch.HEADER_BYTES && batch.wrap(batches, at).sizeBytes() <= remaining;
+    }
+
+    private static boolean isCommit(RecordBatch marker) throws CorruptRecordException {
+        try (RecordReader reader = RecordReader.open(marker)) {
+            return reader.next()
+                    && ControlRecord.parse(reader.key(), reader.value())
+                            .filter(end -> end.type() == ControlRecord.Type.COMMIT)
+                            .isPresent();
+        }
+    }
+
+    /** Applies the records from an offset on, because the log can start inside a batch. */
+    private void apply(RecordBatch batch, long fromOffset) throws IOException, CorruptRecordException {
+        try (RecordReader record = RecordReader.open(batch)) {
+            while (record.next()) {
+                if (record.offset() >= fromOffset) {
+                    List<RecordHeader> headers = record.headers();
+                    Optional<Progress> progress = Progress.read(record, headers);
+                    if (progress.isPresent()) {
+                        apply(progress.get());
+                    } else {
+                        apply(record, ScheduleHeaders.parse(headers, record.value() != null, record.timestampMs()));
+                    }
+                }
+            }
+        }
+    }
+
+    private void apply(Progress progress) throws IOException {
+        for (Progress.Entry entry : progress.entries()) {
+            if (entry.nextDueMs().isPresent()) {
+                pending.reschedule(entry.offset(), entry.nextDueMs().getAsLong());
+            } else {
+                pending.remove(entry.offset());
+            }
+        }
+    }
+
+    private void apply(RecordReader record, Outcome<Instruction> parsed) throws IOException {
+        long offset = record.offset();
+        if (!(parsed instanceof Outcome.Done<Instruction> done)) {
+            pending.add(offset, record.timestampMs(), Optional.empty()); // Delivery writes it to the DLQ.
+        } else if (done.value() instanceof Instruction.Deliver deliver) {
+            pending.add(offset, deliver.dueMs(), deliver.id());
+        } else {
+            Optional<DueRecord> canceled = done.value() instanceof Instruction.CancelId cancel
+                    ? pending.withId(cancel.id())
+                    : pending.at(((Instruction.CancelOffset) done.value()).offset());
+            canceled.filter(due -> due.offset() < offset).ifPresent(due -> pending.remove(due.offset()));
+        }
+    }
+
+    /** Forgets everything and releases all pages. The next {@link #advance} starts at the log start offset. */
+    public void clear() {
+        lock.lock();
+        try {
+            decidedOffset = 0;
+            firstNeededOffset = 0;
+            position = 0;
+            openTransactions.clear();
+            pending.clear();
+        } finally {
+            lock.unlock();
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.millrace.feature.schedules.index;
+
+import io.millrace.common.Outcome;
+import io.millrace.feature.schedules.timing.Instruction;
+import io.millrace.feature.schedules.timing.ScheduleHeaders;
+import io.millrace.log.record.Compression;
+import io.millrace.log.record.CorruptRecordException;
+import io.millrace.log.record.RecordHeader;
+import io.millrace.log.record.RecordReader;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A pending record, copied from the log. Immutable as long as its buffers are not changed.
+ *
+ * @param compression the codec of the record's batch
+ */
+public record ScheduledRecord(
+        DueRecord due,
+        long appendTimeMs,
+        @Nullable ByteBuffer key,
+        @Nullable ByteBuffer value,
+        List<RecordHeader> headers,
+        Compression compression) {
+    /** A rough size of the objects around the bytes of a record or a header. */
+    private static final int OVERHEAD_BYTES = 128;
+
+    /** Copies the reader's current record. */
+    static ScheduledRecord copyOf(DueRecord due, RecordReader record, Compression compression)
+            throws CorruptRecordException {
+        List<RecordHeader> headers = record.headers().stream()
+                .map(header -> new RecordHeader(header.key(), copy(header.value())))
+                .toList();
+        return new ScheduledRecord(
+                due, record.timestampMs(), copy(record.key()), copy(record.value()), headers, compression);
+    }
+
+    /** Returns what the record requests. It was valid when it was produced, but this JVM may not know its time zone. */
+    public Outcome<Instruction.Deliver> instruction() {
+        return ScheduleHeaders.parse(headers, value != null, appendTimeMs).map(Instruction.Deliver.class::cast);
+    }
+
+    /** Returns the approximate heap size. */
+    public long sizeBytes() {
+        long bytes = OVERHEAD_BYTES + size(key) + size(value);
+        for (RecordHeader header : headers) {
+            bytes += OVERHEAD_BYTES + header.key().length() + size(header.value());
+        }
+        return bytes;
+    }
+
+    private static long size(@Nullable ByteBuffer bytes) {
+        return bytes == null ? 0 : bytes.remaining();
+    }
+
+    private static @Nullable ByteBuffer copy(@Nullable ByteBuffer bytes) {
+        return bytes == null
+                ? null
+                : ByteBuffer.allocate(bytes.remaining()).put(bytes.duplicate()).flip();
+    }
+}

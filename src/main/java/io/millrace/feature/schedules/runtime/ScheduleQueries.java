@@ -1,0 +1,177 @@
+package io.millrace.feature.schedules.runtime;
+
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.PartitionId;
+import io.millrace.common.TopicId;
+import io.millrace.feature.schedules.delivery.Dispatcher;
+import io.millrace.feature.schedules.index.DueRecord;
+import io.millrace.feature.schedules.index.PendingRecords;
+import io.millrace.feature.schedules.index.RecordLoader;
+import io.millrace.feature.schedules.index.ScheduledRecord;
+import io.millrace.feature.schedules.timing.Instruction;
+import io.millrace.feature.schedules.timing.Repetition;
+import io.millrace.log.record.CorruptRecordException;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+
+/** Lists and cancels the pending records of the partitions that this broker leads. Thread-safe. */
+public final class ScheduleQueries {
+    /** Bounds the wait for a delivery in flight. */
+    private static final long CANCEL_TIMEOUT_MS = 10_000;
+
+    private final Schedules schedules;
+
+    /** A pending record without its content. Immutable. */
+    public record Listed(int partition, DueRecord due, Optional<String> id, Optional<String> repetition) {}
+
+    /** The position of a record in a topic's order of delivery. Immutable. */
+    public record Position(long dueMs, int partition, long offset) {
+        public static final Comparator<Position> ORDER = Comparator.comparingLong(Position::dueMs)
+                .thenComparingInt(Position::partition)
+                .thenComparingLong(Position::offset);
+
+        /** Returns the first place in one partition that is not before this position. */
+        DueRecord startIn(int other) {
+            return new DueRecord(dueMs, other == partition ? offset : other > partition ? 0 : Long.MAX_VALUE);
+        }
+    }
+
+    /** Selects records from a position up to a due time, both inclusive, and with an ID if one is given. Immutable. */
+    public record Selection(Position from, long toMs, Optional<String> id, int limit) {}
+
+    public ScheduleQueries(Schedules schedules) {
+        this.schedules = schedules;
+    }
+
+    /** Returns the state of the partitions that this broker leads. */
+    public List<PartitionStatus> ledPartitions() {
+        return schedules.statuses().stream().filter(PartitionStatus::isLeader).toList();
+    }
+
+    /** Returns the first selected records of some partitions, in no particular order. Only those are read from the log. */
+    public Future<Outcome<List<Listed>>> list(TopicId topic, List<Integer> partitions, Selection selection) {
+        List<Future<Outcome<List<Position>>>> found = partitions.stream()
+                .map(number -> schedules.call(
+                        new PartitionId(topic, number),
+                        partition -> Future.succeededFuture(
+                                partition.pending().map(pending -> select(pending, number, selection)))))
+                .toList();
+        return concat(found).compose(outcome -> {
+            if (outcome instanceof Outcome.Refused<List<Position>> refused) {
+                return Future.succeededFuture(new Outcome.Refused<>(refused.error()));
+            }
+            Map<Integer, List<DueRecord>> wanted = new HashMap<>();
+            ((Outcome.Done<List<Position>>) outcome)
+                    .value().stream()
+                            .sorted(Position.ORDER)
+                            .limit(selection.limit())
+                            .forEach(at -> wanted.computeIfAbsent(at.partition(), number -> new ArrayList<>())
+                                    .add(new DueRecord(at.dueMs(), at.offset())));
+            return concat(wanted.entrySet().stream()
+                    .map(each -> describe(new PartitionId(topic, each.getKey()), each.getValue(), new ArrayList<>()))
+                    .toList());
+        });
+    }
+
+    private static List<Position> select(PendingRecords pending, int partition, Selection selection) {
+        List<DueRecord> records = selection.id().isPresent()
+                ? pending.withId(selection.id().get()).stream().toList()
+                : pending.range(selection.from().startIn(partition), selection.toMs(), selection.limit());
+        return records.stream()
+                .map(due -> new Position(due.dueMs(), partition, due.offset()))
+                .filter(at -> Position.ORDER.compare(at, selection.from()) >= 0 && at.dueMs() <= selection.toMs())
+                .toList();
+    }
+
+    /** Reads in several steps, so that deliveries continue in between. */
+    private Future<Outcome<List<Listed>>> describe(PartitionId id, List<DueRecord> wanted, List<Listed> listed) {
+        if (wanted.isEmpty()) {
+            return Future.succeededFuture(Outcome.done(listed));
+        }
+        return schedules
+                .call(id, partition -> Future.succeededFuture(describeSome(partition, id.partition(), wanted, listed)))
+                .compose(rest -> rest instanceof Outcome.Done<List<DueRecord>> done
+                        ? describe(id, done.value(), listed)
+                        : Future.succeededFuture(rest.map(none -> listed)));
+    }
+
+    /** Adds to {@code listed}, and returns the records that remain. */
+    private static Outcome<List<DueRecord>> describeSome(
+            ScheduledPartition partition, int number, List<DueRecord> wanted, List<Listed> listed) {
+        return partition.pending().flatMap(pending -> {
+            List<DueRecord> current = wanted.stream()
+                    .filter(due -> pending.at(due.offset()).isPresent())
+                    .toList();
+            try {
+                List<ScheduledRecord> records = RecordLoader.load(partition.log(), current);
+                for (ScheduledRecord record : records) {
+                    listed.add(
+                            record.instruction() instanceof Outcome.Done<Instruction.Deliver> valid
+                                    ? new Listed(
+                                            number,
+                                            record.due(),
+                                            valid.value().id(),
+                                            valid.value().repetition().map(Repetition::describe))
+                                    : new Listed(number, record.due(), Optional.empty(), Optional.empty()));
+                }
+                return Outcome.done(current.subList(records.size(), current.size()));
+            } catch (IOException | CorruptRecordException unreadable) {
+                return Outcome.refused(
+                        Reason.STORAGE_ERROR,
+                        "Failed to read a pending record of "
+                                + partition.hosted().topicPartition() + ": " + unreadable.getMessage());
+            }
+        });
+    }
+
+    /** Cancels the record at an offset. The result is empty if it is not pending. */
+    public Future<Outcome<Optional<DueRecord>>> cancelOffset(PartitionId partition, long offset) {
+        return cancel(partition, pending -> pending.at(offset));
+    }
+
+    /** Cancels a partition's record with an ID. The result is empty if none is pending. */
+    public Future<Outcome<Optional<DueRecord>>> cancelId(PartitionId partition, String id) {
+        return cancel(partition, pending -> pending.withId(id));
+    }
+
+    private Future<Outcome<Optional<DueRecord>>> cancel(
+            PartitionId id, Function<PendingRecords, Optional<DueRecord>> selector) {
+        return schedules
+                .call(id, partition -> {
+                    Outcome<Dispatcher> leading = partition.leaderDispatcher();
+                    return leading instanceof Outcome.Done<Dispatcher> done
+                            ? done.value().cancel(selector)
+                            : Future.succeededFuture(leading.map(none -> Optional.<DueRecord>empty()));
+                })
+                .timeout(CANCEL_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                .recover(failure -> failure instanceof TimeoutException
+                        ? Future.succeededFuture(
+                                Outcome.refused(
+                                        Reason.TIMED_OUT,
+                                        "The cancellation is waiting for a delivery in flight, and may still take effect. Retry the request."))
+                        : Future.failedFuture(failure));
+    }
+
+    private static <T> Future<Outcome<List<T>>> concat(List<Future<Outcome<List<T>>>> parts) {
+        return Future.all(parts).map(all -> {
+            List<T> items = new ArrayList<>();
+            for (Future<Outcome<List<T>>> part : parts) {
+                if (!(part.result() instanceof Outcome.Done<List<T>> done)) {
+                    return part.result();
+                }
+                items.addAll(done.value());
+            }
+            return Outcome.done(items);
+        });
+    }
+}

@@ -1,0 +1,210 @@
+package io.millrace.feature.schedules.runtime;
+
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.PartitionId;
+import io.millrace.common.file.ScratchPages;
+import io.millrace.feature.BrokerContext;
+import io.millrace.feature.BrokerServices;
+import io.millrace.feature.schedules.delivery.DeliveryTotals;
+import io.millrace.feature.schedules.index.Pages;
+import io.millrace.log.PartitionLog;
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.retention.PartitionHold;
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.ThreadingModel;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.internal.ContextInternal;
+import java.io.IOException;
+import java.nio.LongBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs all schedule partitions of a broker on one thread, {@code millrace-schedules}, which may block on disk reads.
+ * The public methods may be called from any thread.
+ */
+public final class Schedules implements PartitionHold.Factory {
+    private static final Logger log = LoggerFactory.getLogger(Schedules.class);
+    private static final String THREAD_NAME = "millrace-schedules";
+    private static final String INDEX_FILE = "millrace.schedules";
+    private static final int PAGE_LONGS = 1_024;
+
+    /** Finds the replicas that were reopened without a change of the metadata. */
+    private static final long CHECK_INTERVAL_MS = 1_000;
+
+    private static final long STOP_TIMEOUT_MS = 5_000;
+
+    private final BrokerContext broker;
+    private final HostedPartitions hosted;
+    private final ScratchPages pages;
+    private final DeliveryTotals totals = new DeliveryTotals();
+    private final Map<PartitionId, ScheduledPartition> partitions = new ConcurrentHashMap<>();
+
+    /** Until a schedule partition has been opened, there is no timer and no work for a metadata change. */
+    private volatile boolean isUsed;
+
+    private volatile @Nullable ScheduleContext shared;
+    private long seenVersion = -1;
+    private long timerId = -1;
+    private boolean stopped;
+
+    public Schedules(BrokerContext broker, HostedPartitions hosted) {
+        this.broker = broker;
+        this.hosted = hosted;
+        this.pages = new ScratchPages(
+                broker.resources().logs().configuredDirectories().get(0).resolve(INDEX_FILE), PAGE_LONGS);
+    }
+
+    @Override
+    public PartitionHold create(PartitionLog partition) {
+        if (!partition.config().schedule().enabled()) {
+            return ScheduleHold.NONE;
+        }
+        isUsed = true;
+        refresh();
+        return new ScheduleHold(partition);
+    }
+
+    /** Starts the thread, and registers its shutdown. Blocks. */
+    public void start(BrokerServices services) {
+        DeliveryRpc.serve(services).await();
+        // Keeps the thread until Vert.x closes, because responses and metadata images still arrive after the
+        // undeployment.
+        broker.vertx().createSharedWorkerExecutor(THREAD_NAME, 1);
+        DeploymentOptions options = new DeploymentOptions()
+                .setThreadingModel(ThreadingModel.WORKER)
+                .setWorkerPoolName(THREAD_NAME)
+                .setWorkerPoolSize(1);
+        String id = broker.vertx().deployVerticle(new Worker(services), options).await();
+        broker.steps()
+                .done("scheduled delivery", () -> broker.vertx().undeploy(id).await());
+    }
+
+    /** Starts and stops partitions to match those that the broker hosts. */
+    public void refresh() {
+        ScheduleContext started = shared;
+        if (started != null && isUsed) {
+            started.context().runOnContext(ignored -> reconcile(started));
+        }
+    }
+
+    /** Returns the state of all local replicas. */
+    public List<PartitionStatus> statuses() {
+        return partitions.values().stream().map(ScheduledPartition::status).toList();
+    }
+
+    DeliveryTotals totals() {
+        return totals;
+    }
+
+    long indexBytes() {
+        return pages.sizeBytes();
+    }
+
+    /** Runs work on the thread, for a partition that this broker hosts. Completes on the caller's context. */
+    <T> Future<Outcome<T>> call(PartitionId id, Function<ScheduledPartition, Future<Outcome<T>>> work) {
+        Promise<Outcome<T>> result = ((ContextInternal) broker.vertx().getOrCreateContext()).promise();
+        ScheduleContext started = Objects.requireNonNull(shared);
+        started.context().runOnContext(ignored -> {
+            reconcile(started);
+            ScheduledPartition partition = partitions.get(id);
+            if (partition == null) {
+                result.complete(Outcome.refused(
+                        Reason.NOT_LEADER,
+                        "This broker no longer hosts partition " + id.partition() + ". Retry the request."));
+            } else {
+                Future.succeededFuture(partition).compose(work).onComplete(result);
+            }
+        });
+        return result.future();
+    }
+
+    private void reconcile(ScheduleContext started) {
+        if (stopped) {
+            return;
+        }
+        if (timerId < 0) {
+            timerId = broker.vertx().setTimer(CHECK_INTERVAL_MS, ignored -> {
+                timerId = -1;
+                reconcile(started);
+            });
+        }
+        long version = hosted.version();
+        if (version == seenVersion) {
+            return;
+        }
+        seenVersion = version;
+        partitions.values().removeIf(partition -> {
+            boolean isGone = !hosted.contains(partition.hosted());
+            if (isGone) {
+                partition.close();
+            }
+            return isGone;
+        });
+        for (HostedPartition replica : hosted.all()) {
+            PartitionId id =
+                    new PartitionId(replica.topicId(), replica.topicPartition().partition());
+            if (replica.log().config().schedule().enabled() && !partitions.containsKey(id)) {
+                ScheduledPartition partition = new ScheduledPartition(started, replica);
+                partitions.put(id, partition);
+                partition.start();
+            }
+        }
+    }
+
+    /** Provides the thread, and the pages that belong to it. */
+    private final class Worker extends VerticleBase implements Pages {
+        private final BrokerServices services;
+
+        Worker(BrokerServices services) {
+            this.services = services;
+        }
+
+        @Override
+        public Future<?> start() {
+            shared = new ScheduleContext(
+                    context, broker.clock(), services, new TopicConfigs(broker.config()), this, totals);
+            refresh();
+            return Future.succeededFuture();
+        }
+
+        @Override
+        public LongBuffer allocate() throws IOException {
+            return pages.allocate();
+        }
+
+        @Override
+        public void release(LongBuffer page) {
+            pages.release(page);
+        }
+
+        /** Lets transactions finish, because their records would be aborted and delivered again. */
+        @Override
+        public Future<?> stop() throws IOException {
+            stopped = true;
+            List<Future<?>> deliveries = partitions.values().stream()
+                    .<Future<?>>map(ScheduledPartition::close)
+                    .toList();
+            partitions.clear();
+            pages.close();
+            return Future.join(deliveries)
+                    .timeout(STOP_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                    .otherwise(timeout -> {
+                        log.info(
+                                "Stopping with a scheduled delivery in flight. The partition's next leader completes or repeats it");
+                        return null;
+                    });
+        }
+    }
+}

@@ -1,0 +1,20 @@
+package io.millrace.feature.schedules.timing;
+
+import java.util.Optional;
+
+/** What a producer requests with one record of a schedule topic. Immutable. */
+public sealed interface Instruction {
+    /**
+     * Deliver the record.
+     *
+     * @param id replaces the partition's pending record with the same ID
+     * @param dueMs the first due time, which is never before the record's append time
+     */
+    record Deliver(Optional<String> id, long dueMs, Optional<Repetition> repetition) implements Instruction {}
+
+    /** Cancel the partition's pending record with this ID. */
+    record CancelId(String id) implements Instruction {}
+
+    /** Cancel the partition's pending record at this offset. */
+    record CancelOffset(long offset) implements Instruction {}
+}

@@ -1,0 +1,198 @@
+package io.millrace.feature.schedules.timing;
+
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.log.record.RecordHeader;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Reads the scheduling headers of a record. Their values are UTF-8 text. Stateless. */
+public final class ScheduleHeaders {
+    /** Marks the broker's own records in a schedule topic. */
+    public static final String PROGRESS = "__schedule.progress";
+
+    static final String AT = "deliver-at";
+    static final String AFTER = "deliver-after";
+    static final String EVERY = "deliver-every";
+    static final String CRON = "deliver-cron";
+    static final String ZONE = "deliver-zone";
+    static final String ID = "schedule-id";
+    static final String CANCEL = "schedule-cancel";
+
+    private static final Set<String> NAMES = Set.of(AT, AFTER, EVERY, CRON, ZONE, ID, CANCEL);
+    private static final long MIN_INTERVAL_MS = 100;
+    private static final int MAX_VALUE_BYTES = 1_024;
+
+    private ScheduleHeaders() {}
+
+    /** Returns whether a header only says when to deliver the record, and is therefore not delivered with it. */
+    public static boolean isTiming(String name) {
+        return NAMES.contains(name) && !name.equals(ID);
+    }
+
+    /** Returns what a record requests, or INVALID_RECORD. */
+    public static Outcome<Instruction> parse(List<RecordHeader> headers, boolean hasValue, long appendTimeMs) {
+        try {
+            return Outcome.done(instruction(values(headers), hasValue, appendTimeMs));
+        } catch (InvalidHeaderException invalid) {
+            return Outcome.refused(Reason.INVALID_RECORD, String.valueOf(invalid.getMessage()));
+        }
+    }
+
+    /** Parses a time in the format of {@code deliver-at}. {@code name} is used in the error message. */
+    public static Outcome<Long> parseTime(String name, String text) {
+        try {
+            return Outcome.done(TimeText.timeMs(name, text));
+        } catch (InvalidHeaderException invalid) {
+            return Outcome.refused(Reason.INVALID_REQUEST, String.valueOf(invalid.getMessage()));
+        }
+    }
+
+    private static Map<String, String> values(List<RecordHeader> headers) throws InvalidHeaderException {
+        Map<String, String> values = new HashMap<>();
+        for (RecordHeader header : headers) {
+            if (!NAMES.contains(header.key())) {
+                rejectMisleadingName(header.key());
+            } else if (values.put(header.key(), text(header)) != null) {
+                throw new InvalidHeaderException("The header " + header.key() + " occurs more than once. Set it once.");
+            }
+        }
+        return values;
+    }
+
+    /** A misspelled header would otherwise be ignored, and the record delivered immediately. */
+    private static void rejectMisleadingName(String name) throws InvalidHeaderException {
+        if (name.equals(PROGRESS)) {
+            throw new InvalidHeaderException("The header " + PROGRESS + " is reserved for brokers. Remove it.");
+        }
+        if (name.equals("deliver-to")) {
+            throw new InvalidHeaderException(
+                    "The header deliver-to is not supported. Create one schedule topic for each target.");
+        }
+        String letters = name.strip()
+                .toLowerCase(Locale.ROOT)
+                .replace("-", "")
+                .replace("_", "")
+                .replace(".", "");
+        for (String known :
+                letters.startsWith("deliver") || letters.startsWith("schedule") ? NAMES : Set.<String>of()) {
+            if (known.replace("-", "").equals(letters)) {
+                throw new InvalidHeaderException("The header '" + name + "' is not recognized. Name it " + known + ".");
+            }
+        }
+    }
+
+    private static String text(RecordHeader header) throws InvalidHeaderException {
+        ByteBuffer value = header.value();
+        if (value != null && value.remaining() > MAX_VALUE_BYTES) {
+            throw new InvalidHeaderException(
+                    "The header " + header.key() + " is longer than " + MAX_VALUE_BYTES + " bytes. Shorten it.");
+        }
+        byte[] bytes = new byte[value == null ? 0 : value.remaining()];
+        if (value != null) {
+            value.get(value.position(), bytes);
+        }
+        String text = new String(bytes, StandardCharsets.UTF_8).strip();
+        if (text.isEmpty()) {
+            throw new InvalidHeaderException(
+                    "The header " + header.key() + " is empty. Set a value or remove the header.");
+        }
+        for (int index = 0; index < text.length(); index++) {
+            char character = text.charAt(index);
+            if ((character < ' ' && character != '\t') || character == '\uFFFD') {
+                throw new InvalidHeaderException("The header " + header.key()
+                        + " is not UTF-8 text. Send it as text, with numbers in decimal digits.");
+            }
+        }
+        return text;
+    }
+
+    private static Instruction instruction(Map<String, String> values, boolean hasValue, long appendTimeMs)
+            throws InvalidHeaderException {
+        String cancel = values.get(CANCEL);
+        String id = values.get(ID);
+        if (cancel != null) {
+            if (!TimeText.isNumber(cancel)) {
+                throw new InvalidHeaderException(
+                        CANCEL, cancel, "is not an offset. To cancel by ID, send schedule-id with a null value.");
+            }
+            requireAlone(values, "A record with schedule-cancel");
+            return new Instruction.CancelOffset(TimeText.number(cancel));
+        }
+        if (id != null && !hasValue) {
+            requireAlone(values, "A record with schedule-id and a null value");
+            return new Instruction.CancelId(id);
+        }
+        rejectBoth(values, AT, AFTER);
+        rejectBoth(values, EVERY, CRON);
+        if (values.containsKey(ZONE) && !values.containsKey(CRON)) {
+            throw new InvalidHeaderException(
+                    "The header deliver-zone applies only to deliver-cron. Remove it, and give deliver-at a UTC offset if you use it.");
+        }
+        if (id == null && (values.containsKey(EVERY) || values.containsKey(CRON))) {
+            throw new InvalidHeaderException(
+                    "A repeating record needs a schedule-id header, by which it can be canceled. Add one.");
+        }
+        return deliver(values, Optional.ofNullable(id), appendTimeMs);
+    }
+
+    private static Instruction deliver(Map<String, String> values, Optional<String> id, long appendTimeMs)
+            throws InvalidHeaderException {
+        OptionalLong start = start(values, appendTimeMs);
+        String every = values.get(EVERY);
+        String expression = values.get(CRON);
+        if (every != null) {
+            long intervalMs = TimeText.durationMs(EVERY, every);
+            if (intervalMs < MIN_INTERVAL_MS) {
+                throw new InvalidHeaderException(
+                        EVERY,
+                        every,
+                        "is less than " + MIN_INTERVAL_MS + " ms. A number without a unit is in milliseconds.");
+            }
+            Repetition repetition = new Repetition.Every(start.orElse(appendTimeMs + intervalMs), intervalMs);
+            return new Instruction.Deliver(
+                    id, repetition.nextAfter(appendTimeMs - 1).orElseThrow(), Optional.of(repetition));
+        }
+        long earliestMs = Math.max(appendTimeMs, start.orElse(appendTimeMs));
+        if (expression == null) {
+            return new Instruction.Deliver(id, earliestMs, Optional.empty());
+        }
+        Repetition cron = CronRepetition.of(expression, values.getOrDefault(ZONE, "UTC"));
+        long dueMs = cron.nextAfter(earliestMs - 1)
+                .orElseThrow(() -> new InvalidHeaderException(
+                        CRON, expression, "matches no future time. Check the day and month."));
+        return new Instruction.Deliver(id, dueMs, Optional.of(cron));
+    }
+
+    private static OptionalLong start(Map<String, String> values, long appendTimeMs) throws InvalidHeaderException {
+        String at = values.get(AT);
+        if (at != null) {
+            return OptionalLong.of(TimeText.timeMs(AT, at));
+        }
+        String after = values.get(AFTER);
+        return after == null ? OptionalLong.empty() : OptionalLong.of(appendTimeMs + TimeText.durationMs(AFTER, after));
+    }
+
+    private static void requireAlone(Map<String, String> values, String subject) throws InvalidHeaderException {
+        if (values.size() > 1) {
+            throw new InvalidHeaderException(
+                    subject + " cancels a pending record, so it cannot have other scheduling headers. It has "
+                            + String.join(", ", new TreeSet<>(values.keySet())) + ".");
+        }
+    }
+
+    private static void rejectBoth(Map<String, String> values, String one, String other) throws InvalidHeaderException {
+        if (values.containsKey(one) && values.containsKey(other)) {
+            throw new InvalidHeaderException(
+                    "The headers " + one + " and " + other + " cannot be combined. Remove one of them.");
+        }
+    }
+}

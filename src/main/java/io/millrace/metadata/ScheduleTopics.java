@@ -1,0 +1,55 @@
+package io.millrace.metadata;
+
+import io.millrace.common.config.topic.ScheduleSettings;
+import java.util.Map;
+import java.util.Optional;
+
+/** The rules for schedule topics and their targets. They are in the core, because every build must enforce them. Pure. */
+public final class ScheduleTopics {
+    private ScheduleTopics() {}
+
+    /** Returns a topic's target, or an empty string if it is not a schedule topic. Allocates nothing. */
+    public static String targetOf(ClusterImage image, String name) {
+        TopicRegistration topic = image.topicsByName().get(name);
+        return topic == null ? "" : ScheduleSettings.targetOf(topic.overrides());
+    }
+
+    /** Returns why a topic with these overrides cannot be created; empty for an ordinary topic. */
+    public static Optional<String> creationError(ClusterImage image, String name, Map<String, String> overrides) {
+        if (!ScheduleSettings.isEnabled(overrides)) {
+            return Optional.empty();
+        }
+        if (InternalTopics.contains(name)) {
+            return Optional.of(name + " is an internal topic and cannot be a schedule topic.");
+        }
+        return TopicNames.validationError(ScheduleSettings.deadLetterTopic(name))
+                .map(error -> "The name of a schedule topic must leave room for the suffix of its DLQ. " + error)
+                .or(() -> targetError(image, ScheduleSettings.targetOf(overrides)));
+    }
+
+    /** Returns why a topic cannot receive scheduled records. */
+    public static Optional<String> targetError(ClusterImage image, String target) {
+        TopicRegistration topic = image.topicsByName().get(target);
+        String subject = "The target topic '" + target + "' (schedule.target)";
+        if (topic == null) {
+            return Optional.of(subject + " does not exist. Create it first.");
+        }
+        if (InternalTopics.contains(target)) {
+            return Optional.of(subject + " is an internal topic, which only brokers can write to.");
+        }
+        if (ScheduleSettings.isEnabled(topic.overrides())) {
+            return Optional.of(subject + " is itself a schedule topic. Use an ordinary topic.");
+        }
+        return image.mirrors()
+                .sourceOf(topic.id())
+                .map(link -> subject + " is a read-only mirror topic of link '" + link.name() + "'. Promote it first.");
+    }
+
+    /** The target is fixed, because the producers of the existing records were authorized for that target only. */
+    public static Optional<String> alterationError(TopicRegistration topic, Map<String, String> overrides) {
+        return ScheduleSettings.targetOf(topic.overrides()).equals(ScheduleSettings.targetOf(overrides))
+                ? Optional.empty()
+                : Optional.of("schedule.target of topic '" + topic.name() + "' cannot be set, changed or removed after"
+                        + " the topic has been created. Create another topic with the target that you need.");
+    }
+}

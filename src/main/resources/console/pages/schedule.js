@@ -1,0 +1,55 @@
+import { useState } from '../vendor/preact-hooks.js';
+import { html } from '../lib/html.js';
+import { get, path, remove } from '../lib/api.js';
+import { useLoad } from '../lib/load.js';
+import { Link, setQuery, useQuery } from '../lib/router.js';
+import { duration, plural, time } from '../lib/format.js';
+import { Page } from '../components/Page.js';
+import { PlanDialog } from '../components/PlanDialog.js';
+import { Table } from '../components/Table.js';
+import { ChangeButton, PageHead } from '../components/parts.js';
+import { Empty, Loaded, Problem } from '../components/states.js';
+import { messagesButton, messagesHref, topicLink } from './links.js';
+import { state, useSchedules } from './schedules.js';
+
+const untilDue = (ms) => (ms > Date.now() ? `in ${duration(ms - Date.now())}` : `${duration(Date.now() - ms)} ago`);
+
+const recordLink = (topic, { partition, offset }) => html`<${Link}
+  href=${messagesHref(topic, { at: `${partition}:${offset}`, partitions: partition, mode: 'oldest', from: `offset:${offset}` })}>${partition}:${offset}<//>`;
+
+const columns = (topic, cancel) => [
+  { key: 'due', title: 'Due', width: '300px', cell: ({ due_ms: ms }) => html`${time(ms)} <span class="quiet">${untilDue(ms)}</span>` },
+  { key: 'record', title: 'Record', width: '150px', about: 'Partition and offset', cell: (record) => recordLink(topic, record) },
+  { key: 'id', title: 'ID', cell: ({ id }) => id },
+  { key: 'repeats', title: 'Repeats', cell: ({ repeats }) => repeats },
+  { key: 'cancel', title: 'Actions', hidden: true, stays: true, width: '110px', cell: (record) => html`<${ChangeButton} needs=${{ topic: 'WRITE', of: topic }}
+    onClick=${() => cancel(record)} aria-label="Cancel ${record.partition}:${record.offset}">Cancel<//>` },
+];
+
+function CancelDialog({ topic, record, onDone, onClose }) {
+  const run = (dryRun) => (dryRun ? Promise.resolve(record) : remove(path`/admin/schedules/${topic}/${record.partition}/${record.offset}`));
+  const plan = () => html`The record at offset ${record.offset} of ${topic}-${record.partition}, which is due at ${time(record.due_ms)}, will not be delivered${record.repeats && ' again'}.`;
+  return html`<${PlanDialog} danger title="Cancel delivery" action="Cancel delivery" run=${run} plan=${plan} done="Delivery canceled" onDone=${onDone} onClose=${onClose} />`;
+}
+
+/** The pending records of one schedule topic, in the order of their due times. */
+export default function SchedulePage({ params: { topic } }) {
+  const [{ cursor = '' }] = useQuery();
+  const [canceling, setCanceling] = useState(null);
+  const schedules = useSchedules();
+  const load = useLoad((signal) => get(path`/admin/schedules/${topic}`, { cursor }, signal), [topic, cursor], { everyMs: 5_000 });
+  const schedule = schedules.value?.schedules.find((each) => each.topic === topic);
+  const about = schedule ? html`${plural(schedule.pending, 'pending record')}${schedule.target && html` for ${topicLink(schedule.target)}`} ${state(schedule)}` : ' ';
+  return html`<${Page}>
+    <${PageHead} title=${topic} about=${about}>
+      ${cursor && html`<button type="button" onClick=${() => setQuery({ cursor: '' })}>First page</button>`}
+      ${load.value?.cursor && html`<button type="button" onClick=${() => setQuery({ cursor: load.value.cursor }, { replace: false })}>Next page</button>`}
+      ${messagesButton(topic)}
+    <//>
+    ${schedule?.error && html`<${Problem} error=${{ message: schedule.error }} />`}
+    <${Loaded} from=${load} what="Loading pending records">${() => (load.value.records.length === 0
+      ? html`<${Empty} icon="clock" title="No pending records">Produce a record with a <code>deliver-at</code> or <code>deliver-after</code> header to this topic.<//>`
+      : html`<${Table} label="Pending records" columns=${columns(topic, setCanceling)} rows=${load.value.records} rowKey=${({ partition, offset }) => `${partition}:${offset}`} />`)}<//>
+    ${canceling && html`<${CancelDialog} topic=${topic} record=${canceling} onDone=${() => [load, schedules].forEach(({ reload }) => reload())} onClose=${() => setCanceling(null)} />`}
+  <//>`;
+}

@@ -1,0 +1,360 @@
+package io.millrace.feature.schedules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.testkit.Await;
+import io.millrace.testkit.ChildProcess;
+import io.millrace.testkit.Clients;
+import io.millrace.testkit.HttpNode;
+import io.millrace.testkit.HttpProbe.Answer;
+import io.millrace.testkit.InProcessCommand;
+import io.millrace.testkit.RequiresFeature;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.InvalidRecordException;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Schedule topics on a whole broker, through Kafka clients, HTTP and the command line. */
+@TestInstance(Lifecycle.PER_CLASS)
+class SchedulesTest {
+    private final Path home;
+    private HttpNode broker;
+    private Admin admin;
+    private KafkaProducer<String, String> producer;
+
+    SchedulesTest(@TempDir Path home) throws IOException {
+        this.home = home;
+        start();
+    }
+
+    private void start() throws IOException {
+        broker = HttpNode.start(
+                home,
+                "authorizer.class.name",
+                "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                "allow.everyone.if.no.acl.found",
+                "true",
+                "transaction.state.log.num.partitions",
+                "1",
+                "log.retention.check.interval.ms",
+                "100",
+                "log.cleaner.backoff.ms",
+                "100");
+        admin = Clients.admin(broker.bootstrap());
+        producer = Clients.producer(broker.bootstrap(), Map.of("linger.ms", 0));
+    }
+
+    @AfterAll
+    void stop() {
+        producer.close();
+        admin.close();
+        broker.close();
+    }
+
+    @Test
+    void deliversInOrderOfDueTimeWhatWasNotCanceledOrReplaced() throws Exception {
+        create("order", Map.of(), Map.of());
+        long canceled = send("order", "by offset", "deliver-after=1h");
+        send("order", "by id", "deliver-after=1h", "schedule-id=a");
+        send("order", "replaced", "deliver-after=1h", "schedule-id=b");
+        send("order", null, "schedule-id=a");
+        send("order", "", "schedule-cancel=" + canceled);
+        long dueMs = System.currentTimeMillis() + 300;
+
+        send("order", "past", "deliver-at=2020-01-01T00:00:00Z", "trace=7");
+        send("order", "replacement", "deliver-at=" + dueMs, "schedule-id=b");
+
+        List<ConsumerRecord<String, String>> records = read("order", 2);
+        assertThat(records).extracting(ConsumerRecord::value).containsExactly("past", "replacement");
+        assertThat(records.get(1).timestamp()).isGreaterThanOrEqualTo(dueMs);
+        assertThat(Delivered.headers(records.get(0))).containsOnlyKeys("trace", "scheduled-for", "scheduled-from");
+        awaitPending("order", 0);
+    }
+
+    @Test
+    void deliversOnlyCommittedRecordsAndIsNotDelayedByAnOpenTransaction() throws Exception {
+        create("txn", Map.of(), Map.of());
+
+        try (var transactional = Clients.producer(broker.bootstrap(), Map.of("transactional.id", "outbox"))) {
+            transactional.initTransactions();
+            transactional.beginTransaction();
+            transactional.send(new ProducerRecord<>("txn-later", "aborted")).get();
+            transactional.abortTransaction();
+            transactional.beginTransaction();
+            transactional.send(new ProducerRecord<>("txn-later", "committed")).get();
+            send("txn", "plain");
+            read("txn", 1);
+            transactional.commitTransaction();
+        }
+
+        assertThat(read("txn", 2)).extracting(ConsumerRecord::value).containsExactly("plain", "committed");
+        awaitPending("txn", 0);
+    }
+
+    @Test
+    void repeatsUntilCanceledOnTheCommandLine() throws Exception {
+        create("tick", Map.of(), Map.of());
+        send("tick", "tick", "deliver-every=100", "schedule-id=clock");
+        assertThat(read("tick", 3))
+                .extracting(record -> Delivered.headers(record).get("scheduled-for"))
+                .doesNotHaveDuplicates();
+        assertThat(command("describe", "tick-later")).contains("clock", "every PT0.1S");
+
+        assertThat(command("cancel", "tick-later", "--id", "clock")).contains("Canceled offset 0 of tick-later-0");
+
+        awaitPending("tick", 0);
+        assertThat(command("list")).containsPattern("tick-later +tick +0");
+    }
+
+    @Test
+    void producesListsAndCancelsOverHttp() throws Exception {
+        create("web", Map.of(), Map.of());
+
+        Answer produced = broker.http().postKafka("/topics/web", "json", """
+                {"records": [{"value": 0, "deliver_after": "2h"}, {"value": 1, "deliver_after": 3600000, "schedule_id": "a"}]}""");
+
+        assertThat(produced.json().getString("schedule_topic")).isEqualTo("web-later");
+        awaitPending("web", 2);
+        JsonObject first =
+                broker.http().get("/admin/schedules/web-later?limit=1").json();
+        JsonObject second = broker.http()
+                .get("/admin/schedules/web-later?limit=1&cursor=" + first.getString("cursor"))
+                .json();
+        assertThat(first.getJsonArray("records").getJsonObject(0).getString("id"))
+                .isEqualTo("a");
+        assertThat(second.getJsonArray("records").getJsonObject(0).getLong("offset"))
+                .isZero();
+        assertThat(second.getString("cursor")).isNull();
+        assertThat(broker.http().delete("/admin/schedules/web-later/0/0").status())
+                .isEqualTo(200);
+        assertThat(broker.http().delete("/admin/schedules/web-later/0/0").status())
+                .isEqualTo(404);
+        assertThat(broker.http().get("/admin/schedules/web").status()).isEqualTo(404);
+        assertThat(broker.http()
+                        .postKafka("/topics/other", "json", "{\"records\":[{\"value\":0,\"deliver_after\":1}]}")
+                        .body())
+                .contains("schedule.target=other");
+    }
+
+    @Test
+    void rejectsRecordsThatCouldNotBeDelivered() throws Exception {
+        create("strict", Map.of("cleanup.policy", "compact"), Map.of("schedule.max.delay.ms", "60000"));
+
+        assertThat(rejection("strict", "k", "deliver-after=61s"))
+                .isInstanceOf(InvalidRecordException.class)
+                .hasMessageContaining("schedule.max.delay.ms=60000");
+        assertThat(rejection("strict", "k", "deliver-at=1900000000")).hasMessageContaining("seconds");
+        assertThat(rejection("strict", null)).hasMessageContaining("needs a key");
+    }
+
+    @Test
+    @RequiresFeature("schemas")
+    void appliesTheSchemaValidationOfTheTarget() throws Exception {
+        create("typed", Map.of("confluent.value.schema.validation", "true"), Map.of());
+
+        assertThat(rejection("typed", null))
+                .isInstanceOf(InvalidRecordException.class)
+                .hasMessageContaining("schema");
+    }
+
+    @Test
+    void requiresPermissionToWriteToTheTarget() throws Exception {
+        create("secret", Map.of(), Map.of());
+
+        admin.createAcls(List.of(new AclBinding(
+                        new ResourcePattern(ResourceType.TOPIC, "secret", PatternType.LITERAL),
+                        new AccessControlEntry("User:ann", "*", AclOperation.ALL, AclPermissionType.ALLOW))))
+                .all()
+                .get();
+
+        assertThat(rejection("secret", null)).isInstanceOf(TopicAuthorizationException.class);
+        Answer denied = broker.http().postKafka("/topics/secret-later", "json", "{\"records\":[{\"value\":0}]}");
+        assertThat(denied.status()).isEqualTo(403);
+        assertThat(denied.body()).contains("write topic secret\"");
+    }
+
+    @Test
+    @RequiresFeature("queues")
+    void writesRejectedRecordsToADlqFromWhichTheyCanBeRedriven() throws Exception {
+        create("small", Map.of("max.message.bytes", "500"), Map.of());
+        String at = "deliver-at=" + (System.currentTimeMillis() + 200);
+
+        send("small", "a", at);
+        send("small", "x".repeat(600), at);
+        send("small", "b", at);
+
+        assertThat(read("small", 2)).extracting(ConsumerRecord::value).containsExactly("a", "b");
+        assertThat(Delivered.headers(read("small-later.dlq", 1).get(0)))
+                .containsEntry("dlq.reason", "undeliverable")
+                .containsEntry("__dlq.errors.offset", "1");
+        assertThat(alter("small", "max.message.bytes", "5000")).isNull();
+        Answer redrive =
+                broker.http().post("/admin/dead-letters/small-later.dlq/redrive", "{\"to\":\"source\",\"all\":true}");
+        assertThat(redrive.status() / 100).as(redrive.body()).isEqualTo(2);
+        assertThat(read("small", 3).get(2).value()).hasSize(600);
+    }
+
+    @Test
+    void writesRecordsToTheDlqOnceTheTargetIsGone() throws Exception {
+        create("gone", Map.of(), Map.of("schedule.delivery.timeout.ms", "100"));
+        send("gone", "orphan", "deliver-every=100", "schedule-id=a");
+
+        admin.deleteTopics(List.of("gone")).all().get();
+
+        assertThat(Delivered.headers(read("gone-later.dlq", 1).get(0)).get("dlq.error"))
+                .contains("'gone'", "does not exist");
+        assertThat(rejection("gone", null)).hasMessageContaining("does not exist");
+        send("gone", null, "schedule-id=a");
+        awaitPending("gone", 0);
+    }
+
+    @Test
+    void keepsPendingRecordsThroughRetentionCleaningAndARestart() throws Exception {
+        create(
+                "kept",
+                Map.of(),
+                Map.of("retention.ms", "1", "internal.segment.bytes", "2000", "min.cleanable.dirty.ratio", "0"));
+        send("kept", "far", "deliver-after=1h");
+        send("kept", "hourly", "deliver-after=0", "deliver-every=1h", "schedule-id=a");
+        send("kept", "replaced", "deliver-after=1h", "schedule-id=b");
+        for (int index = 0; index < 30; index++) {
+            send("kept", "x".repeat(900), "schedule-id=" + (index == 0 ? "b" : index));
+        }
+        awaitPending("kept", 2);
+        TopicPartition partition = new TopicPartition("kept-later", 0);
+        Await.until(
+                "delivered records are cleaned",
+                () -> Delivered.readAll(broker.bootstrap(), "kept-later").stream()
+                                .filter(record -> record.value().length() == 900)
+                                .count()
+                        < 10);
+        Object deletion = Await.completed(admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(-1)))
+                .all());
+        String before = broker.http().get("/admin/schedules/kept-later").body();
+
+        stop();
+        start();
+
+        assertThat(deletion).isInstanceOf(PolicyViolationException.class);
+        awaitPending("kept", 2);
+        assertThat(broker.http().get("/admin/schedules/kept-later").body()).isEqualTo(before);
+        broker.http().delete("/admin/schedules/kept-later/0/0");
+        broker.http().delete("/admin/schedules/kept-later?id=a");
+        Await.until(
+                "retention deletes the rest",
+                () -> Delivered.readAll(broker.bootstrap(), "kept-later").isEmpty());
+        assertThat(Delivered.readAll(broker.bootstrap(), "kept")).hasSize(31);
+    }
+
+    @Test
+    void rejectsConfigsThatWouldLoseOrRedirectRecords() throws Exception {
+        create("fixed", Map.of(), Map.of());
+
+        for (String config : List.of(
+                "cleanup.policy=compact",
+                "table.enable=true",
+                "remote.storage.enable=true",
+                "message.timestamp.type=CreateTime",
+                "schedule.target=other",
+                "schedule.target=")) {
+            String[] parts = config.split("=", -1);
+            assertThat(String.valueOf(alter("fixed-later", parts[0], parts[1])))
+                    .contains("InvalidConfigurationException", parts[0]);
+        }
+        assertThat(String.valueOf(alter("fixed", "schedule.target", "fixed-later")))
+                .contains("cannot be set");
+        assertThat(String.valueOf(Await.completed(createTopic("chain", Map.of("schedule.target", "fixed-later")))))
+                .contains("itself a schedule topic");
+        assertThat(String.valueOf(Await.completed(createTopic("typo", Map.of("schedule.target", "fixd")))))
+                .contains("does not exist");
+        assertThat(Await.completed(admin.createPartitions(Map.of("fixed-later", NewPartitions.increaseTo(2)))
+                        .all()))
+                .isInstanceOf(PolicyViolationException.class);
+    }
+
+    /** Creates a target, and a schedule topic whose name has the suffix "-later". */
+    private void create(String target, Map<String, String> targetConfigs, Map<String, String> scheduleConfigs)
+            throws Exception {
+        Map<String, String> configs = new HashMap<>(scheduleConfigs);
+        configs.put("schedule.target", target);
+        createTopic(target, targetConfigs).get();
+        createTopic(target + "-later", configs).get();
+    }
+
+    private KafkaFuture<Void> createTopic(String name, Map<String, String> configs) {
+        return admin.createTopics(List.of(new NewTopic(name, 1, (short) 1).configs(configs)))
+                .all();
+    }
+
+    private Object alter(String topic, String key, String value) throws InterruptedException {
+        AlterConfigOp set = new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
+        return Await.completed(admin.incrementalAlterConfigs(
+                        Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic), List.of(set)))
+                .all());
+    }
+
+    private long send(String target, @Nullable String value, String... headers) throws Exception {
+        return producer.send(Delivered.record(target + "-later", null, value, headers))
+                .get()
+                .offset();
+    }
+
+    private Throwable rejection(String target, @Nullable String key, String... headers) throws InterruptedException {
+        return (Throwable) Await.completed(producer.send(Delivered.record(target + "-later", key, "value", headers)));
+    }
+
+    private List<ConsumerRecord<String, String>> read(String topic, int count) {
+        return Await.until(
+                topic + " has " + count + " records",
+                Await.PATIENCE,
+                () -> Delivered.readAll(broker.bootstrap(), topic),
+                records -> records.size() >= count);
+    }
+
+    private void awaitPending(String target, long count) {
+        Delivered.awaitPending(broker.http(), target + "-later", count, Await.PATIENCE);
+    }
+
+    private String command(String... arguments) throws Exception {
+        Stream<String> all = Stream.of(
+                        List.of("schedule"),
+                        List.of(arguments),
+                        List.of("--http", broker.http().uri().toString()))
+                .flatMap(List::stream);
+        try (ChildProcess process = InProcessCommand.run(all.toArray(String[]::new))) {
+            assertThat(process.awaitExit(Await.PATIENCE)).as(process.story()).isZero();
+            return process.stdout();
+        }
+    }
+}
