@@ -32,7 +32,7 @@ public final class ScheduleTopics {
         TopicRegistration topic = image.topicsByName().get(target);
         String subject = "The target topic '" + target + "' (schedule.target)";
         if (topic == null) {
-            return Optional.of(subject + " does not exist. Create it first.");
+            return Optional.of(subject + " does not exist, or is a view. Create it as an ordinary topic.");
         }
         if (InternalTopics.contains(target)) {
             return Optional.of(subject + " is an internal topic, which only brokers can write to.");

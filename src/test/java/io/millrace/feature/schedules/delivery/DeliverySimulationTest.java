@@ -257,6 +257,10 @@ class DeliverySimulationTest {
             if (!uncommitted.contains(record)) {
                 record.cancel();
             }
+            if (random.nextBoolean()) { // It becomes due before the index has read the cancellation.
+                setClock(Math.max(wallMs, record.dueMs));
+                dispatchers.get(dispatchers.size() - 1).poll();
+            }
             return;
         }
         record.minDeliveries = 0;
