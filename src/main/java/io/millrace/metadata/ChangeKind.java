@@ -39,7 +39,8 @@ public enum ChangeKind {
     /** Has no metadata change. Brokers at this level fetch missed entries and snapshot chunks from each other. */
     QUORUM_CATCH_UP(75, "Incremental catch-up of the metadata log"),
     /** Has no metadata change. Brokers at this level keep and deliver the pending records of schedule topics. */
-    SCHEDULE_TOPICS(85, "Schedule topics");
+    SCHEDULE_TOPICS(85, "Schedule topics"),
+    VIEW(90, "Views");
 
     /** The highest feature level that this version supports. */
     public static final int HIGHEST = values()[values().length - 1].number;

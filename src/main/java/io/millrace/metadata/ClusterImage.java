@@ -8,6 +8,8 @@ import io.millrace.security.access.Access;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An immutable snapshot of the cluster metadata as this broker sees it. A change produces a new image, so readers of
@@ -19,6 +21,7 @@ import java.util.Optional;
  * @param mirrors the links to other clusters and their mirror topics
  * @param tiers what each partition has in remote storage; includes deleted topics until their objects are deleted
  * @param moves the balancer's moves in flight, and its history
+ * @param views the views, which are not in {@code topicsByName} and {@code topicsById}
  */
 public record ClusterImage(
         String clusterId,
@@ -31,7 +34,8 @@ public record ClusterImage(
         SecurityImage security,
         MirrorImage mirrors,
         Map<PartitionId, RemoteLogRange> tiers,
-        MoveImage moves) {
+        MoveImage moves,
+        ViewImage views) {
     /** Key of the cluster-wide dynamic default in {@link DynamicConfigs#brokers}. */
     public static final int CLUSTER_DEFAULT = -1;
 
@@ -56,7 +60,8 @@ public record ClusterImage(
                 security,
                 MirrorImage.NONE,
                 PersistentMap.empty(),
-                MoveImage.NONE);
+                MoveImage.NONE,
+                ViewImage.NONE);
     }
 
     /** Creates an image without users. */
@@ -93,13 +98,14 @@ public record ClusterImage(
                         version,
                         controllerId,
                         brokers,
-                        new AuthorizedTopics<>(topicsByName, access),
-                        new AuthorizedTopics<>(topicsById, access),
+                        new AuthorizedTopics<>(topicsByName, TopicRegistration::name, access),
+                        new AuthorizedTopics<>(topicsById, TopicRegistration::name, access),
                         dynamicConfigs,
                         security,
                         MirrorImage.NONE,
                         tiers,
-                        MoveImage.NONE);
+                        MoveImage.NONE,
+                        views.visibleTo(access));
     }
 
     /**
@@ -135,11 +141,31 @@ public record ClusterImage(
         return Optional.ofNullable(tiers.get(new PartitionId(topicId, partition)));
     }
 
+    /** Returns the topic or view with this name. See {@link TopicRegistration#isView}. */
     public Optional<TopicRegistration> topic(String name) {
-        return Optional.ofNullable(topicsByName.get(name));
+        TopicRegistration topic = topicsByName.get(name);
+        return topic != null ? Optional.of(topic) : asTopic(views.byName().get(name));
     }
 
+    /** Returns the topic or view with this ID. */
     public Optional<TopicRegistration> topic(TopicId id) {
-        return Optional.ofNullable(topicsById.get(id));
+        TopicRegistration topic = topicsById.get(id);
+        return topic != null ? Optional.of(topic) : asTopic(views.byId().get(id));
+    }
+
+    private Optional<TopicRegistration> asTopic(@Nullable ViewRegistration view) {
+        return view == null ? Optional.empty() : Optional.of(views.asTopic(view));
+    }
+
+    /** Returns everything that clients see as a topic, in no particular order. */
+    public Stream<TopicRegistration> topicsAndViews() {
+        return Stream.concat(
+                topicsByName.values().stream(), views.byName().values().stream().map(views::asTopic));
+    }
+
+    /** Returns the ID under which a topic's logs are stored: its own, or for a view that of the topic it reads. */
+    public TopicId logIdOf(TopicRegistration topic) {
+        ViewRegistration view = views.byId().get(topic.id());
+        return view == null ? topic.id() : view.topicId();
     }
 }

@@ -27,6 +27,7 @@ import io.millrace.metadata.MetadataChange.TopicCreated;
 import io.millrace.metadata.MetadataChange.TopicDeleted;
 import io.millrace.metadata.MetadataChange.TopicSoftDeleted;
 import io.millrace.metadata.MetadataChange.UserChanged;
+import io.millrace.metadata.MetadataChange.ViewChanged;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.ResourcePattern;
 import io.millrace.security.delegation.DelegationToken;
@@ -144,6 +145,7 @@ public record ClusterState(
                 .clientMetrics()
                 .forEach((name, overrides) -> changes.add(new ClientMetricsChanged(name, overrides)));
         image.topicsByName().values().forEach(topic -> changes.add(new TopicCreated(topic)));
+        image.views().byId().values().forEach(view -> changes.add(new ViewChanged(view)));
         deletedTopics.forEach((id, holders) ->
                 changes.add(new TopicDeleted(id, holders.stream().sorted().toList())));
         changes.add(new ProducerIdsAllocated(nextProducerId));

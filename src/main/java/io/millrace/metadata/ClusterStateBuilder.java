@@ -34,6 +34,7 @@ import io.millrace.metadata.MetadataChange.TopicCreated;
 import io.millrace.metadata.MetadataChange.TopicDeleted;
 import io.millrace.metadata.MetadataChange.TopicSoftDeleted;
 import io.millrace.metadata.MetadataChange.UserChanged;
+import io.millrace.metadata.MetadataChange.ViewChanged;
 import io.millrace.metadata.move.MoveImage;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.AclSet;
@@ -61,6 +62,7 @@ final class ClusterStateBuilder {
     private SecurityImage security;
     private MirrorImage mirrors;
     private MoveImage moves;
+    private ViewImage views;
     private PersistentMap<PartitionId, RemoteLogRange> remoteLogRanges;
     private PersistentMap<TopicId, Set<Integer>> deleted;
     private long nextProducerId;
@@ -87,6 +89,7 @@ final class ClusterStateBuilder {
         security = image.security();
         mirrors = image.mirrors();
         moves = image.moves();
+        views = image.views();
         remoteLogRanges = PersistentMap.copyOf(image.tiers());
         deleted = PersistentMap.copyOf(state.deletedTopics());
         nextProducerId = state.nextProducerId();
@@ -171,6 +174,8 @@ final class ClusterStateBuilder {
                     .orElseGet(() -> softDeleted.without(shelf.topicId()));
         } else if (change instanceof MoveChanged changed) {
             moves = moves.with(changed.move());
+        } else if (change instanceof ViewChanged changed) {
+            changed.view().ifPresentOrElse(this::put, () -> views = views.without(changed.viewId()));
         } else if (change instanceof QuorumElectionsEnabled) {
             quorumElections = true;
         } else {
@@ -221,11 +226,17 @@ final class ClusterStateBuilder {
     private void put(TopicRegistration topic) {
         byName = byName.with(topic.name(), topic);
         byId = byId.with(topic.id(), topic);
+        views = views.withTopic(topic);
+    }
+
+    private void put(ViewRegistration view) {
+        topic(view.topicId()).ifPresent(topic -> views = views.with(view, topic));
     }
 
     private void remove(TopicRegistration topic) {
         byName = byName.without(topic.name());
         byId = byId.without(topic.id());
+        views = views.withoutTopic(topic.id());
     }
 
     /** Removes a holder of a deleted topic, and forgets the topic after the last one. */
@@ -249,7 +260,8 @@ final class ClusterStateBuilder {
                 security,
                 mirrors,
                 remoteLogRanges,
-                moves);
+                moves,
+                views);
         return new ClusterState(
                 image, controllerEpoch, deleted, nextProducerId, imported, featureLevel, quorumElections, softDeleted);
     }

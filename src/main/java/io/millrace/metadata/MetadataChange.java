@@ -235,6 +235,18 @@ public sealed interface MetadataChange {
         }
     }
 
+    /** Creates or updates a view, or deletes it if {@code view} is empty. Deleting a topic also deletes its views. */
+    record ViewChanged(TopicId viewId, Optional<ViewRegistration> view) implements MetadataChange {
+        public ViewChanged(ViewRegistration view) {
+            this(view.id(), Optional.of(view));
+        }
+
+        @Override
+        public ChangeKind kind() {
+            return ChangeKind.VIEW;
+        }
+    }
+
     /** Switches the metadata quorum to leader election for ordering commits. */
     record QuorumElectionsEnabled() implements MetadataChange {
         @Override

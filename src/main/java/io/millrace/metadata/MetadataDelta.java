@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * What changed between two metadata images, which may be any number of commits apart. Immutable.
@@ -63,6 +64,31 @@ public record MetadataDelta(
         changed.addAll(after.keySet());
         changed.removeIf(id -> before.containsKey(id) && before.get(id).equals(after.get(id)));
         return Set.copyOf(changed);
+    }
+
+    /** Returns the deleted topics, followed by the deleted views as clients saw them. */
+    public List<TopicRegistration> deletedTopicsAndViews() {
+        List<TopicRegistration> deleted = new ArrayList<>(deletedTopics);
+        forEachViewChange(
+                older -> {
+                    if (!current.views().byId().containsKey(older.id())) {
+                        deleted.add(previous.views().asTopic(older));
+                    }
+                },
+                newer -> {});
+        return deleted;
+    }
+
+    /** Returns whether a view has been created. */
+    public boolean hasNewViews() {
+        List<ViewRegistration> changed = new ArrayList<>();
+        forEachViewChange(older -> {}, changed::add);
+        return changed.stream().anyMatch(view -> !previous.views().byId().containsKey(view.id()));
+    }
+
+    private void forEachViewChange(Consumer<ViewRegistration> older, Consumer<ViewRegistration> newer) {
+        PersistentMap.copyOf(current.views().byId())
+                .forEachChangeSince(PersistentMap.copyOf(previous.views().byId()), older, newer);
     }
 
     /** Returns whether a dynamic broker config has changed. These are also the defaults of all topics and groups. */

@@ -20,6 +20,21 @@ public record TopicRegistration(
         partitions = PersistentList.copyOf(partitions);
     }
 
+    /** Returns whether this is a view, whose partitions are those of another topic and have no logs of their own. */
+    public boolean isView() {
+        return !overrides.getOrDefault(ViewRegistration.OF, "").isBlank();
+    }
+
+    /**
+     * Returns the error message for an operation that a view does not support.
+     *
+     * @param action what was rejected, to follow "Cannot" and precede the name: {@code produce to}
+     */
+    public String viewMessage(String action) {
+        return "Cannot %s %s: it is a read-only view of topic %s. Use that topic instead."
+                .formatted(action, name, overrides.get(ViewRegistration.OF));
+    }
+
     /** Returns the partition with this index; empty if the index is out of range or negative. */
     public Optional<PartitionRegistration> partition(int number) {
         return number >= 0 && number < partitions.size() ? Optional.of(partitions.get(number)) : Optional.empty();

@@ -19,6 +19,7 @@ public final class Features {
         features.add(new io.millrace.feature.mirror.MirrorFeature());
         features.add(new io.millrace.feature.iceberg.IcebergFeature());
         features.add(new io.millrace.feature.search.SearchFeature());
+        features.add(new io.millrace.feature.views.ViewsFeature());
         features.add(new io.millrace.feature.balancer.BalancerFeature());
         features.add(new io.millrace.feature.resources.ResourcesFeature());
         features.add(new io.millrace.feature.schedules.SchedulesFeature());

@@ -27,6 +27,7 @@ import io.millrace.metadata.service.ExpiredTokenCleaner;
 import io.millrace.metadata.service.InternalTopicService;
 import io.millrace.metadata.service.PartitionAdminService;
 import io.millrace.metadata.service.TopicService;
+import io.millrace.metadata.service.ViewValidator;
 import io.millrace.monitoring.clients.ClientMetricsStore;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.disk.DiskSpaceMonitor;
@@ -45,12 +46,14 @@ import io.millrace.partition.service.RemoteRangeDeletions;
 import io.millrace.partition.service.ReplicaSelector;
 import io.millrace.partition.service.ScheduleValidator;
 import io.millrace.partition.service.StaleAclFetchGuard;
+import io.millrace.partition.service.ViewReader;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.security.audit.AuditLog;
 import io.millrace.security.quota.QuotaMeters;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Creates the services of a broker from its components, and starts the background work that only they need. Used only
@@ -97,20 +100,24 @@ final class ServiceWiring {
         EventBusPeerCalls peers = Peers.of(broker.resources(), broker.nodeId());
         MetadataCommands commands = new ClusterWideMetadata(broker.nodeId(), cluster, cluster, peers);
         ClusterWideMetadata.serve(peers, cluster).await();
-        TopicService topics = new TopicService(commands, decisions);
+        ViewValidator views = extensions.find(ViewValidator.class).orElse(ViewValidator.UNAVAILABLE);
+        TopicService topics = new TopicService(commands, decisions, views);
         InternalTopicService internalTopics =
                 new InternalTopicService(cluster, topics, config.cluster().expectedClusterSize());
-        FetchService fetches = fetches();
+        FetchService logs = fetches();
+        Optional<ViewReader> viewReader =
+                extensions.find(ViewReader.Factory.class).map(factory -> factory.create(logs));
+        FetchService fetches = viewReader.<FetchService>map(reader -> reader).orElse(logs);
         DiskSpaceMonitor disks = diskSpaceMonitor(peers);
         ReadServices reads = new ReadServices(peers, internalTopics, fetches, disks);
         features.forEach(feature -> feature.prepareWrites(reads));
         ProduceValidator validator = extensions.find(ProduceValidator.class).orElse(ProduceValidator.UNAVAILABLE);
         DataApis.Services data = data(fetches, validator, disks.lowSpaceState());
         ReplicaMoves moves = partitions.moves();
-        ConfigService configs = new ConfigService(commands, decisions, cluster, config);
+        ConfigService configs = new ConfigService(commands, decisions, cluster, config, views);
         new AuditLogWiring(broker, auditLog).start(auditAppends(peers), internalTopics);
         GroupService groups = coordinators.groups().service(cluster);
-        LogViews logViews = new LogViews(broker.nodeId(), hosted, cluster, coldReads, peers);
+        LogViews logViews = new LogViews(broker.nodeId(), hosted, cluster, coldReads, peers, viewReader);
         RaisedAlerts groupAlerts = new RaisedAlerts(broker.vertx(), broker.clock());
         GroupMonitor groupMonitor = groupMonitor(groups, logViews, groupAlerts);
         Runnable stopTokenCleaner = new ExpiredTokenCleaner(commands, cluster, broker.nodeId(), broker.clock())

@@ -68,6 +68,11 @@ public final class FakeSlice implements RecordSlice {
     }
 
     @Override
+public int heapBytes() {
+return 0;
+}
+
+@Override
     public boolean mayKeepOpen() {
         return true;
     }

@@ -17,6 +17,7 @@ import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.metadata.SecurityImage;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.ViewImage;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.IsrMember;
 import io.millrace.metadata.controller.IsrOutcome;
@@ -320,7 +321,8 @@ public final class ReplicatedNodes implements AutoCloseable {
                 SecurityImage.NONE,
                 MirrorImage.NONE,
                 tiers,
-                MoveImage.NONE);
+                MoveImage.NONE,
+                ViewImage.NONE);
     }
 
     // ---- records

@@ -1,5 +1,7 @@
 package io.millrace.http.admin;
 
+import io.millrace.metadata.ViewRegistration;
+
 import static io.millrace.http.BodySchema.number;
 import static io.millrace.http.BodySchema.object;
 import static io.millrace.http.RequiredPermissions.CHECKED_BY_RESOURCE;
@@ -127,7 +129,8 @@ public final class AdminTopicResource {
         Page page = Page.of(request);
         TopicOrder order = TopicOrder.of(request);
         boolean internal = request.queryFlag("internal");
-        List<TopicRegistration> found = views.image(request).topicsByName().values().stream()
+        List<TopicRegistration> found = views.image(request)
+                .topicsAndViews()
                 .filter(topic -> page.matches(topic.name())
                         || page.matches(annotation(topic, "description"))
                         || page.matches(annotation(topic, "owner")))
@@ -175,7 +178,8 @@ public final class AdminTopicResource {
                 .put("overrides", topic.overrides().size())
                 .put("description", annotation(topic, "description"))
                 .put("owner", annotation(topic, "owner"))
-                .put("nodes", new JsonArray(topic.replicaBrokers()));
+                .put("nodes", new JsonArray(topic.replicaBrokers()))
+.put("view_of", topic.isView() ? annotation(topic, ViewRegistration.OF) : null);
     }
 
     /** Returns a user-supplied annotation of a topic, or an empty string if there is none. */
@@ -198,7 +202,7 @@ public final class AdminTopicResource {
 
     private Future<ApiReply> configs(ApiRequest request) {
         return Future.succeededFuture(ApiReply.json(
-                Configs.toJson(configs.effective(views.topic(request)).describe())));
+                Configs.toJson(configs.describe(views.topic(request)))));
     }
 
     /** Returns the configs of a topic without overrides. */
@@ -210,7 +214,8 @@ public final class AdminTopicResource {
     private Future<ApiReply> alter(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
         boolean dryRun = request.queryFlag("dry_run");
-        AlterConfig command = ConfigRequests.read(request, new AlterConfig.TopicTarget(topic.name()));
+        AlterConfig command = ConfigRequests.read(request, new AlterConfig.TopicTarget(topic.name()))
+                .byReaderOf(request.permissions()::mayRead);
         List<ConfigValue> before = configs.effective(topic).describe();
         return configs.alter(List.of(command), dryRun).compose(outcomes -> {
             MetadataChange change = Problems.valueOf(outcomes.get(0));
@@ -251,7 +256,8 @@ public final class AdminTopicResource {
     private Future<ApiReply> delete(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
         boolean dryRun = request.queryFlag("dry_run");
-        return (dryRun ? dryRunTopics : topics)
+        List<String> itsViews = cluster.image().views().of(topic.id()).stream().map(ViewRegistration::name).filter(request.permissions()::canSeeTopic).sorted().toList();
+return (dryRun ? dryRunTopics : topics)
                 .delete(List.of(new TopicSelector.ById(topic.id())))
                 .compose(outcomes -> {
                     TopicRegistration deleted = Problems.valueOf(outcomes.get(0));
@@ -259,6 +265,9 @@ public final class AdminTopicResource {
                             .put("dry_run", dryRun)
                             .put("topic", deleted.name())
                             .put("partitions", deleted.partitions().size());
+if (!itsViews.isEmpty()) {
+plan.put("views", new JsonArray(itsViews));
+}
                     return (dryRun ? withUsage(request, topic, plan) : Future.succeededFuture(plan))
                             .map(ApiReply::json);
                 });

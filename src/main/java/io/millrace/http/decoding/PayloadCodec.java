@@ -34,6 +34,14 @@ public interface PayloadCodec {
     /** Creates a decoder for a client that consumes in the given format. Throws if the format is not supported. */
     PayloadDecoder formatDecoder(EmbeddedFormat format);
 
+    /**
+     * Returns the top-level fields of the latest schema for a topic's keys or values; none if the topic has no such
+     * schema, or the schema does not describe a record.
+     */
+    default Future<List<String>> fieldNames(String topic, Map<String, String> topicConfigs, PayloadRole role) {
+        return Future.succeededFuture(List.of());
+    }
+
     /** Serializes records for a topic. Records in formats without schemas are returned unchanged. */
     Future<EncodedRecords> encode(
             String topic, EmbeddedFormat format, SchemaFields fields, List<IncomingRecord> records);

@@ -28,6 +28,11 @@ public interface PayloadDecoder {
     /** Fetches a schema. Never fails, but may record that the schema is unavailable. */
     Future<Void> fetch(SchemaTag tag);
 
+    /** Returns whether a fetch has failed for a reason that may pass, so that a schema may exist although it is missing. */
+    default boolean hasFailedFetch() {
+        return false;
+    }
+
     /** Decodes a payload with its schema, or returns it unchanged if it has none. */
     DecodedPayload decode(@Nullable ByteBuffer payload, List<RecordHeader> headers, PayloadRole role);
 

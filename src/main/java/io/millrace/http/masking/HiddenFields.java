@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.millrace.common.text.FieldNames;
 import io.millrace.log.filter.Payloads;
 import io.millrace.log.record.RecordHeader;
 import java.io.ByteArrayOutputStream;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param key the key's masked fields as dotted paths; an empty path means the whole key
  */
-record HiddenFields(List<String> key, List<String> value, List<String> headers) {
+public record HiddenFields(List<String> key, List<String> value, List<String> headers) {
     /** The replacement for a masked value. */
     static final String MASK = "***";
 
@@ -33,10 +34,27 @@ record HiddenFields(List<String> key, List<String> value, List<String> headers) 
     private static final JsonFactory JSON = new JsonFactory();
     private static final String DOT = ".";
 
-    HiddenFields {
+    public HiddenFields {
         key = List.copyOf(key);
         value = List.copyOf(value);
         headers = List.copyOf(headers);
+    }
+
+    /** Parses a config that lists fields. If it is malformed, everything is masked. */
+    public static HiddenFields parse(String config) {
+        return FieldNames.read(config).map(HiddenFields::of).orElse(ALL);
+    }
+
+    /** Returns the fields that either instance masks. */
+    public HiddenFields plus(HiddenFields other) {
+        return new HiddenFields(
+                Stream.concat(key.stream(), other.key.stream()).toList(),
+                Stream.concat(value.stream(), other.value.stream()).toList(),
+                Stream.concat(headers.stream(), other.headers.stream()).toList());
+    }
+
+    public boolean isEmpty() {
+        return key.isEmpty() && value.isEmpty() && headers.isEmpty();
     }
 
     /** Creates an instance from paths that each start at {@code key}, {@code value} or {@code headers}. */
@@ -64,7 +82,7 @@ record HiddenFields(List<String> key, List<String> value, List<String> headers) 
     }
 
     /** Hides the whole key or value if any field of it is hidden. */
-    HiddenFields whole() {
+    public HiddenFields whole() {
         return new HiddenFields(key.isEmpty() ? key : ALL.key, value.isEmpty() ? value : ALL.value, headers);
     }
 
@@ -79,17 +97,15 @@ record HiddenFields(List<String> key, List<String> value, List<String> headers) 
         return hidden.stream().anyMatch(each -> each.isEmpty() || (asked + DOT).startsWith(each + DOT));
     }
 
-    @Nullable
-    ByteBuffer key(@Nullable ByteBuffer payload) {
+    public @Nullable ByteBuffer key(@Nullable ByteBuffer payload) {
         return without(key, payload);
     }
 
-    @Nullable
-    ByteBuffer value(@Nullable ByteBuffer payload) {
+    public @Nullable ByteBuffer value(@Nullable ByteBuffer payload) {
         return without(value, payload);
     }
 
-    List<RecordHeader> headers(List<RecordHeader> all) {
+    public List<RecordHeader> headers(List<RecordHeader> all) {
         return headers.isEmpty()
                 ? all
                 : all.stream()

@@ -1,6 +1,5 @@
 package io.millrace.http.masking;
 
-import io.millrace.common.text.FieldNames;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
@@ -62,7 +61,7 @@ public final class RecordMask {
         String text = setting.get();
         if (!text.equals(read)) {
             read = text;
-            fields = FieldNames.read(text).map(HiddenFields::of).orElse(HiddenFields.ALL);
+            fields = HiddenFields.parse(text);
         }
         return text.isEmpty() ? HiddenFields.ALL : fields;
     }

@@ -101,7 +101,11 @@ public final class TopicResource {
 
     private Future<ApiReply> list(ApiRequest request) {
         JsonArray names = new JsonArray();
-        new TreeSet<>(views.image(request).topicsByName().keySet()).forEach(names::add);
+        views.image(request)
+                .topicsAndViews()
+                .map(TopicRegistration::name)
+                .sorted()
+                .forEach(names::add);
         return reply(request, names.toBuffer());
     }
 
@@ -110,7 +114,7 @@ public final class TopicResource {
         JsonObject described = new JsonObject().put("name", topic.name());
         if (request.permissions().has(RoutePermission.onTopic(Operation.DESCRIBE_CONFIGS, topic.name()))) {
             JsonObject settings = new JsonObject();
-            for (ConfigValue value : configs.effective(topic).describe()) {
+            for (ConfigValue value : configs.describe(topic)) {
                 settings.put(value.key().name(), value.value().orElse(null));
             }
             described.put("configs", settings);
@@ -148,7 +152,8 @@ public final class TopicResource {
         var settings = ConfigChanges.of(body.stringMap("configs"));
         body.rejectUnknownFields();
         boolean dryRun = request.queryFlag("dry_run");
-        CreateTopic command = new CreateTopic(name, (int) partitions, (int) replicas, Map.of(), settings);
+        CreateTopic command = new CreateTopic(name, (int) partitions, (int) replicas, Map.of(), settings)
+                .byReaderOf(request.permissions()::mayRead);
         return topics.create(List.of(command), dryRun).map(outcomes -> {
             TopicRegistration created = Problems.valueOf(outcomes.get(0));
             JsonObject plan = new JsonObject()

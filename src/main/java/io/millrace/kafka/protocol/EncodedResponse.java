@@ -41,6 +41,8 @@ public record EncodedResponse(List<Part> parts, long sizeBytes) {
         for (int i = 0; i < parts.size(); i++) {
             if (parts.get(i) instanceof Part.Bytes part) {
                 bytes += part.buffer().readableBytes();
+            } else if (parts.get(i) instanceof Part.Slice part) {
+                bytes += part.records().heapBytes();
             }
         }
         return bytes;

@@ -33,9 +33,19 @@ public interface RecordFilter {
         return Optional.empty();
     }
 
+    /** Like {@link #missingField()}, for one of the {@link #fields}. */
+    default Optional<String> missingField(List<String> field) {
+        return Optional.empty();
+    }
+
     /** Returns the referenced fields, each as a path from {@code key}, {@code value} or {@code headers}. */
     default List<List<String>> fields() {
         return List.of();
+    }
+
+    /** Returns whether the result can depend on the key or the value. */
+    default boolean readsPayloads() {
+        return true;
     }
 
     /** Returns the conjunction of the filters. An empty list matches every record. */

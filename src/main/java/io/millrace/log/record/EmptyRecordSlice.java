@@ -26,6 +26,11 @@ final class EmptyRecordSlice implements RecordSlice {
     }
 
     @Override
+public int heapBytes() {
+return 0;
+}
+
+@Override
     public boolean mayKeepOpen() {
         return true;
     }

@@ -167,6 +167,12 @@ public final class RecordBatchBuilder {
         return append(source.offset(), source.timestampMs(), source.key(), source.value(), source.encodedHeaders());
     }
 
+    /** Appends the current record of {@code source} with other contents, keeping its offset and timestamp. */
+    public RecordBatchBuilder append(
+            RecordReader source, @Nullable ByteBuffer key, @Nullable ByteBuffer value, List<RecordHeader> headers) {
+        return append(source.offset(), source.timestampMs(), key, value, encode(headers));
+    }
+
     /** Appends a transaction marker. */
     public RecordBatchBuilder append(long timestampMs, ControlRecord end) {
         return append(timestampMs, end.key(), end.value());

@@ -32,6 +32,9 @@ public interface RecordSlice extends AutoCloseable {
     /** Whether {@link #channel} stays within the limit on open files. If not, the slice must be sent with {@link #read}. */
     boolean mayKeepOpen();
 
+    /** The heap that the slice holds until it is closed. Records that are in a file take none. */
+    int heapBytes();
+
     /** Where the slice begins in {@link #channel}. */
     long position();
 

@@ -1,15 +1,27 @@
 package io.millrace.metadata.controller;
 
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * A command to alter the configs of a topic, a group, a broker or all brokers. Immutable.
  *
  * @param replace whether the operations replace all existing overrides instead of being applied incrementally
+ * @param mayRead whether the caller may read a topic, which it must to change what a view of it returns
  */
-public record AlterConfig(Target target, List<ConfigOperation> operations, boolean replace) {
+public record AlterConfig(Target target, List<ConfigOperation> operations, boolean replace, Predicate<String> mayRead) {
     public AlterConfig {
         operations = List.copyOf(operations);
+    }
+
+    /** Creates a command that cannot change what a view returns. */
+    public AlterConfig(Target target, List<ConfigOperation> operations, boolean replace) {
+        this(target, operations, replace, ViewDecisions.NO_TOPIC);
+    }
+
+    /** Returns this command on behalf of a caller who may read the given topics. */
+    public AlterConfig byReaderOf(Predicate<String> topics) {
+        return new AlterConfig(target, operations, replace, topics);
     }
 
     /** The resource whose configs are altered. */

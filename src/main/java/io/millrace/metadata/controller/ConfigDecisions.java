@@ -20,6 +20,7 @@ import io.millrace.metadata.MetadataChange.TopicConfigChanged;
 import io.millrace.metadata.ScheduleTopics;
 import io.millrace.metadata.TopicNames;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.ViewRegistration;
 import io.millrace.metadata.controller.AlterConfig.BrokerTarget;
 import io.millrace.metadata.controller.AlterConfig.ClientMetricsTarget;
 import io.millrace.metadata.controller.AlterConfig.GroupTarget;
@@ -99,10 +100,15 @@ final class ConfigDecisions {
         Map<String, String> before = found.get().overrides();
         Outcome<Map<String, String>> after = applyOperations(
                 ConfigTable.TOPIC, before, TopicConfig.of(broker, before).describe(), command);
+        ViewRegistration view = image.views().byName().get(name);
+        if (view != null) {
+            return after.flatMap(overrides -> ViewDecisions.alter(view, overrides, command.mayRead()));
+        }
         if (after instanceof Outcome.Done<Map<String, String>> done) {
             Optional<String> complaint = TopicConfig.validationError(broker, done.value())
                     .or(() -> TopicDecisions.tieringError(name, done.value()))
                     .or(() -> ScheduleTopics.alterationError(found.get(), done.value()))
+                    .or(() -> ViewDecisions.viewConfigError(name, done.value()))
                     .or(() -> TopicConfig.of(broker, done.value())
                             .tier()
                             .transitionError(TopicConfig.of(broker, before).tier()));

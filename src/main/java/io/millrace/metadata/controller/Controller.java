@@ -16,6 +16,7 @@ import io.millrace.metadata.MetadataChange.PartitionsAdded;
 import io.millrace.metadata.MetadataChange.ProducerIdsAllocated;
 import io.millrace.metadata.MetadataChange.TopicCreated;
 import io.millrace.metadata.MetadataChange.TopicDeleted;
+import io.millrace.metadata.MetadataChange.ViewChanged;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.placement.PartitionAdmission;
 import io.millrace.metadata.controller.placement.PartitionFootprint;
@@ -23,6 +24,7 @@ import io.millrace.metadata.controller.placement.ReplicaLoad;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
@@ -75,10 +77,15 @@ public final class Controller {
         if (partitions > MAX_PARTITIONS_PER_COMMAND) {
             return rejectAll(commands, partitions);
         }
-        Decision<List<Outcome<TopicCreated>>> decision =
+        Decision<List<Outcome<MetadataChange>>> decision =
                 decideSequentially(state, commands, withAdmission(state, topics::create));
+        ClusterImage after = commands.stream().anyMatch(CreateTopic::isView)
+                ? state.apply(decision.changes()).image()
+                : state.image();
         List<Outcome<TopicRegistration>> reply = decision.reply().stream()
-                .map(outcome -> outcome.map(TopicCreated::topic))
+                .map(outcome -> outcome.map(change -> change instanceof ViewChanged view
+                        ? after.topic(view.viewId()).orElseThrow()
+                        : ((TopicCreated) change).topic()))
                 .toList();
         return new Decision<>(validateOnly ? List.of() : decision.changes(), reply);
     }
@@ -99,7 +106,10 @@ public final class Controller {
         for (TopicSelector selector : selectors) {
             Outcome<TopicRegistration> outcome = delete(state.image(), selector, repeated);
             reply.add(outcome);
-            if (outcome instanceof Outcome.Done<TopicRegistration> done) {
+            if (outcome instanceof Outcome.Done<TopicRegistration> done
+                    && done.value().isView()) {
+                changes.add(new ViewChanged(done.value().id(), Optional.empty()));
+            } else if (outcome instanceof Outcome.Done<TopicRegistration> done) {
                 changes.addAll(SoftDeleteDecisions.softDelete(state, done.value()));
                 changes.add(new TopicDeleted(done.value().id(), holders(state.image(), done.value())));
             }

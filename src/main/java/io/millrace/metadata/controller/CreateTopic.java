@@ -1,7 +1,9 @@
 package io.millrace.metadata.controller;
 
+import io.millrace.metadata.ViewRegistration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * A command to create a topic. Immutable.
@@ -10,19 +12,43 @@ import java.util.Map;
  * @param replicationFactor -1 for the default
  * @param assignments the replicas by partition if the client assigned them, in which case both counts must be -1
  * @param configs the topic configs, as set operations
+ * @param mayRead whether the caller may read a topic, which it must to create a view of it
  */
 public record CreateTopic(
         String name,
         int partitions,
         int replicationFactor,
         Map<Integer, List<Integer>> assignments,
-        List<ConfigOperation> configs) {
+        List<ConfigOperation> configs,
+        Predicate<String> mayRead) {
     /** Selects the broker's default. */
     public static final int DEFAULT = -1;
 
     public CreateTopic {
         assignments = Map.copyOf(assignments);
         configs = List.copyOf(configs);
+    }
+
+    /** Creates a command that cannot create a view. */
+    public CreateTopic(
+            String name,
+            int partitions,
+            int replicationFactor,
+            Map<Integer, List<Integer>> assignments,
+            List<ConfigOperation> configs) {
+        this(name, partitions, replicationFactor, assignments, configs, ViewDecisions.NO_TOPIC);
+    }
+
+    /** Returns this command on behalf of a caller who may read the given topics. */
+    public CreateTopic byReaderOf(Predicate<String> topics) {
+        return new CreateTopic(name, partitions, replicationFactor, assignments, configs, topics);
+    }
+
+    /** Returns whether the command creates a view. */
+    public boolean isView() {
+        return configs.stream()
+                .anyMatch(config -> config.key().equals(ViewRegistration.OF)
+                        && !config.value().orElse("").isBlank());
     }
 
     /** Returns a command that uses all defaults. */

@@ -24,6 +24,9 @@ final class ReassignmentDecisions {
         if (topic.isEmpty() || partition.isEmpty()) {
             return unknownPartition(command.topic(), command.partition());
         }
+        if (topic.get().isView()) {
+            return Outcome.refused(Reason.INVALID_TOPIC, topic.get().viewMessage("reassign the partitions of"));
+        }
         Outcome<PartitionRegistration> changed = command.replicas().isPresent()
                 ? move(image, partition.get(), command.replicas().get(), command.allowReplicaCountChange())
                 : cancel(image, partition.get());
@@ -36,6 +39,9 @@ final class ReassignmentDecisions {
         Optional<PartitionRegistration> found = partition(topic, command.partition());
         if (topic.isEmpty() || found.isEmpty()) {
             return unknownPartition(command.topic(), command.partition());
+        }
+        if (topic.get().isView()) {
+            return Outcome.refused(Reason.INVALID_TOPIC, topic.get().viewMessage("elect leaders for"));
         }
         PartitionRegistration partition = found.get();
         Elections elections = new Elections(image.brokers());

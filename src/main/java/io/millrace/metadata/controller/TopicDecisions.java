@@ -11,6 +11,7 @@ import io.millrace.common.text.Amounts;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.PartitionsAdded;
 import io.millrace.metadata.MetadataChange.TopicCreated;
 import io.millrace.metadata.MirrorLink;
@@ -39,17 +40,21 @@ final class TopicDecisions {
         this.names = names;
     }
 
-    Outcome<TopicCreated> create(ClusterImage image, CreateTopic command) {
+    Outcome<MetadataChange> create(ClusterImage image, CreateTopic command) {
         Optional<OperationError> unusable = validateName(image, names, command.name());
         if (unusable.isPresent()) {
             return new Outcome.Refused<>(unusable.get());
         }
-        Outcome<Map<String, String>> configs = configs(image, command.configs());
+        Outcome<Map<String, String>> configs = configs(image, command);
         if (configs instanceof Outcome.Refused<Map<String, String>> refused) {
             return new Outcome.Refused<>(refused.error());
         }
         Map<String, String> overrides = ((Outcome.Done<Map<String, String>>) configs).value();
+        if (command.isView()) {
+            return ViewDecisions.create(image, command, overrides, TopicId.random(random));
+        }
         Optional<String> misplaced = tieringError(command.name(), overrides)
+                .or(() -> ViewDecisions.viewConfigError(command.name(), overrides))
                 .or(() -> ScheduleTopics.creationError(image, command.name(), overrides));
         if (misplaced.isPresent()) {
             return Outcome.refused(Reason.INVALID_CONFIG, misplaced.get());
@@ -96,6 +101,9 @@ final class TopicDecisions {
                     Reason.UNKNOWN_TOPIC_OR_PARTITION, "Topic '" + command.topic() + "' does not exist.");
         }
         TopicRegistration topic = found.get();
+        if (topic.isView()) {
+            return Outcome.refused(Reason.INVALID_TOPIC, topic.viewMessage("add partitions to"));
+        }
         Optional<MirrorLink> source = image.mirrors().sourceOf(topic.id());
         if (source.isPresent()) {
             return Outcome.refused(
@@ -144,15 +152,17 @@ final class TopicDecisions {
                         .toList();
     }
 
-    private Outcome<Map<String, String>> configs(ClusterImage image, List<ConfigOperation> operations) {
+    private Outcome<Map<String, String>> configs(ClusterImage image, CreateTopic command) {
         Map<String, String> overrides = new HashMap<>();
-        for (ConfigOperation operation : operations) {
+        for (ConfigOperation operation : command.configs()) {
             if (operation.value().isEmpty()) {
                 return Outcome.refused(Reason.INVALID_CONFIG, "Config " + operation.key() + " requires a value.");
             }
             overrides.put(operation.key(), operation.value().get());
         }
-        Optional<String> complaint = TopicConfig.validationError(EffectiveConfigs.ofBroker(startup, image), overrides);
+        Optional<String> complaint = command.isView()
+                ? ViewDecisions.valueError(overrides)
+                : TopicConfig.validationError(EffectiveConfigs.ofBroker(startup, image), overrides);
         return complaint
                 .<Outcome<Map<String, String>>>map(text -> Outcome.refused(Reason.INVALID_CONFIG, text))
                 .orElseGet(() -> Outcome.done(overrides));

@@ -20,6 +20,7 @@ import io.millrace.metadata.MetadataChange.TierChanged;
 import io.millrace.metadata.MetadataChange.TokenChanged;
 import io.millrace.metadata.MetadataChange.TopicSoftDeleted;
 import io.millrace.metadata.MetadataChange.UserChanged;
+import io.millrace.metadata.MetadataChange.ViewChanged;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -69,6 +70,8 @@ final class FeatureChangeCodec {
             TierFields.write(out, shelved);
         } else if (change instanceof MoveChanged changed) {
             MoveFields.write(out, changed.move());
+        } else if (change instanceof ViewChanged changed) {
+            ViewFields.write(out, changed);
         } else if (!(change instanceof QuorumElectionsEnabled)) { // This one has no fields.
             throw new IllegalArgumentException(
                     "no encoding for " + change.getClass().getSimpleName());
@@ -98,6 +101,7 @@ final class FeatureChangeCodec {
                 new MirrorLinked(MirrorFields.readLink(in).with(MirrorFields.readOptions(in)));
             case MIRROR_LINK_END -> new MirrorUnlinked(in.readUTF());
             case BALANCER_MOVE -> new MoveChanged(MoveFields.read(in));
+            case VIEW -> ViewFields.read(in);
             case TIER -> TierFields.read(in);
             case SHELVED_TOPIC -> TierFields.readSoftDeleted(in);
             case MIRROR_TOPIC -> new MirrorTopicChanged(Fields.readTopicId(in), MirrorFields.readTopic(in));

@@ -2,6 +2,7 @@ package io.millrace.metadata.runtime;
 
 import io.millrace.common.PersistentMap;
 import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ViewRegistration;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.quota.QuotaEntity;
 import java.util.Collection;
@@ -12,7 +13,7 @@ import java.util.function.Function;
 import java.util.function.ToLongBiFunction;
 
 /**
- * Estimates the heap that ACLs, roles, users, quotas, delegation tokens, dynamic configs and mirror links use in an
+ * Estimates the heap that ACLs, roles, users, quotas, delegation tokens, dynamic configs, views and mirror links use in an
  * image. It compares two images, so its cost is proportional to the change. Stateless.
  */
 final class MetadataFootprint {
@@ -23,6 +24,11 @@ final class MetadataFootprint {
     private static final int ACL_BYTES = 64;
     private static final int CREDENTIAL_BYTES = 280;
     private static final int QUOTA_BYTES = 120;
+
+    /** A view that is being read, with its metrics and its compiled filter, which grows with the expression. */
+    private static final int VIEW_BYTES = 6 << 10;
+
+    private static final int FILTER_BYTES_PER_CHAR = 100;
 
     /**
      * Configs up to these sizes count toward the fixed cost of a topic or broker, and can be set regardless of the
@@ -80,6 +86,7 @@ final class MetadataFootprint {
                         after,
                         ClusterImage::topicsById,
                         (id, topic) -> Math.max(0, configs(topic.overrides()) - FREE_TOPIC_CONFIG_BYTES))
+                + growth(before, after, image -> image.views().byId(), (id, view) -> view(view))
                 + growth(
                         before,
                         after,
@@ -98,6 +105,12 @@ final class MetadataFootprint {
             Function<ClusterImage, Map<K, V>> part,
             ToLongBiFunction<K, V> bytes) {
         return PersistentMap.copyOf(part.apply(after)).weightSince(PersistentMap.copyOf(part.apply(before)), bytes);
+    }
+
+    private static long view(ViewRegistration view) {
+        return VIEW_BYTES
+                + configs(view.overrides())
+                + (long) FILTER_BYTES_PER_CHAR * view.filter().length();
     }
 
     private static long acls(List<AclEntry> acls) {

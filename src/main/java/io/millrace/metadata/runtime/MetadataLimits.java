@@ -62,6 +62,8 @@ public final class MetadataLimits implements ImageListener {
     private static Stream<String> clientStrings(MetadataChange change) {
         if (change instanceof MetadataChange.TopicCreated created) {
             return created.topic().overrides().values().stream();
+        } else if (change instanceof MetadataChange.ViewChanged changed) {
+            return changed.view().stream().flatMap(view -> view.overrides().values().stream());
         } else if (change instanceof MetadataChange.AclsChanged ruled) {
             return ruled.acls().stream().flatMap(acl -> Stream.of(acl.pattern().name(), acl.principal(), acl.host()));
         } else if (change instanceof MetadataChange.UserChanged user

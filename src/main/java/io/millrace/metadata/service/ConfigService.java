@@ -1,5 +1,9 @@
 package io.millrace.metadata.service;
 
+import java.util.stream.Collectors;
+
+import java.util.Set;
+
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.BrokerConfig;
@@ -21,6 +25,7 @@ import io.millrace.metadata.MinInsyncReplicas;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.TopicNames;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.ViewRegistration;
 import io.millrace.metadata.controller.AlterConfig;
 import io.millrace.metadata.controller.Controller;
 import io.millrace.metadata.runtime.MetadataCommands;
@@ -44,10 +49,13 @@ public final class ConfigService {
                             + " being mirrored.")
             .withoutDefault();
 
-    private final MetadataCommands metadata;
+    private static final Set<String> INHERITED_BY_VIEWS = Set.of("cleanup.policy", "retention.ms", "retention.bytes", "max.message.bytes", "compression.type", "message.timestamp.type");
+
+private final MetadataCommands metadata;
     private final Controller controller;
     private final ClusterView cluster;
     private final BrokerConfig startup;
+    private final ViewValidator views;
 
     /**
      * Creates the service.
@@ -55,10 +63,26 @@ public final class ConfigService {
      * @param startup this broker's static config
      */
     public ConfigService(MetadataCommands metadata, Controller controller, ClusterView cluster, BrokerConfig startup) {
+        this(metadata, controller, cluster, startup, ViewValidator.UNAVAILABLE);
+    }
+
+    /** Creates a service that can also alter views. */
+    public ConfigService(
+            MetadataCommands metadata,
+            Controller controller,
+            ClusterView cluster,
+            BrokerConfig startup,
+            ViewValidator views) {
+        this.views = views;
         this.metadata = metadata;
         this.controller = controller;
         this.cluster = cluster;
         this.startup = startup;
+    }
+
+    /** Returns this service with another destination for its commands. */
+    public ConfigService with(MetadataCommands other) {
+        return new ConfigService(other, controller, cluster, startup, views);
     }
 
     /** Effective config of a topic in the current image. */
@@ -66,7 +90,23 @@ public final class ConfigService {
         return EffectiveConfigs.ofTopic(EffectiveConfigs.ofBroker(startup, cluster.image()), topic);
     }
 
-    /** Returns the effective topic configs that an uncommitted change would result in. */
+    /**
+ * Returns the effective configs of a topic. A view reports how its topic stores and retains records, as defaults, so
+ * that tools that copy configs skip them.
+ */
+public List<ConfigValue> describe(TopicRegistration topic) {
+List<ConfigValue> own = effective(topic).describe();
+Optional<TopicRegistration> viewed = topic.isView() ? cluster.image().topic(topic.overrides().getOrDefault(ViewRegistration.OF, "")) : Optional.empty();
+if (viewed.isEmpty()) {
+return own;
+}
+Map<String, ConfigValue> inherited = effective(viewed.get()).describe().stream()
+.filter(value -> INHERITED_BY_VIEWS.contains(value.key().name()))
+.collect(Collectors.toMap(value -> value.key().name(), value -> new ConfigValue(value.key(), value.value(), ConfigSource.DEFAULT, List.of())));
+return own.stream().map(value -> inherited.getOrDefault(value.key().name(), value)).toList();
+}
+
+/** Returns the effective topic configs that an uncommitted change would result in. */
     public Function<TopicRegistration, TopicConfig> effectiveAfter(MetadataChange change) {
         ClusterImage then = new ClusterState(cluster.image(), 0, Map.of(), 0, ImportedKafkaMetadata.NONE, 0, false)
                 .apply(List.of(change))
@@ -96,7 +136,7 @@ public final class ConfigService {
         return cluster.image()
                 .topic(name)
                 .<Outcome<List<ConfigValue>>>map(
-                        topic -> Outcome.done(Stream.concat(effective(topic).describe().stream(), mirrorLink(topic))
+                        topic -> Outcome.done(Stream.concat(describe(topic).stream(), mirrorLink(topic))
                                 .toList()))
                 .orElseGet(() ->
                         Outcome.refused(Reason.UNKNOWN_TOPIC_OR_PARTITION, "Topic '" + name + "' does not exist."));
@@ -158,6 +198,23 @@ public final class ConfigService {
 
     /** Alters configs; one outcome for each command, in the same order. */
     public Future<List<Outcome<MetadataChange>>> alter(List<AlterConfig> commands, boolean validateOnly) {
+        return commands.stream().anyMatch(ConfigService::setsFilter)
+                ? ViewCommands.run(commands, validateOnly, this::submit, ConfigService::viewAfter, views)
+                : submit(commands, validateOnly);
+    }
+
+    private static boolean setsFilter(AlterConfig command) {
+        return command.operations().stream()
+                .anyMatch(operation -> operation.key().equals(ViewRegistration.FILTER));
+    }
+
+    private static Optional<TopicRegistration> viewAfter(MetadataChange change) {
+        return change instanceof MetadataChange.ViewChanged changed
+                ? changed.view().map(view -> new TopicRegistration(view.id(), view.name(), view.overrides(), List.of()))
+                : Optional.empty();
+    }
+
+    private Future<List<Outcome<MetadataChange>>> submit(List<AlterConfig> commands, boolean validateOnly) {
         return metadata.submit(state -> controller.alterConfigs(state, commands, validateOnly))
                 .map(outcome -> TopicService.perItemOutcomes(outcome, commands.size()));
     }

@@ -15,6 +15,7 @@ import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Creates and deletes topics and adds partitions. The topics of a request fail independently, and outcomes are in
@@ -23,14 +24,37 @@ import java.util.List;
 public final class TopicService {
     private final MetadataCommands metadata;
     private final Controller controller;
+    private final ViewValidator views;
 
+    /** Creates a service that rejects views. */
     public TopicService(MetadataCommands metadata, Controller controller) {
+        this(metadata, controller, ViewValidator.UNAVAILABLE);
+    }
+
+    public TopicService(MetadataCommands metadata, Controller controller, ViewValidator views) {
         this.metadata = metadata;
         this.controller = controller;
+        this.views = views;
+    }
+
+    /** Returns this service with another destination for its commands. */
+    public TopicService with(MetadataCommands other) {
+        return new TopicService(other, controller, views);
     }
 
     /** Creates topics. A topic's creation completes when it can be produced to. */
     public Future<List<Outcome<TopicRegistration>>> create(List<CreateTopic> topics, boolean validateOnly) {
+        return topics.stream().anyMatch(CreateTopic::isView)
+                ? ViewCommands.run(
+                        topics,
+                        validateOnly,
+                        this::submit,
+                        topic -> Optional.of(topic).filter(TopicRegistration::isView),
+                        views)
+                : submit(topics, validateOnly);
+    }
+
+    private Future<List<Outcome<TopicRegistration>>> submit(List<CreateTopic> topics, boolean validateOnly) {
         return metadata.submit(state -> controller.createTopics(state, topics, validateOnly))
                 .map(outcome -> perItemOutcomes(outcome, topics.size()));
     }

@@ -18,7 +18,19 @@ public record FetchCommand(
         int maxBytes,
         int maxWaitMs,
         List<PartitionRead> reads,
-        Optional<String> clientRack) {
+        Optional<String> clientRack,
+        FetchPurpose purpose) {
+
+    /** Creates a fetch for a client. */
+    public FetchCommand(
+            FetchIsolation isolation,
+            int minBytes,
+            int maxBytes,
+            int maxWaitMs,
+            List<PartitionRead> reads,
+            Optional<String> clientRack) {
+        this(isolation, minBytes, maxBytes, maxWaitMs, reads, clientRack, FetchPurpose.CLIENT);
+    }
     /** Creates a fetch that only leaders serve. */
     public FetchCommand(
             FetchIsolation isolation, int minBytes, int maxBytes, int maxWaitMs, List<PartitionRead> reads) {
@@ -27,12 +39,12 @@ public record FetchCommand(
 
     /** Returns a copy with different partitions. */
     public FetchCommand withReads(List<PartitionRead> others) {
-        return new FetchCommand(isolation, minBytes, maxBytes, maxWaitMs, others, clientRack);
+        return new FetchCommand(isolation, minBytes, maxBytes, maxWaitMs, others, clientRack, purpose);
     }
 
     /** Returns a copy that does not wait, for when there is already something to return. */
     public FetchCommand withoutWait() {
-        return new FetchCommand(isolation, minBytes, maxBytes, 0, reads, clientRack);
+        return new FetchCommand(isolation, minBytes, maxBytes, 0, reads, clientRack, purpose);
     }
 
     /**

@@ -223,7 +223,7 @@ final class FetchPass {
         }
         RecordSlice records = ((Outcome.Done<RecordSlice>) slice).value();
         addResult(snapshot, records, aborted(hosted, records, read, bound), Optional.empty());
-        hosted.onFetched(records.sizeBytes());
+        countFetched(hosted, records);
     }
 
     /**
@@ -250,12 +250,18 @@ final class FetchPass {
             mustRespondNow |= records.slice().sizeBytes() > 0;
             boolean committed = command.isolation() == FetchIsolation.LAST_STABLE_OFFSET;
             addResult(snapshot, records.slice(), committed ? records.aborted() : List.of(), Optional.empty());
-            hosted.onFetched(records.slice().sizeBytes());
+            countFetched(hosted, records.slice());
         } else if (answer instanceof ReadSource.Unreadable unreadable) {
             needsErrorBackoff = true;
             outcomes.add(Outcome.refused(OperationError.Reason.RECORDS_UNREADABLE, unreadable.message()));
         } else {
             addResult(snapshot, RecordSlice.EMPTY, List.of(), Optional.empty());
+        }
+    }
+
+    private void countFetched(HostedPartition hosted, RecordSlice records) {
+        if (command.purpose() != FetchPurpose.VIEW) {
+            hosted.onFetched(records.sizeBytes());
         }
     }
 

@@ -65,7 +65,7 @@ public final class HostedOffsetService implements OffsetService {
 
     @Override
     public Future<Outcome<TimestampOffset>> find(PartitionRef partition, OffsetQuery query) {
-        Outcome<HostedPartition> served = lookup.resolveServing(partition);
+        Outcome<HostedPartition> served = lookup.resolveOffsets(partition);
         return served instanceof Outcome.Done<HostedPartition> done
                 ? find(done.value(), query)
                 : Future.succeededFuture(served.map(hosted -> NONE));
@@ -201,7 +201,7 @@ public final class HostedOffsetService implements OffsetService {
 
     @Override
     public Future<Outcome<EpochEnd>> endOffsetForEpoch(PartitionRef partition, int leaderEpoch) {
-        Outcome<HostedPartition> served = lookup.resolveServing(partition);
+        Outcome<HostedPartition> served = lookup.resolveOffsets(partition);
         if (served instanceof Outcome.Done<HostedPartition> done) {
             // Without an end offset, the client assumes that the records it has read were lost.
             Optional<OperationError> doubt = done.value().unknownEpochError(leaderEpoch);
@@ -216,7 +216,10 @@ public final class HostedOffsetService implements OffsetService {
 
     @Override
     public Future<Outcome<Long>> deleteRecords(PartitionRef partition, long beforeOffset, int timeoutMs) {
-        Outcome<HostedPartition> served = lookup.resolveServing(partition);
+        Outcome<HostedPartition> served = lookup.viewError(
+                        partition.topicId(), partition.topic(), "delete records from")
+                .<Outcome<HostedPartition>>map(Outcome.Refused::new)
+                .orElseGet(() -> lookup.resolveServing(partition));
         if (served instanceof Outcome.Done<HostedPartition> done) {
             HostedPartition hosted = done.value();
             Context caller = vertx.getOrCreateContext();

@@ -101,7 +101,11 @@ public final class HostedProduceService implements ProduceService {
             Context caller, AppendBatch batch, int slot, AppendCommand command, Optional<OperationError> doubted) {
         Optional<HostedPartition> hosted = lookup.hosted(command.topicId(), command.topic(), command.partition());
         if (hosted.isEmpty()) {
-            batch.reject(slot, lookup.notHostedError(command.topicId(), command.topic(), command.partition()));
+            batch.reject(
+                    slot,
+                    lookup.viewError(command.topicId(), command.topic(), "produce to")
+                            .orElseGet(() ->
+                                    lookup.notHostedError(command.topicId(), command.topic(), command.partition())));
         } else if (InternalTopics.contains(hosted.get().topicPartition().topic())) {
             batch.reject(slot, internalTopicError(hosted.get().topicPartition()));
         } else if (doubted.isPresent()) {

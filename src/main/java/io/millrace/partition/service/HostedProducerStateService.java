@@ -26,6 +26,8 @@ public final class HostedProducerStateService implements ProducerStateService {
         return hosted.isPresent()
                 ? hosted.get().activeProducers(vertx.getOrCreateContext())
                 : Future.succeededFuture(new Outcome.Refused<>(
-                        lookup.notHostedError(partition.topicId(), partition.topic(), partition.partition())));
+                        lookup.viewError(partition.topicId(), partition.topic(), "describe the producers of")
+                                .orElseGet(() -> lookup.notHostedError(
+                                        partition.topicId(), partition.topic(), partition.partition()))));
     }
 }

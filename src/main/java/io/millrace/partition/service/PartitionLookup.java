@@ -5,6 +5,8 @@ import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.ViewImage;
+import io.millrace.metadata.ViewRegistration;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.PartitionSnapshot;
@@ -50,6 +52,7 @@ final class PartitionLookup {
                     : new OperationError(
                             OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION, "topic " + topic + " does not exist");
         }
+
         String name = registration.get().name();
         int count = registration.get().partitions().size();
         if (partition < 0 || partition >= count) {
@@ -67,6 +70,27 @@ final class PartitionLookup {
                         OperationError.Reason.NOT_LEADER,
                         "this broker is not the leader of " + name + "-" + partition
                                 + "; refresh metadata and retry on the leader"));
+    }
+
+    /**
+     * Returns the error for an operation that needs a log of its own, if the topic is a view.
+     *
+     * @param action see {@link TopicRegistration#viewMessage}
+     */
+    Optional<OperationError> viewError(TopicId topicId, String topic, String action) {
+        ViewImage views = cluster.image().views();
+        return Optional.ofNullable(views.find(topicId, topic))
+                .map(view -> new OperationError(
+                        OperationError.Reason.INVALID_TOPIC, views.asTopic(view).viewMessage(action)));
+    }
+
+    /** Like {@link #resolveServing}, but resolves a partition of a view to the one whose offsets it shares. */
+    Outcome<HostedPartition> resolveOffsets(PartitionRef ref) {
+        ViewRegistration view = cluster.image().views().find(ref.topicId(), ref.topic());
+        return resolveServing(
+                view == null
+                        ? ref
+                        : new PartitionRef(view.topicId(), view.topic(), ref.partition(), ref.currentLeaderEpoch()));
     }
 
     /** Returns the partition if it can serve a client with this leader epoch, otherwise the error. */

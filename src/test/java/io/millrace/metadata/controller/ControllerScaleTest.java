@@ -69,7 +69,8 @@ class ControllerScaleTest {
             CreateTopic command =
                     new CreateTopic("new.topic_" + cluster.state.image().version(), 1, 3, Map.of(), List.of());
 
-            Outcome<TopicCreated> created = cluster.topics.create(cluster.state.image(), command);
+            Outcome<TopicCreated> created =
+                    cluster.topics.create(cluster.state.image(), command).map(TopicCreated.class::cast);
             MetadataDelta delta = cluster.commit(List.of(((Outcome.Done<TopicCreated>) created).value()));
 
             assertThat(delta.changedTopics()).hasSize(1);

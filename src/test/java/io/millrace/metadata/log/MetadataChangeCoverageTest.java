@@ -17,6 +17,7 @@ import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.metadata.SoftDeletedTopic;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.ViewRegistration;
 import io.millrace.metadata.move.MoveRegistration;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.Operation;
@@ -46,6 +47,8 @@ class MetadataChangeCoverageTest {
     private static final Map<String, String> CONFIGS = Map.of("key", "value");
     private static final TopicRegistration ORDERS =
             new TopicRegistration(TOPIC, "orders", Map.of(), List.of(partition(0, 0)));
+    private static final ViewRegistration VIEW =
+            new ViewRegistration(new TopicId(2, 2), "orders-eu", TOPIC, Map.of("view.of", "orders"));
     private static final ResourcePattern PATTERN = new ResourcePattern(ResourceKind.TOPIC, "orders", false);
     private static final MoveRegistration MOVE = new MoveRegistration(
             new PartitionId(TOPIC, 0), "orders", List.of(1, 2), List.of(1, 3), "disk", "Why.", 5, 7, Optional.empty());
@@ -84,6 +87,9 @@ class MetadataChangeCoverageTest {
             new MetadataChange.MoveChanged(MOVE),
             new MetadataChange.MoveChanged(MOVE.ended(MoveRegistration.Result.CANCELED, 9, "Broker 3 is down.")),
             new MetadataChange.MoveChanged(MOVE),
+            new MetadataChange.ViewChanged(VIEW),
+            new MetadataChange.ViewChanged(VIEW.id(), Optional.empty()),
+            new MetadataChange.ViewChanged(VIEW),
             new MetadataChange.TopicDeleted(TOPIC, List.of(1, 2)),
             new MetadataChange.TopicSoftDeleted(TOPIC, Optional.of(new SoftDeletedTopic(ORDERS, 1))),
             new MetadataChange.DeletedTopicCleared(TOPIC, 1),

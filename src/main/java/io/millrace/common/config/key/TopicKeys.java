@@ -35,7 +35,7 @@ final class TopicKeys {
     private TopicKeys() {}
 
     static List<ConfigKey> all() {
-        return Stream.of(segments(), retention(), messages(), schemas(), durability(), tables(), tiering(), schedules())
+        return Stream.of(segments(), retention(), messages(), schemas(), durability(), views(), tables(), tiering(), schedules())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -339,6 +339,29 @@ final class TopicKeys {
                         "false",
                         any(),
                         "Whether groups can use this topic as a DLQ."));
+    }
+
+    private static List<ConfigKey> views() {
+        return List.of(
+                topic(
+                        "view.of",
+                        STRING,
+                        "",
+                        any(),
+                        "Makes a new topic a read-only view of this topic, with the same partitions and offsets. It cannot be changed."),
+                topic(
+                        "view.filter",
+                        STRING,
+                        "",
+                        any(),
+                        "The CEL expression that selects the records of a view, such as headers.region == \"eu\". If it is empty, every record matches."),
+                topic("view.mask", STRING, "", fields(), "The fields that a view masks for all of its readers."),
+                topic(
+                        "view.mask.inherit",
+                        BOOLEAN,
+                        "true",
+                        any(),
+                        "Whether a view also masks the masked.fields of its topic."));
     }
 
     private static List<ConfigKey> tables() {

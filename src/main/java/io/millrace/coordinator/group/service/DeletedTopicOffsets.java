@@ -31,7 +31,7 @@ public final class DeletedTopicOffsets implements ImageListener {
 
     @Override
     public Future<Void> onImage(MetadataDelta delta) {
-        List<Deleted> deleted = delta.deletedTopics().stream()
+        List<Deleted> deleted = delta.deletedTopicsAndViews().stream()
                 .flatMap(topic -> partitions(topic).stream())
                 .toList();
         if (!deleted.isEmpty()) {

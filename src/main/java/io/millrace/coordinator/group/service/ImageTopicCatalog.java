@@ -4,6 +4,7 @@ import io.millrace.common.TopicId;
 import io.millrace.coordinator.group.common.TopicCatalog;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.TopicDelta;
 import io.millrace.metadata.TopicRegistration;
@@ -11,31 +12,26 @@ import io.millrace.metadata.runtime.ImageListener;
 import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * The topics of the latest image, for the coordinators of groups. Thread-safe because it publishes immutable maps through
+ * The topics of the latest image, for the coordinators of groups. Thread-safe because it publishes an immutable image through
  * one volatile reference.
  */
 public final class ImageTopicCatalog implements TopicCatalog, ImageListener {
-    private volatile Topics topics = new Topics(0, Map.of(), Map.of(), Map.of());
+    private volatile Topics topics = new Topics(0, ClusterState.empty(-1).image());
 
-    private record Topics(
-            long version,
-            Map<String, TopicRegistration> byName,
-            Map<TopicId, TopicRegistration> byId,
-            Map<Integer, BrokerRegistration> brokers) {}
+    private record Topics(long version, ClusterImage image) {}
 
     @Override
     public Future<Void> onImage(MetadataDelta delta) {
         ClusterImage current = delta.current();
         // A new version makes every group hash its subscriptions again, which a leader or ISR change does not require.
-        boolean changed = !delta.deletedTopics().isEmpty()
+        boolean changed = !delta.deletedTopicsAndViews().isEmpty()
+                || delta.hasNewViews()
                 || delta.changedTopics().stream().anyMatch(TopicDelta::nameOrSizeChanged);
-        topics = new Topics(
-                topics.version() + (changed ? 1 : 0), current.topicsByName(), current.topicsById(), current.brokers());
+        topics = new Topics(topics.version() + (changed ? 1 : 0), current);
         return Future.succeededFuture();
     }
 
@@ -46,23 +42,23 @@ public final class ImageTopicCatalog implements TopicCatalog, ImageListener {
 
     @Override
     public Optional<Topic> byName(String name) {
-        return Optional.ofNullable(topics.byName().get(name)).map(ImageTopicCatalog::topic);
+        return topics.image().topic(name).map(ImageTopicCatalog::topic);
     }
 
     @Override
     public Optional<Topic> byId(TopicId id) {
-        return Optional.ofNullable(topics.byId().get(id)).map(ImageTopicCatalog::topic);
+        return topics.image().topic(id).map(ImageTopicCatalog::topic);
     }
 
     @Override
     public Collection<Topic> all() {
-        return topics.byId().values().stream().map(ImageTopicCatalog::topic).toList();
+        return topics.image().topicsAndViews().map(ImageTopicCatalog::topic).toList();
     }
 
     @Override
     public Set<String> racksOf(TopicId id, int partition) {
-        Topics current = topics;
-        TopicRegistration topic = current.byId().get(id);
+        ClusterImage current = topics.image();
+        TopicRegistration topic = current.topic(id).orElse(null);
         Set<String> racks = new HashSet<>();
         if (topic != null && partition < topic.partitions().size()) {
             for (int replica : topic.partitions().get(partition).replicas()) {

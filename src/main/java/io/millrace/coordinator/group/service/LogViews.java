@@ -12,8 +12,10 @@ import io.millrace.coordinator.group.monitor.LogView;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.service.ViewReader;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.partition.waiting.PartitionSnapshot;
 import io.vertx.core.Future;
@@ -41,9 +43,16 @@ public final class LogViews {
     private final ClusterView cluster;
     private final BlockingPool coldReads;
     private final PeerCalls peers;
+    private final Optional<ViewReader> viewReader;
 
     public LogViews(
-            int nodeId, HostedPartitions directory, ClusterView cluster, BlockingPool coldReads, PeerCalls peers) {
+            int nodeId,
+            HostedPartitions directory,
+            ClusterView cluster,
+            BlockingPool coldReads,
+            PeerCalls peers,
+            Optional<ViewReader> viewReader) {
+        this.viewReader = viewReader;
         this.nodeId = nodeId;
         this.directory = directory;
         this.cluster = cluster;
@@ -139,12 +148,20 @@ public final class LogViews {
     }
 
     private Optional<LogView> inspect(LogViewMessages.PartitionOffset toPartitionOffset) {
-        return cluster.image()
-                .topic(toPartitionOffset.partition().topic())
-                .flatMap(topic ->
-                        directory.find(topic.id(), toPartitionOffset.partition().partition()))
-                .filter(hosted -> hosted.snapshot().clientError().isEmpty())
-                .flatMap(hosted -> inspect(hosted, toPartitionOffset.offset()));
+        ClusterImage image = cluster.image();
+        int partition = toPartitionOffset.partition().partition();
+        return image.topic(toPartitionOffset.partition().topic())
+                .flatMap(topic -> directory
+                        .find(image.logIdOf(topic), partition)
+                        .filter(hosted -> hosted.snapshot().clientError().isEmpty())
+                        .flatMap(hosted -> inspect(hosted, nextToRead(topic, partition, toPartitionOffset.offset()))));
+    }
+
+    /** Some clients commit only the offsets of records that they received. What a view leaves out is not lag. */
+    private long nextToRead(TopicRegistration topic, int partition, long committed) {
+        return committed >= 0 && topic.isView() && viewReader.isPresent()
+                ? viewReader.get().skipGap(topic.id(), partition, committed)
+                : committed;
     }
 
     private static Optional<LogView> inspect(HostedPartition hosted, long offset) {

@@ -89,11 +89,12 @@ public final class HostedTransactionService implements TransactionService {
 
     /** A partition that is not in the metadata image cannot get a marker, so it must not join a transaction. */
     private Optional<OperationError> checkExists(TopicPartition partition) {
-        boolean known = cluster.image()
-                .topic(partition.topic())
-                .filter(topic -> topic.partition(partition.partition()).isPresent())
-                .isPresent();
-        return known
+        Optional<TopicRegistration> found = cluster.image().topic(partition.topic());
+        if (found.isPresent() && found.get().isView()) {
+            return Optional.of(
+                    new OperationError(Reason.INVALID_TOPIC, found.get().viewMessage("produce to")));
+        }
+        return found.flatMap(topic -> topic.partition(partition.partition())).isPresent()
                 ? Optional.empty()
                 : Optional.of(new OperationError(
                         Reason.UNKNOWN_TOPIC_OR_PARTITION, "Partition " + partition + " does not exist."));

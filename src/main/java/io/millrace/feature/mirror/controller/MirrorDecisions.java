@@ -1,5 +1,7 @@
 package io.millrace.feature.mirror.controller;
 
+import io.millrace.metadata.ViewRegistration;
+
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.BrokerConfig;
@@ -245,8 +247,13 @@ public final class MirrorDecisions {
                     topic.name() + " is a schedule topic and cannot be mirrored, because a failover could deliver its"
                             + " records twice or not at all. Exclude it from the link, and mirror its target topic.");
         }
-        MirrorTopic known = image.mirrors().topics().get(topic.id());
-        TopicRegistration here = image.topicsByName().get(topic.name());
+        if (!topic.configs().getOrDefault(ViewRegistration.OF, "").isBlank()) {
+return Outcome.refused(Reason.POLICY_VIOLATION,
+("%s is a view in the source cluster, and views are not mirrored. Exclude it from the link, and create it in this cluster"
+ + " as a view of the mirror of %s.").formatted(topic.name(), topic.configs().get(ViewRegistration.OF)));
+}
+MirrorTopic known = image.mirrors().topics().get(topic.id());
+TopicRegistration here = image.topic(topic.name()).orElse(null);
         if (here != null && !here.id().equals(topic.id())) {
             return Outcome.refused(Reason.TOPIC_ALREADY_EXISTS, nameConflictMessage(image, link, here));
         }

@@ -20,6 +20,7 @@ import io.millrace.log.record.RecordSlice;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.FetchIsolation;
+import io.millrace.partition.service.FetchPurpose;
 import io.millrace.partition.service.FetchedPartition;
 import io.millrace.partition.service.OffsetService.OffsetQuery;
 import io.millrace.partition.service.PartitionRef;
@@ -135,7 +136,14 @@ final class HostedSharePartition {
         long offset = next.getAsLong();
         reading = true;
         int readBytes = readBytes(wishes);
-        FetchCommand command = new FetchCommand(isolation(config), 0, readBytes, 0, List.of(read(offset, readBytes)));
+        FetchCommand command = new FetchCommand(
+                isolation(config),
+                0,
+                readBytes,
+                0,
+                List.of(read(offset, readBytes)),
+                Optional.empty(),
+                FetchPurpose.SHARE_GROUP);
         return services.fetches()
                 .fetch(command)
                 .compose(outcomes -> outcomes.get(0) instanceof Outcome.Done<FetchedPartition> done
@@ -229,7 +237,10 @@ final class HostedSharePartition {
         RecordSlice records = fetched.records();
         try {
             logStartsAt(fetched.logStartOffset());
-            List<PositionedBatch> batches = ReadBatches.of(records, offset, fetched.abortedTransactions());
+            List<PositionedBatch> batches =
+                    services.cluster().image().views().byId().containsKey(partitionId.topicId())
+                            ? ReadBatches.ofView(records, offset)
+                            : ReadBatches.of(records, offset, fetched.abortedTransactions());
             List<AcquiredRun> acquired = partition.acquire(
                     new AcquireRequest(
                             memberId,

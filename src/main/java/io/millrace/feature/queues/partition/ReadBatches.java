@@ -25,6 +25,20 @@ final class ReadBatches {
      */
     static List<PositionedBatch> of(RecordSlice records, long fromOffset, List<AbortedTransaction> aborted)
             throws IOException {
+        return of(records, fromOffset, aborted, false);
+    }
+
+    /**
+     * Returns the batches of a view. The offsets that it has left out become hidden batches, so that they take no locks
+     * and are never delivered or written to a DLQ.
+     */
+    static List<PositionedBatch> ofView(RecordSlice records, long fromOffset) throws IOException {
+        return of(records, fromOffset, List.of(), true);
+    }
+
+    private static List<PositionedBatch> of(
+            RecordSlice records, long fromOffset, List<AbortedTransaction> aborted, boolean hidesGaps)
+            throws IOException {
         List<PositionedBatch> batches = new ArrayList<>();
         ByteBuffer window = ByteBuffer.allocate(Math.min(WINDOW_BYTES, Math.max(1, records.sizeBytes())));
         window.limit(0);
@@ -40,6 +54,11 @@ final class ReadBatches {
             header.wrap(window, position - windowStart);
             if (position + header.sizeBytes() > records.sizeBytes()) {
                 break;
+            }
+            long gapEnd = header.isControl() ? header.nextOffset() : header.baseOffset();
+            if (hidesGaps && gapEnd > next) {
+                batches.add(new PositionedBatch(new Batch(next, gapEnd - 1, true), position));
+                next = gapEnd;
             }
             if (header.lastOffset() >= next) {
                 batches.add(new PositionedBatch(

@@ -1,15 +1,22 @@
 package io.millrace.feature.schemas.payload;
 
 import io.millrace.feature.schemas.service.SchemaLookup;
+import io.millrace.feature.schemas.type.FramedPayload;
 import io.millrace.feature.schemas.type.JsonForm;
+import io.millrace.feature.schemas.type.SchemaMismatchException;
+import io.millrace.feature.schemas.type.Shape;
+import io.millrace.feature.schemas.type.WireFormat;
 import io.millrace.http.decoding.EncodedRecords;
 import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.decoding.PayloadDecoder;
+import io.millrace.http.decoding.PayloadRole;
 import io.millrace.http.decoding.SchemaFields;
 import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.http.records.IncomingRecord;
+import io.millrace.log.record.SchemaTag;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -46,6 +53,25 @@ public final class RegistryCodec implements PayloadCodec {
     @Override
     public PayloadDecoder formatDecoder(EmbeddedFormat format) {
         return new RegistryDecoder(schemas, JsonForm.TYPED, TopicSchemas.NONE);
+    }
+
+    @Override
+    public Future<List<String>> fieldNames(String topic, Map<String, String> topicConfigs, PayloadRole role) {
+        String part = role == PayloadRole.KEY ? "key" : "value";
+        String subject = topicConfigs.getOrDefault(part + ".schema.subject", "");
+        return schemas.latest(subject.isEmpty() ? topic + "-" + part : subject)
+                .map(found -> found.map(RegistryCodec::fieldNames).orElse(List.of()));
+    }
+
+    private static List<String> fieldNames(SchemaLookup.Latest latest) {
+        FramedPayload firstType = WireFormat.unprefixed(new SchemaTag.Id(latest.id()), ByteBuffer.allocate(0));
+        try {
+            return latest.schema().rowFormat(firstType).shape() instanceof Shape.Fields struct
+                    ? struct.fields().stream().map(Shape.Field::name).toList()
+                    : List.of();
+        } catch (SchemaMismatchException noFixedFields) {
+            return List.of();
+        }
     }
 
     @Override

@@ -32,6 +32,7 @@ final class RegistryDecoder implements PayloadDecoder {
     private final SchemaLookup schemas;
     private final JsonForm form;
     private final TopicSchemas ofTopic;
+    private boolean hasFailedFetch;
     private final Map<SchemaTag, LookupResult> lookups = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
@@ -71,12 +72,20 @@ final class RegistryDecoder implements PayloadDecoder {
                 : schemas.find(((SchemaTag.Guid) tag).guid());
         return found.map(schema ->
                         new LookupResult(schema, "The schema with " + tag + " was not found in the registry."))
-                .otherwise(failure -> new LookupResult(
-                        Optional.empty(), "Failed to read the schema with " + tag + ": " + failure.getMessage()))
+                .otherwise(failure -> {
+                    hasFailedFetch = true;
+                    return new LookupResult(
+                            Optional.empty(), "Failed to read the schema with " + tag + ": " + failure.getMessage());
+                })
                 .map(lookup -> {
                     lookups.put(tag, lookup);
                     return null;
                 });
+    }
+
+    @Override
+    public boolean hasFailedFetch() {
+        return hasFailedFetch;
     }
 
     @Override

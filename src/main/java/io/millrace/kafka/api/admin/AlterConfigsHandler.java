@@ -52,7 +52,7 @@ final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequestData, A
                             ConfigOperation.Kind.SET, config.name(), Optional.ofNullable(config.value()))));
             wanted.add(new Alteration(resource.resourceType(), resource.resourceName(), operations, true));
         }
-        return alterations.alter(wanted, request.validateOnly()).map(refusals -> {
+        return alterations.alter(context, wanted, request.validateOnly()).map(refusals -> {
             for (int index = 0; index < wanted.size(); index++) {
                 response.responses().add(toResponse(wanted.get(index), refusals.get(index)));
             }

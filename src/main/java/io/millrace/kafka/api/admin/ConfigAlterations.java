@@ -4,6 +4,7 @@ import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.logging.LoggerLevels;
+import io.millrace.kafka.api.RequestContext;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.controller.AlterConfig;
 import io.millrace.metadata.controller.AlterConfig.BrokerTarget;
@@ -13,6 +14,8 @@ import io.millrace.metadata.controller.AlterConfig.Target;
 import io.millrace.metadata.controller.AlterConfig.TopicTarget;
 import io.millrace.metadata.controller.ConfigOperation;
 import io.millrace.metadata.service.ConfigService;
+import io.millrace.security.access.Operation;
+import io.millrace.security.access.ResourceKind;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -51,7 +54,8 @@ final class ConfigAlterations {
     }
 
     /** Applies the valid alterations, and returns each alteration's error, if any, in the same order. */
-    Future<List<Optional<OperationError>>> alter(List<Alteration> alterations, boolean validateOnly) {
+    Future<List<Optional<OperationError>>> alter(
+            RequestContext context, List<Alteration> alterations, boolean validateOnly) {
         Set<ResourceName> twice = duplicates(alterations);
         List<Optional<OperationError>> answers = new ArrayList<>();
         Map<Integer, AlterConfig> commands = new LinkedHashMap<>();
@@ -65,7 +69,9 @@ final class ConfigAlterations {
                 answers.add(alterLoggers(alteration, validateOnly));
             } else if (target(alteration) instanceof Outcome.Done<Target> done) {
                 commands.put(
-                        answers.size(), new AlterConfig(done.value(), alteration.operations(), alteration.replace()));
+                        answers.size(),
+                        new AlterConfig(done.value(), alteration.operations(), alteration.replace())
+                                .byReaderOf(topic -> context.isAuthorized(Operation.READ, ResourceKind.TOPIC, topic)));
                 answers.add(Optional.empty());
             } else {
                 answers.add(errorOf(target(alteration)));

@@ -66,7 +66,7 @@ final class IncrementalAlterConfigsHandler
                                                 "The config operation must be 0 (SET), 1 (DELETE), 2 (APPEND) or 3 (SUBTRACT)."));
             }
         }
-        return alterations.alter(accepted, request.validateOnly()).map(refusals -> {
+        return alterations.alter(context, accepted, request.validateOnly()).map(refusals -> {
             for (int index = 0; index < accepted.size(); index++) {
                 response.responses().add(toResponse(accepted.get(index), refusals.get(index)));
             }

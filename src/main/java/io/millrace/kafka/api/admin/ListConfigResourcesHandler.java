@@ -4,11 +4,13 @@ import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.ListConfigResourcesRequestData;
@@ -48,7 +50,9 @@ final class ListConfigResourcesHandler
                         list(
                                 wanted,
                                 ConfigResource.Type.TOPIC,
-                                image.topicsByName().keySet(),
+                                image.topicsAndViews()
+                                        .map(TopicRegistration::name)
+                                        .collect(Collectors.toSet()),
                                 Function.identity()),
                         list(
                                 wanted,

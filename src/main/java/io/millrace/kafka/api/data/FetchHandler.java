@@ -6,6 +6,7 @@ import io.millrace.kafka.api.RequestContext;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.FetchIsolation;
+import io.millrace.partition.service.FetchPurpose;
 import io.millrace.partition.service.FetchedPartition;
 import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
@@ -31,6 +32,7 @@ import org.apache.kafka.common.requests.FetchRequest;
  * request or never responds.
  */
 final class FetchHandler implements ApiHandler<FetchRequestData, FetchResponseData> {
+    private static final short OLD_KAFKA_PYTHON_VERSION = 4;
     private static final short RACK_SINCE = 11;
     private static final short TOPIC_IDS_SINCE = 13;
 
@@ -114,11 +116,20 @@ final class FetchHandler implements ApiHandler<FetchRequestData, FetchResponseDa
                 answerBytes,
                 Math.max(0, request.maxWaitMs()),
                 reads,
-                context.apiVersion() >= RACK_SINCE ? Optional.of(request.rackId()) : Optional.empty());
+                context.apiVersion() >= RACK_SINCE ? Optional.of(request.rackId()) : Optional.empty(),
+                purpose(context));
         Future<List<Outcome<FetchedPartition>>> outcomes = reads.isEmpty()
                 ? Future.succeededFuture(List.of())
                 : service.fetch(context.access(), session.usesTopicIds(), targets, command);
         return outcomes.map(found -> FetchResponseBuilder.of(targets, found, isolation, session.usesTopicIds()));
+    }
+
+    /** kafka-python before 2.0.3 does not know control batches. Only its default client ID identifies it. */
+    private static FetchPurpose purpose(RequestContext context) {
+        return context.apiVersion() <= OLD_KAFKA_PYTHON_VERSION
+                        && context.clientId().startsWith("kafka-python-")
+                ? FetchPurpose.CLIENT_WITHOUT_CONTROL_BATCHES
+                : FetchPurpose.CLIENT;
     }
 
     private static Optional<Errors> rejection(RequestContext context, FetchRequestData request) {

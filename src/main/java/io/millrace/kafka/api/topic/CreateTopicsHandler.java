@@ -2,6 +2,7 @@ package io.millrace.kafka.api.topic;
 
 import static io.millrace.security.access.Operation.CREATE;
 import static io.millrace.security.access.Operation.DESCRIBE_CONFIGS;
+import static io.millrace.security.access.Operation.READ;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
 import io.millrace.common.OperationError;
@@ -70,7 +71,10 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
                 rejection(context, topic, everywhere)
                         .or(() -> validationError(topic))
                         .or(() -> overQuota(context, topic, request.validateOnly()))
-                        .ifPresentOrElse(failed -> response.topics().add(failed), () -> commands.add(command(topic)));
+                        .ifPresentOrElse(
+                                failed -> response.topics().add(failed),
+                                () -> commands.add(
+                                        command(topic).byReaderOf(name -> context.isAuthorized(READ, TOPIC, name))));
             }
         }
         return topics.create(commands, request.validateOnly()).map(outcomes -> {
@@ -145,7 +149,7 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
         return result.setNumPartitions(topic.partitions().size())
                 .setReplicationFactor(
                         (short) topic.partitions().get(0).replicas().size())
-                .setConfigs(configs.effective(topic).describe().stream()
+                .setConfigs(configs.describe(topic).stream()
                         .map(CreateTopicsHandler::config)
                         .toList());
     }

@@ -94,7 +94,9 @@ final class DescribeTopicPartitionsHandler
     /** Returns the topics of this page and later pages, sorted by name. */
     private static List<String> names(RequestTopicResolver asked, DescribeTopicPartitionsRequestData request) {
         Stream<String> names = request.topics().isEmpty()
-                ? asked.image().topicsByName().keySet().stream()
+                ? asked.image()
+                        .topicsAndViews()
+                        .map(TopicRegistration::name)
                         .filter(name -> asked.context().isAuthorized(DESCRIBE, TOPIC, name))
                 : request.topics().stream().map(TopicRequest::name).distinct();
         String from = request.cursor() == null ? "" : request.cursor().topicName();

@@ -159,11 +159,9 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
         RequestTopicResolver asked = new RequestTopicResolver(image, context);
         boolean operations = request.includeTopicAuthorizedOperations();
         if (allTopics(context, request)) {
-            for (TopicRegistration topic : image.topicsByName().values()) {
-                if (context.isAuthorized(DESCRIBE, TOPIC, topic.name())) {
-                    response.topics().add(found(asked, topic, operations));
-                }
-            }
+            image.topicsAndViews()
+                    .filter(topic -> context.isAuthorized(DESCRIBE, TOPIC, topic.name()))
+                    .forEach(topic -> response.topics().add(found(asked, topic, operations)));
             return response;
         }
         // Some clients repeat a topic and count the results. If an ID is given, the name is ignored.

@@ -61,12 +61,22 @@ final class CelFilter implements RecordFilter {
 
     @Override
     public Optional<String> missingField() {
-        return fields.missingFieldMessage();
+        return fields.missingFieldMessage(field -> true);
+    }
+
+    @Override
+    public Optional<String> missingField(List<String> field) {
+        return fields.missingFieldMessage(field::equals);
     }
 
     @Override
     public List<List<String>> fields() {
         return fields.paths();
+    }
+
+    @Override
+    public boolean readsPayloads() {
+        return fields.includesPayloads();
     }
 
     @Override

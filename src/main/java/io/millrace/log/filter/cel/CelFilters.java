@@ -24,8 +24,11 @@ import io.millrace.log.filter.FilterCompilation.Invalid;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Compiles CEL expressions into filters. Stateless; the CEL environment is built on class initialization.
@@ -49,6 +52,10 @@ public final class CelFilters {
     private static final Pattern UNWANTED_TOKEN =
             Pattern.compile("(?:mismatched|extraneous) input ('.+?') expecting .*", Pattern.DOTALL);
     private static final CelCompiler COMPILER = compiler();
+
+    /** One for each size class. All programs share them, because a runtime is far larger than a program. */
+    private static final Map<SizeClass, CelRuntime> RUNTIMES = Stream.of(SizeClass.values())
+            .collect(Collectors.toUnmodifiableMap(size -> size, size -> runtime(size.maxIterations())));
 
     private CelFilters() {}
 
@@ -109,7 +116,7 @@ public final class CelFilters {
             }
             Map<SizeClass, CelRuntime.Program> programs = new EnumMap<>(SizeClass.class);
             for (SizeClass size : SizeClass.values()) {
-                programs.put(size, runtime(size.maxIterations()).createProgram(tree));
+                programs.put(size, Objects.requireNonNull(RUNTIMES.get(size)).createProgram(tree));
             }
             return new Compiled(new CelFilter(programs, UsedFields.of(tree)));
         } catch (CelValidationException | CelEvaluationException refused) {

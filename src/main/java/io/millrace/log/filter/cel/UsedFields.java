@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Tracks the record fields that an expression references, such as {@code value.price}, and whether any record had them.
@@ -19,6 +20,7 @@ import java.util.TreeSet;
  */
 final class UsedFields {
     private static final List<String> ROOTS = List.of("key", "value", "headers");
+    private static final List<String> PAYLOADS = List.of("key", "value", "key_text", "value_text", "size");
     private static final String INDEX = "_[_]";
     private static final int MAX_SIBLINGS = 12;
 
@@ -37,7 +39,10 @@ final class UsedFields {
 
     private final List<Field> fields;
 
-    private UsedFields(List<List<String>> paths) {
+    private final boolean includesPayloads;
+
+    private UsedFields(List<List<String>> paths, boolean includesPayloads) {
+        this.includesPayloads = includesPayloads;
         this.fields = paths.stream().map(Field::new).toList();
     }
 
@@ -51,11 +56,20 @@ final class UsedFields {
                 super.visit(node);
             }
         }.visit(tree);
-        return new UsedFields(nodes.stream()
-                .map(UsedFields::path)
-                .filter(path -> path.size() > 1)
-                .distinct()
-                .toList());
+        return new UsedFields(
+                nodes.stream()
+                        .map(UsedFields::path)
+                        .filter(path -> path.size() > 1)
+                        .distinct()
+                        .toList(),
+                nodes.stream()
+                        .anyMatch(node -> node.getKind() == ExprKind.Kind.IDENT
+                                && PAYLOADS.contains(node.ident().name())));
+    }
+
+    /** Returns whether the expression references a variable that is derived from the key or the value. */
+    boolean includesPayloads() {
+        return includesPayloads;
     }
 
     List<List<String>> paths() {
@@ -119,9 +133,9 @@ final class UsedFields {
     }
 
     /** Describes a field that no record had, and the fields found instead. */
-    Optional<String> missingFieldMessage() {
+    Optional<String> missingFieldMessage(Predicate<List<String>> among) {
         return fields.stream()
-                .filter(field -> field.missed && !field.seen)
+                .filter(field -> field.missed && !field.seen && among.test(field.path))
                 .findFirst()
                 .map(UsedFields::describe);
     }

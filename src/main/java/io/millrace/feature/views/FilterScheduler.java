@@ -1,0 +1,140 @@
+package io.millrace.feature.views;
+
+import io.millrace.common.Clock;
+import io.millrace.partition.waiting.BlockingPool;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.PriorityQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Shares the filter threads between views, so that an expensive filter slows only its own readers.
+ *
+ * <ul>
+ *   <li>A task runs for one time slice. The tasks of a view run in order, one at a time.
+ *   <li>The next task is that of the view that has used the least time (start-time fair queuing).
+ *   <li>The evaluation of one record cannot be interrupted. A view whose tasks overrun their time slice therefore moves
+ *       to a separate thread, until they no longer do.
+ * </ul>
+ *
+ * <p>Thread-safe because its state is confined to one event loop. The queues are bounded by the fetches in flight.
+ */
+final class FilterScheduler {
+    static final long TIME_SLICE_NANOS = 5 * Clock.NANOS_PER_MS;
+
+    private static final long OVERRUN_NANOS = 5 * TIME_SLICE_NANOS;
+
+    private final Vertx vertx;
+    private final Context owner;
+    private final Clock clock;
+    private final Lane normal;
+    private final Lane slow;
+
+    /** The tasks of one view. Owned by the scheduler. */
+    static final class Queue {
+        private final Deque<Task<?>> tasks = new ArrayDeque<>(1);
+        private boolean scheduled;
+        private long virtualNanos;
+
+        /** The duration of a recent long task. It halves with every shorter one. */
+        private long peakNanos;
+    }
+
+    private record Task<T>(Callable<T> work, Promise<T> result) {}
+
+    /** Threads, and the views that wait for them. */
+    private static final class Lane {
+        private final BlockingPool pool;
+        private final PriorityQueue<Queue> ready =
+                new PriorityQueue<>(Comparator.comparingLong(queue -> queue.virtualNanos));
+        private int idleThreads;
+
+        /** The virtual time of the last task that started. A view that was idle continues from here, without credit. */
+        private long virtualNanos;
+
+        Lane(Vertx vertx, String name, int threads) {
+            this.pool = new BlockingPool(vertx, name, threads);
+            this.idleThreads = threads;
+        }
+    }
+
+    FilterScheduler(Vertx vertx, Clock clock, int processors) {
+        this.vertx = vertx;
+        this.owner = vertx.getOrCreateContext();
+        this.clock = clock;
+        this.normal = new Lane(vertx, "millrace-views", Math.max(2, processors / 2));
+        this.slow = new Lane(vertx, "millrace-slow-views", 1);
+    }
+
+    /** Runs a task on a filter thread. The future completes on the caller's context. */
+    <T> Future<T> run(Queue queue, Callable<T> work) {
+        Promise<T> result = ((ContextInternal) vertx.getOrCreateContext()).promise();
+        owner.runOnContext(unused -> {
+            queue.tasks.add(new Task<>(work, result));
+            if (!queue.scheduled) {
+                schedule(queue);
+            }
+        });
+        return result.future();
+    }
+
+    /** Fails the tasks that have not started, and completes when the others have ended. */
+    Future<?> drain() {
+        return Future.join(normal.pool.drain(), slow.pool.drain());
+    }
+
+    private Lane laneOf(Queue queue) {
+        return queue.peakNanos > OVERRUN_NANOS ? slow : normal;
+    }
+
+    private void schedule(Queue queue) {
+        Lane lane = laneOf(queue);
+        queue.scheduled = true;
+        queue.virtualNanos = Math.max(queue.virtualNanos, lane.virtualNanos);
+        lane.ready.add(queue);
+        dispatch(lane);
+    }
+
+    private void dispatch(Lane lane) {
+        while (lane.idleThreads > 0 && !lane.ready.isEmpty()) {
+            Queue queue = lane.ready.remove();
+            lane.idleThreads--;
+            lane.virtualNanos = queue.virtualNanos;
+            start(lane, queue, queue.tasks.remove());
+        }
+    }
+
+    private <T> void start(Lane lane, Queue queue, Task<T> task) {
+        AtomicLong tookNanos = new AtomicLong();
+        Future<T> ended = lane.pool.run(() -> {
+            long startNanos = clock.nowNanos();
+            try {
+                return task.work().call();
+            } finally {
+                tookNanos.set(clock.nowNanos() - startNanos);
+            }
+        });
+        ended.onComplete(task.result());
+        // A drained pool fails at once, which must not recurse through all queued tasks.
+        ended.onComplete(unused -> owner.runOnContext(later -> onEnded(lane, queue, tookNanos.get())));
+    }
+
+    private void onEnded(Lane lane, Queue queue, long tookNanos) {
+        lane.idleThreads++;
+        queue.scheduled = false;
+        queue.peakNanos = Math.max(tookNanos, queue.peakNanos / 2);
+        // Each lane has its own virtual time.
+        queue.virtualNanos = laneOf(queue) == lane ? queue.virtualNanos + tookNanos : 0;
+        if (!queue.tasks.isEmpty()) {
+            schedule(queue);
+        }
+        dispatch(lane);
+    }
+}

@@ -1,0 +1,67 @@
+package io.millrace.feature.views;
+
+import io.millrace.log.record.RecordSlice;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.util.List;
+
+/** Record batches that were built in memory. Immutable. */
+final class HeapSlice implements RecordSlice {
+    private final byte[] bytes;
+    private final int sizeBytes;
+
+    private HeapSlice(byte[] bytes, int sizeBytes) {
+        this.bytes = bytes;
+        this.sizeBytes = sizeBytes;
+    }
+
+    /** Concatenates batches. */
+    static RecordSlice of(List<ByteBuffer> batches) {
+        ByteBuffer all = ByteBuffer.allocate(
+                batches.stream().mapToInt(ByteBuffer::remaining).sum());
+        batches.forEach(batch -> all.put(batch.duplicate()));
+        return batches.isEmpty() ? RecordSlice.EMPTY : new HeapSlice(all.array(), all.capacity());
+    }
+
+    @Override
+    public int sizeBytes() {
+        return sizeBytes;
+    }
+
+    @Override
+    public int heapBytes() {
+        return bytes.length;
+    }
+
+    @Override
+    public int read(ByteBuffer destination, int sliceOffset) {
+        int count = Math.min(destination.remaining(), sizeBytes - sliceOffset);
+        destination.put(bytes, sliceOffset, count);
+        return count;
+    }
+
+    @Override
+    public FileChannel channel() {
+        throw new IllegalStateException("a slice in memory has no file");
+    }
+
+    @Override
+    public boolean mayKeepOpen() {
+        return false;
+    }
+
+    @Override
+    public long position() {
+        return 0;
+    }
+
+    @Override
+    public RecordSlice prefix(int prefixBytes) {
+        return new HeapSlice(bytes, Math.min(prefixBytes, sizeBytes));
+    }
+
+    @Override
+    public void close() {
+        // Holds only heap memory.
+    }
+}

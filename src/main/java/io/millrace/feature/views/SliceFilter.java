@@ -1,0 +1,186 @@
+package io.millrace.feature.views;
+
+import io.millrace.common.Clock;
+import io.millrace.http.decoding.DecodedRecord;
+import io.millrace.http.decoding.PayloadDecoder;
+import io.millrace.http.masking.HiddenFields;
+import io.millrace.log.filter.RecordFilter;
+import io.millrace.log.record.CorruptRecordException;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.record.RecordReader;
+import io.millrace.log.record.SchemaTag;
+import io.millrace.partition.service.FetchedPartition;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Filters what one read of a log has returned, one time slice at a time. It can pause after any record, and holds no
+ * buffers while it is paused. Transaction markers are left out, and so are aborted records for read_committed, so the
+ * consumer needs no list of aborted transactions. Confined to one thread at a time.
+ */
+final class SliceFilter {
+    /** Bounds the memory for a batch that decompresses to a multiple of its size. */
+    private static final int MAX_MATCHED_BYTES = 512 << 10;
+
+    /** After a pause within a batch, the work must outweigh decompressing the batch up to that record again. */
+    private static final int WORK_PER_RESUME = 4;
+
+    /** Why a time slice ended. */
+    enum Stop {
+        END_OF_SLICE,
+        TIME_SLICE_OVER,
+        RESPONSE_FULL,
+        /** The next record needs the {@link #missingSchemas}. */
+        SCHEMA_MISSING
+    }
+
+    /**
+     * What to filter, and for whom.
+     *
+     * @param denseBatches whether the batches of the result must have no offset gaps
+     */
+    record Input(
+            int partition,
+            FetchedPartition fetched,
+            ViewProgram program,
+            PayloadDecoder decoder,
+            boolean denseBatches) {}
+
+    private final Input input;
+    private final ViewOutput output;
+    private final ServedView.Counters counters;
+    private final Clock clock;
+    private int position;
+    private long pauseNanos;
+    private List<SchemaTag> missingSchemas = List.of();
+    private @Nullable MatchedRecords matched;
+
+    SliceFilter(Input input, ViewOutput output, ServedView.Counters counters, Clock clock) {
+        this.input = input;
+        this.output = output;
+        this.counters = counters;
+        this.clock = clock;
+    }
+
+    List<SchemaTag> missingSchemas() {
+        return missingSchemas;
+    }
+
+    /** Runs one time slice, which covers at least one record or batch. */
+    Stop run() throws IOException, CorruptRecordException {
+        long startNanos = clock.nowNanos();
+        pauseNanos = startNanos + FilterScheduler.TIME_SLICE_NANOS;
+        try {
+            return filterBatches(new SliceBatches(input.fetched().records()));
+        } finally {
+            matched = null;
+            counters.filterNanos().addAndGet(clock.nowNanos() - startNanos);
+        }
+    }
+
+    private Stop filterBatches(SliceBatches batches) throws IOException, CorruptRecordException {
+        for (RecordBatch batch = batches.at(position); batch != null; batch = batches.at(position)) {
+            if (batch.nextOffset() > output.cursor() && !batch.isControl() && !isAborted(batch)) {
+                Stop stop = filterRecords(batch);
+                if (stop != null) {
+                    return stop;
+                }
+            }
+            output.skipTo(batch.nextOffset(), batch.leaderEpoch());
+            position += batch.sizeBytes();
+            counters.scannedBytes().addAndGet(batch.sizeBytes());
+            if (clock.nowNanos() >= pauseNanos) {
+                return Stop.TIME_SLICE_OVER;
+            }
+        }
+        return Stop.END_OF_SLICE;
+    }
+
+    private boolean isAborted(RecordBatch batch) {
+        return batch.isTransactional()
+                && input.fetched().abortedTransactions().stream()
+                        .anyMatch(aborted -> aborted.producerId() == batch.producerId()
+                                && aborted.firstOffset() <= batch.lastOffset()
+                                && batch.baseOffset() <= aborted.lastOffset());
+    }
+
+    /** Returns null if it has reached the end of the batch. */
+    private @Nullable Stop filterRecords(RecordBatch batch) throws CorruptRecordException {
+        long openedNanos = clock.nowNanos();
+        long from = output.cursor();
+        boolean first = true;
+        try (RecordReader reader = RecordReader.open(batch)) {
+            while (reader.next()) {
+                if (reader.offset() < from) {
+                    continue;
+                }
+                long nowNanos = clock.nowNanos();
+                if (first && from > batch.baseOffset()) {
+                    pauseNanos = Math.max(pauseNanos, nowNanos + WORK_PER_RESUME * (nowNanos - openedNanos));
+                }
+                Stop stop = !first && nowNanos >= pauseNanos ? Stop.TIME_SLICE_OVER : filterRecord(batch, reader);
+                first = false;
+                if (stop == Stop.RESPONSE_FULL || (stop != null && !flush())) {
+                    return Stop.RESPONSE_FULL;
+                }
+                if (stop != null) {
+                    if (reader.offset() > batch.baseOffset()) {
+                        output.skipTo(reader.offset(), batch.leaderEpoch());
+                    }
+                    return stop;
+                }
+            }
+        }
+        return flush() ? null : Stop.RESPONSE_FULL;
+    }
+
+    /** Returns null if the record has been handled. */
+    private @Nullable Stop filterRecord(RecordBatch batch, RecordReader reader) throws CorruptRecordException {
+        ViewProgram program = input.program();
+        HiddenFields mask = program.definition().mask();
+        ScannedRecord record = ScannedRecord.of(input.partition(), reader);
+        if (program.filtersPayloads() && lacksSchema(record)) {
+            return Stop.SCHEMA_MISSING;
+        }
+        DecodedRecord decoded = new DecodedRecord(record, input.decoder());
+        RecordFilter.Verdict verdict = program.test(program.filtersPayloads() ? decoded : record.withoutPayloads());
+        if (verdict == RecordFilter.Verdict.ACCEPTED) {
+            if (!(mask.key().isEmpty() && mask.value().isEmpty()) && lacksSchema(record)) {
+                return Stop.SCHEMA_MISSING;
+            }
+            if (!canAppend(reader.offset()) && !flush()) {
+                return Stop.RESPONSE_FULL;
+            }
+            MatchedRecords records = matched == null ? new MatchedRecords(batch, reader.offset()) : matched;
+            matched = records;
+            if (mask.isEmpty()) {
+                records.add(reader);
+            } else {
+                records.addMasked(reader, decoded, mask);
+            }
+        }
+        counters.count(verdict);
+        return null;
+    }
+
+    private boolean lacksSchema(ScannedRecord record) {
+        missingSchemas = input.decoder()
+                .missingFor(record.key(), record.value(), record.headers())
+                .toList();
+        return !missingSchemas.isEmpty();
+    }
+
+    private boolean canAppend(long offset) {
+        return matched == null
+                || (matched.sizeBytes() < MAX_MATCHED_BYTES
+                        && (!input.denseBatches() || matched.nextOffset() == offset));
+    }
+
+    /** Moves the matched records to the output. Returns false if they do not fit; the next fetch then finds them again. */
+    private boolean flush() throws CorruptRecordException {
+        MatchedRecords records = matched;
+        matched = null;
+        return records == null || output.tryAdd(records.build());
+    }
+}
