@@ -63,10 +63,11 @@ export function EmptyTopicDialog({ topic, onDone, onClose }) {
           rows=${plan.partitions.filter(({ records, message }) => records > 0 || message)} rowKey=${({ partition }) => partition} />`}`} />`;
 }
 
-export function DeleteTopicDialog({ topic, onDone, onClose }) {
+export function DeleteTopicDialog({ topic, viewOf, onDone, onClose }) {
   return html`<${PlanDialog} title="Delete ${topic}" action="Delete topic" confirm=${topic}
       run=${(dryRun) => remove(path`/admin/topics/${topic}`, { dry_run: dryRun })}
       done="Deleted topic ${topic}." onDone=${onDone} onClose=${onClose}
-      plan=${(plan) => html`<p>The topic, ${plural(plan.partitions, 'partition')} and <strong>${plan.use.records === null ? 'an unknown number of records' : plural(plan.use.records, 'record')}</strong> (${plan.use.bytes === null ? 'size unknown' : bytes(plan.use.bytes)}) will be permanently
-        deleted from all brokers. Committed offsets for the topic will no longer be valid.</p><${Use} use=${plan.use} />`} />`;
+      plan=${(plan) => viewOf ? html`<p>The view and its committed offsets will be permanently deleted. The records stay in ${viewOf}.</p><${Use} use=${plan.use} />` : html`<p>The topic, ${plural(plan.partitions, 'partition')} and <strong>${plan.use.records === null ? 'an unknown number of records' : plural(plan.use.records, 'record')}</strong> (${plan.use.bytes === null ? 'size unknown' : bytes(plan.use.bytes)}) will be permanently
+        deleted from all brokers. Committed offsets for the topic will no longer be valid.</p>
+        ${plan.views && html`<p>Its views will also be deleted: ${plan.views.join(', ')}.</p>`}<${Use} use=${plan.use} />`} />`;
 }

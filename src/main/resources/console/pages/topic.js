@@ -35,18 +35,21 @@ export default function TopicPage({ params: { topic: name } }) {
   }
   const { partitions, internal } = topic.value;
   const protectedReason = internal ? 'This is an internal topic.' : '';
+  const viewReason = topic.value.view_of ? `This is a read-only view of ${topic.value.view_of}.` : '';
   const changed = () => [topic, figures, configs].forEach(({ reload }) => reload());
   return html`<${Page} fills=${!['groups', 'analysis'].includes(tab)}>
     <${PageHead} title=${name} about=${html`<${About} topic=${topic.value} configs=${configs.value?.configs} />`}>
       ${messagesButton(name)}
       <${ChangeButton} needs=${{ topic: 'ALTER_CONFIGS', of: name }} onClick=${() => setDialog('about')} reason=${protectedReason}>Edit details<//>
       <${ChangeButton} onClick=${() => setDialog('clone')} reason=${protectedReason || noCreation} title="Create a topic with the same configuration"><${Icon} name="copy" />Clone<//>
-      <${ChangeButton} needs=${{ topic: 'ALTER', of: name }} onClick=${() => setDialog('partitions')} reason=${protectedReason}><${Icon} name="plus" />Add partitions<//>
-      <${ChangeButton} needs=${{ topic: 'DELETE', of: name }} class="danger" onClick=${() => setDialog('empty')} reason=${protectedReason}>Empty<//>
+      <${ChangeButton} needs=${{ topic: 'ALTER', of: name }} onClick=${() => setDialog('partitions')} reason=${protectedReason || viewReason}><${Icon} name="plus" />Add partitions<//>
+      <${ChangeButton} needs=${{ topic: 'DELETE', of: name }} class="danger" onClick=${() => setDialog('empty')} reason=${protectedReason || viewReason}>Empty<//>
       <${ChangeButton} needs=${{ topic: 'DELETE', of: name }} class="danger" onClick=${() => setDialog('delete')} reason=${protectedReason}>Delete<//>
     <//>
     <${Problem} error=${topic.error} />
-    <${Figures} topic=${topic.value} figures=${figures.value?.topics[0]} configs=${configs.value?.configs} />
+    ${topic.value.view_of
+      ? html`<${ViewFigures} topic=${topic.value} configs=${configs.value?.configs} />`
+      : html`<${Figures} topic=${topic.value} figures=${figures.value?.topics[0]} configs=${configs.value?.configs} />`}
     <${Tabs} current=${tab} href=${(each) => path`/console/topics/${name}` + (each === 'partitions' ? '' : `?tab=${each}`)}
       tabs=${[['partitions', 'Partitions', count(partitions.length)], ['groups', 'Groups'], ['settings', 'Configuration', overrides(configs.value)], ['analysis', 'Analysis']]} />
     ${tab === 'partitions' && html`<${TopicPartitions} topic=${name} registered=${partitions} tiered=${value(configs.value?.configs, 'remote.storage.enable') === 'true'} />`}
@@ -60,7 +63,7 @@ export default function TopicPage({ params: { topic: name } }) {
     ${dialog === 'about' && html`<${DescribeTopicDialog} topic=${topic.value} onClose=${close} onDone=${changed} />`}
     ${dialog === 'partitions' && html`<${AddPartitionsDialog} topic=${name} now=${partitions.length} onClose=${close} onDone=${changed} />`}
     ${dialog === 'empty' && html`<${EmptyTopicDialog} topic=${name} onClose=${close} onDone=${changed} />`}
-    ${dialog === 'delete' && html`<${DeleteTopicDialog} topic=${name} onClose=${close} onDone=${() => navigate('/console/topics')} />`}
+    ${dialog === 'delete' && html`<${DeleteTopicDialog} topic=${name} viewOf=${topic.value.view_of} onClose=${close} onDone=${() => navigate('/console/topics')} />`}
   <//>`;
 }
 
@@ -81,6 +84,7 @@ function About({ topic, configs }) {
   const seesAll = useSeesCluster();
   return html`${topic.description && html`<span class="described">${topic.description}</span>`}<span class="bar">
     ${topic.owner && html`<span>Owner: <strong>${topic.owner}</strong></span>`}
+    ${topic.view_of && html`<span>View of <${Link} href=${topicHref(topic.view_of)}>${topic.view_of}<//></span>`}
     ${topic.internal && html`<${Badge}>internal<//>`}
     ${topic.leaderless > 0 && html`<${Badge} tone="bad">${plural(topic.leaderless, 'partition')} offline<//>`}
     ${topic.under_replicated > 0 && html`<${Badge} tone="warn">${plural(topic.under_replicated, 'partition')} under-replicated<//>`}
@@ -95,6 +99,16 @@ function replicas(partitions) {
   const counts = partitions.map((partition) => partition.replicas.length - partition.removing.length);
   const [least, most] = [Math.min(...counts), Math.max(...counts)];
   return least === most ? `${plural(most, 'replica')} each` : `${least} to ${most} replicas each`;
+}
+
+/** A view stores nothing, so its definition takes the place of sizes and rates. */
+function ViewFigures({ topic, configs }) {
+  const setting = (key) => (configs ? value(configs, key) || 'none' : '–');
+  return html`<dl class="figures">
+    <${Figure} name="Partitions" note="shared with the topic">${count(topic.partitions.length)}<//>
+    <${Figure} name="Filter" note="view.filter"><code>${setting('view.filter')}</code><//>
+    <${Figure} name="Masked fields" note="view.mask"><code>${setting('view.mask')}</code><//>
+  </dl>`;
 }
 
 function Figures({ topic, figures, configs }) {

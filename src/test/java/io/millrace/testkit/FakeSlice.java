@@ -68,11 +68,11 @@ public final class FakeSlice implements RecordSlice {
     }
 
     @Override
-public int heapBytes() {
-return 0;
-}
+    public int heapBytes() {
+        return 0;
+    }
 
-@Override
+    @Override
     public boolean mayKeepOpen() {
         return true;
     }

@@ -15,7 +15,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 public final class OldGroupProgram {
     private OldGroupProgram() {}
 
-    /** Arguments: bootstrap address, topic with one partition, group, number of records. */
+    /** Arguments: bootstrap address, topic with one partition, group, number of records, and optionally an offset at which to stop earlier. */
     public static void main(String[] arguments) {
         String topic = arguments[1];
         int count = Integer.parseInt(arguments[3]);
@@ -31,7 +31,8 @@ public final class OldGroupProgram {
             consumer.subscribe(Collections.singletonList(topic));
             long first = -1;
             int seen = 0;
-            while (seen < count) {
+            long end = arguments.length > 4 ? Long.parseLong(arguments[4]) : Long.MAX_VALUE;
+            while (seen < count && (consumer.assignment().isEmpty() || consumer.position(partition) < end)) {
                 for (ConsumerRecord<String, String> record : consumer.poll(java.time.Duration.ofMillis(200))) {
                     first = first < 0 ? record.offset() : first;
                     seen++;

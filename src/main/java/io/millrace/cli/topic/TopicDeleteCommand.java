@@ -52,10 +52,12 @@ final class TopicDeleteCommand implements Callable<Integer> {
                 }
             }
             Map<String, String> views = ViewPlans.topicsByView(topics.admin());
-List<TopicDescription> withLogs = described.values().stream().filter(topic -> !views.containsKey(topic.name())).toList();
-List<String> plan = new ArrayList<>(withLogs.isEmpty() ? List.of() : plan(withLogs, counts, stored));
-plan.addAll(ViewPlans.deletion(described.keySet(), views));
-Confirmation.require(console, plan, yes);
+            List<TopicDescription> withLogs = described.values().stream()
+                    .filter(topic -> !views.containsKey(topic.name()))
+                    .toList();
+            List<String> plan = new ArrayList<>(withLogs.isEmpty() ? List.of() : plan(withLogs, counts, stored));
+            plan.addAll(ViewPlans.deletion(described.keySet(), views));
+            Confirmation.require(console, plan, yes);
             topics.admin().deleteTopics(described.keySet()).all().get();
             described.keySet().forEach(name -> console.printlnAndFlush("Deleted topic " + name + "."));
             if (!stored.isEmpty()) {

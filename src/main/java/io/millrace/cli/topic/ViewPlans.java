@@ -1,50 +1,51 @@
 package io.millrace.cli.topic;
 
-import java.util.concurrent.ExecutionException;
-
-import java.util.ArrayList;
-
-import java.util.TreeMap;
-
-import java.util.Set;
-
-import java.util.Map;
-
-import java.util.List;
-
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
-
-import org.apache.kafka.common.errors.TopicAuthorizationException;
-
-import org.apache.kafka.common.config.ConfigResource;
-
-import org.apache.kafka.clients.admin.ConfigEntry;
-
-import org.apache.kafka.clients.admin.Admin;
-
 import io.millrace.cli.client.Topics;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** The part of a deletion plan that concerns views. Stateless. */
 final class ViewPlans {
+    /** Each topic adds several kilobytes to the response. */
+    private static final int TOPICS_PER_REQUEST = 200;
+
     private ViewPlans() {}
 
     /** Returns the topic of each view whose configs the user may describe. */
     static Map<String, String> topicsByView(Admin admin) throws InterruptedException, ExecutionException {
-        List<ConfigResource> all = admin.listTopics().names().get().stream().map(Topics::resource).toList();
+        List<ConfigResource> all =
+                admin.listTopics().names().get().stream().map(Topics::resource).toList();
         Map<String, String> views = new TreeMap<>();
-        for (var topic : admin.describeConfigs(all).values().entrySet()) {
+        for (int from = 0; from < all.size(); from += TOPICS_PER_REQUEST) {
+            addViews(admin, all.subList(from, Math.min(all.size(), from + TOPICS_PER_REQUEST)), views);
+        }
+        return views;
+    }
+
+    private static void addViews(Admin admin, List<ConfigResource> topics, Map<String, String> views)
+            throws InterruptedException, ExecutionException {
+        for (var topic : admin.describeConfigs(topics).values().entrySet()) {
             try {
                 ConfigEntry of = topic.getValue().get().get("view.of");
                 if (of != null && of.value() != null && !of.value().isBlank()) {
                     views.put(topic.getKey().name(), of.value());
                 }
             } catch (ExecutionException failed) {
-                if (!(failed.getCause() instanceof TopicAuthorizationException || failed.getCause() instanceof UnknownTopicOrPartitionException)) {
+                if (!(failed.getCause() instanceof TopicAuthorizationException
+                        || failed.getCause() instanceof UnknownTopicOrPartitionException)) {
                     throw failed;
                 }
             }
         }
-        return views;
     }
 
     /** Lists the views that are deleted, because they or their topics were named. */

@@ -1,7 +1,5 @@
 package io.millrace.http.admin;
 
-import io.millrace.metadata.ViewRegistration;
-
 import static io.millrace.http.BodySchema.number;
 import static io.millrace.http.BodySchema.object;
 import static io.millrace.http.RequiredPermissions.CHECKED_BY_RESOURCE;
@@ -31,6 +29,7 @@ import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.ViewRegistration;
 import io.millrace.metadata.controller.AddPartitions;
 import io.millrace.metadata.controller.AlterConfig;
 import io.millrace.metadata.controller.TopicSelector;
@@ -179,7 +178,7 @@ public final class AdminTopicResource {
                 .put("description", annotation(topic, "description"))
                 .put("owner", annotation(topic, "owner"))
                 .put("nodes", new JsonArray(topic.replicaBrokers()))
-.put("view_of", topic.isView() ? annotation(topic, ViewRegistration.OF) : null);
+                .put("view_of", topic.isView() ? annotation(topic, ViewRegistration.OF) : null);
     }
 
     /** Returns a user-supplied annotation of a topic, or an empty string if there is none. */
@@ -201,8 +200,7 @@ public final class AdminTopicResource {
     }
 
     private Future<ApiReply> configs(ApiRequest request) {
-        return Future.succeededFuture(ApiReply.json(
-                Configs.toJson(configs.describe(views.topic(request)))));
+        return Future.succeededFuture(ApiReply.json(Configs.toJson(configs.describe(views.topic(request)))));
     }
 
     /** Returns the configs of a topic without overrides. */
@@ -256,8 +254,12 @@ public final class AdminTopicResource {
     private Future<ApiReply> delete(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
         boolean dryRun = request.queryFlag("dry_run");
-        List<String> itsViews = cluster.image().views().of(topic.id()).stream().map(ViewRegistration::name).filter(request.permissions()::canSeeTopic).sorted().toList();
-return (dryRun ? dryRunTopics : topics)
+        List<String> itsViews = cluster.image().views().of(topic.id()).stream()
+                .map(ViewRegistration::name)
+                .filter(request.permissions()::canSeeTopic)
+                .sorted()
+                .toList();
+        return (dryRun ? dryRunTopics : topics)
                 .delete(List.of(new TopicSelector.ById(topic.id())))
                 .compose(outcomes -> {
                     TopicRegistration deleted = Problems.valueOf(outcomes.get(0));
@@ -265,9 +267,9 @@ return (dryRun ? dryRunTopics : topics)
                             .put("dry_run", dryRun)
                             .put("topic", deleted.name())
                             .put("partitions", deleted.partitions().size());
-if (!itsViews.isEmpty()) {
-plan.put("views", new JsonArray(itsViews));
-}
+                    if (!itsViews.isEmpty()) {
+                        plan.put("views", new JsonArray(itsViews));
+                    }
                     return (dryRun ? withUsage(request, topic, plan) : Future.succeededFuture(plan))
                             .map(ApiReply::json);
                 });

@@ -18,6 +18,7 @@ import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.proxy.TopicViews;
 import io.millrace.http.records.RecordKeyJson;
 import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.monitoring.BrokerDiagnostics;
 import io.millrace.monitoring.KeyRanking.Ranking;
 import io.vertx.core.Future;
@@ -73,8 +74,16 @@ public final class ReplicaResource {
                         "max_bytes");
     }
 
+    private PartitionRegistration partitionWithLog(ApiRequest request) {
+        TopicRegistration topic = views.topic(request);
+        if (topic.isView()) {
+            throw new RequestRejectedException(ProblemCode.NOT_ALLOWED, topic.viewMessage("inspect the log of"));
+        }
+        return views.partition(request);
+    }
+
     private Future<Integer> leader(ApiRequest request) {
-        PartitionRegistration partition = views.partition(request);
+        PartitionRegistration partition = partitionWithLog(request);
         if (!partition.hasLeader()) {
             throw new RequestRejectedException(
                     ProblemCode.NO_LEADER,
@@ -85,7 +94,7 @@ public final class ReplicaResource {
     }
 
     private Future<Integer> chosenReplica(ApiRequest request) {
-        PartitionRegistration partition = views.partition(request);
+        PartitionRegistration partition = partitionWithLog(request);
         if (request.queryParameter("broker").isEmpty()) {
             return leader(request);
         }

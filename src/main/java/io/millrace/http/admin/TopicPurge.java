@@ -60,9 +60,9 @@ public final class TopicPurge {
     private Future<ApiReply> purge(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
         if (topic.isView()) {
-throw new RequestRejectedException(ProblemCode.NOT_ALLOWED, topic.viewMessage("delete records from"));
-}
-if (InternalTopics.contains(topic.name())) {
+            throw new RequestRejectedException(ProblemCode.NOT_ALLOWED, topic.viewMessage("delete records from"));
+        }
+        if (InternalTopics.contains(topic.name())) {
             throw new RequestRejectedException(
                     ProblemCode.NOT_ALLOWED,
                     topic.name() + " is an internal topic. Only brokers can write or delete its records.");

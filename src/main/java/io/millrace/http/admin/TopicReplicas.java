@@ -50,7 +50,7 @@ final class TopicReplicas {
     }
 
     Future<ApiReply> describe(ApiRequest request) {
-        TopicRegistration topic = views.topic(request);
+        TopicRegistration topic = views.storedTopic(request);
         AssignedReplicas assigned = new AssignedReplicas(List.of(topic));
         List<Integer> brokers = assigned.brokers();
         long maxAgeMs = ReportedState.maxAgeMs(request);
@@ -68,7 +68,7 @@ final class TopicReplicas {
 
     private JsonArray here(ApiRequest request) {
         JsonArray here = new JsonArray();
-        for (Replica replica : local.of(views.topic(request))) {
+        for (Replica replica : local.of(views.storedTopic(request))) {
             here.add(new JsonObject()
                     .put("partition", replica.partition())
                     .put("broker", nodeId)

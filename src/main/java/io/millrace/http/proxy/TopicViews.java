@@ -39,6 +39,13 @@ public final class TopicViews {
                         "Topic '" + name + "' does not exist. Use GET /topics to list topics."));
     }
 
+    /** The topic whose logs hold the records of the topic or view in the path. */
+    public TopicRegistration storedTopic(ApiRequest request) {
+        TopicRegistration topic = topic(request);
+        ClusterImage image = cluster.image();
+        return image.topic(image.logIdOf(topic)).orElse(topic);
+    }
+
     /** The partition in the path. */
     public PartitionRegistration partition(ApiRequest request) {
         TopicRegistration topic = topic(request);

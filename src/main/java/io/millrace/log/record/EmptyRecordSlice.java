@@ -26,11 +26,11 @@ final class EmptyRecordSlice implements RecordSlice {
     }
 
     @Override
-public int heapBytes() {
-return 0;
-}
+    public int heapBytes() {
+        return 0;
+    }
 
-@Override
+    @Override
     public boolean mayKeepOpen() {
         return true;
     }

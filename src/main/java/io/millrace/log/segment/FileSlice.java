@@ -60,11 +60,11 @@ public final class FileSlice implements RecordSlice {
     }
 
     @Override
-public int heapBytes() {
-return 0;
-}
+    public int heapBytes() {
+        return 0;
+    }
 
-@Override
+    @Override
     public boolean mayKeepOpen() {
         return file.cached().mayHold();
     }

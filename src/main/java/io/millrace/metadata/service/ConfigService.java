@@ -1,9 +1,5 @@
 package io.millrace.metadata.service;
 
-import java.util.stream.Collectors;
-
-import java.util.Set;
-
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.BrokerConfig;
@@ -33,7 +29,9 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -49,9 +47,15 @@ public final class ConfigService {
                             + " being mirrored.")
             .withoutDefault();
 
-    private static final Set<String> INHERITED_BY_VIEWS = Set.of("cleanup.policy", "retention.ms", "retention.bytes", "max.message.bytes", "compression.type", "message.timestamp.type");
+    private static final Set<String> INHERITED_BY_VIEWS = Set.of(
+            "cleanup.policy",
+            "retention.ms",
+            "retention.bytes",
+            "max.message.bytes",
+            "compression.type",
+            "message.timestamp.type");
 
-private final MetadataCommands metadata;
+    private final MetadataCommands metadata;
     private final Controller controller;
     private final ClusterView cluster;
     private final BrokerConfig startup;
@@ -91,22 +95,28 @@ private final MetadataCommands metadata;
     }
 
     /**
- * Returns the effective configs of a topic. A view reports how its topic stores and retains records, as defaults, so
- * that tools that copy configs skip them.
- */
-public List<ConfigValue> describe(TopicRegistration topic) {
-List<ConfigValue> own = effective(topic).describe();
-Optional<TopicRegistration> viewed = topic.isView() ? cluster.image().topic(topic.overrides().getOrDefault(ViewRegistration.OF, "")) : Optional.empty();
-if (viewed.isEmpty()) {
-return own;
-}
-Map<String, ConfigValue> inherited = effective(viewed.get()).describe().stream()
-.filter(value -> INHERITED_BY_VIEWS.contains(value.key().name()))
-.collect(Collectors.toMap(value -> value.key().name(), value -> new ConfigValue(value.key(), value.value(), ConfigSource.DEFAULT, List.of())));
-return own.stream().map(value -> inherited.getOrDefault(value.key().name(), value)).toList();
-}
+     * Returns the effective configs of a topic. A view reports how its topic stores and retains records, as defaults, so
+     * that tools that copy configs skip them.
+     */
+    public List<ConfigValue> describe(TopicRegistration topic) {
+        List<ConfigValue> own = effective(topic).describe();
+        Optional<TopicRegistration> viewed = topic.isView()
+                ? cluster.image().topic(topic.overrides().getOrDefault(ViewRegistration.OF, ""))
+                : Optional.empty();
+        if (viewed.isEmpty()) {
+            return own;
+        }
+        Map<String, ConfigValue> inherited = effective(viewed.get()).describe().stream()
+                .filter(value -> INHERITED_BY_VIEWS.contains(value.key().name()))
+                .collect(Collectors.toMap(
+                        value -> value.key().name(),
+                        value -> new ConfigValue(value.key(), value.value(), ConfigSource.DEFAULT, List.of())));
+        return own.stream()
+                .map(value -> inherited.getOrDefault(value.key().name(), value))
+                .toList();
+    }
 
-/** Returns the effective topic configs that an uncommitted change would result in. */
+    /** Returns the effective topic configs that an uncommitted change would result in. */
     public Function<TopicRegistration, TopicConfig> effectiveAfter(MetadataChange change) {
         ClusterImage then = new ClusterState(cluster.image(), 0, Map.of(), 0, ImportedKafkaMetadata.NONE, 0, false)
                 .apply(List.of(change))

@@ -1,7 +1,5 @@
 package io.millrace.feature.mirror.controller;
 
-import io.millrace.metadata.ViewRegistration;
-
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.BrokerConfig;
@@ -23,6 +21,7 @@ import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.MirrorTopic;
 import io.millrace.metadata.TopicNames;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.ViewRegistration;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.placement.PartitionAdmission;
 import io.millrace.metadata.controller.placement.ReplicaLoad;
@@ -248,12 +247,14 @@ public final class MirrorDecisions {
                             + " records twice or not at all. Exclude it from the link, and mirror its target topic.");
         }
         if (!topic.configs().getOrDefault(ViewRegistration.OF, "").isBlank()) {
-return Outcome.refused(Reason.POLICY_VIOLATION,
-("%s is a view in the source cluster, and views are not mirrored. Exclude it from the link, and create it in this cluster"
- + " as a view of the mirror of %s.").formatted(topic.name(), topic.configs().get(ViewRegistration.OF)));
-}
-MirrorTopic known = image.mirrors().topics().get(topic.id());
-TopicRegistration here = image.topic(topic.name()).orElse(null);
+            return Outcome.refused(
+                    Reason.POLICY_VIOLATION,
+                    ("%s is a view in the source cluster, and views are not mirrored. Exclude it from the link, and create it in this cluster"
+                                    + " as a view of the mirror of %s.")
+                            .formatted(topic.name(), topic.configs().get(ViewRegistration.OF)));
+        }
+        MirrorTopic known = image.mirrors().topics().get(topic.id());
+        TopicRegistration here = image.topic(topic.name()).orElse(null);
         if (here != null && !here.id().equals(topic.id())) {
             return Outcome.refused(Reason.TOPIC_ALREADY_EXISTS, nameConflictMessage(image, link, here));
         }

@@ -54,9 +54,9 @@ public final class DeadLetterTopics {
     }
 
     private Outcome<TopicRegistration> admit(TopicRegistration topic) {
-if (topic.isView()) {
-return Outcome.refused(Reason.TOPIC_NOT_ALLOWED, topic.viewMessage("write DLQ records to"));
-}
+        if (topic.isView()) {
+            return Outcome.refused(Reason.TOPIC_NOT_ALLOWED, topic.viewMessage("write DLQ records to"));
+        }
         return isDlqEnabled(topic)
                 ? Outcome.done(topic)
                 : Outcome.refused(

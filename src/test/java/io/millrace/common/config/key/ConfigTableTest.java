@@ -70,7 +70,11 @@ class ConfigTableTest {
                         .filter(key ->
                                 !KAFKA_TOPIC_DEFAULTS.containsKey(key) && !key.matches("(confluent|table)[.].*")))
                 .containsExactlyInAnyOrder(
-                        "acks.min",
+                        "view.of",
+"view.filter",
+"view.mask",
+"view.mask.inherit",
+"acks.min",
                         "flush.before.ack",
                         "description",
                         "owner",

@@ -1,0 +1,294 @@
+package io.millrace.feature.views;
+
+import java.util.stream.IntStream;
+
+import static io.millrace.feature.views.ViewClient.EU;
+import static io.millrace.feature.views.ViewClient.record;
+import static io.millrace.feature.views.ViewClient.view;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.millrace.testkit.Await;
+import io.millrace.testkit.HttpNode;
+import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.RegistryProbe;
+import io.millrace.testkit.RequiresFeature;
+import io.millrace.testkit.Seeds;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InvalidTopicException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Views on one broker in this process, through the Java client and HTTP. */
+@TestInstance(Lifecycle.PER_CLASS)
+class ViewsTest {
+    private final HttpNode node;
+    private final HttpProbe http;
+    private final ViewClient client;
+
+    ViewsTest(@TempDir Path dir) throws Exception {
+        node = HttpNode.start(
+                dir,
+                "offsets.topic.num.partitions",
+                "1",
+                "transaction.state.log.num.partitions",
+                "1",
+                "auto.create.topics.enable",
+                "false");
+        http = node.http();
+        client = new ViewClient(node.bootstrap(), Map.of());
+    }
+
+    @AfterAll
+    void stop() {
+        client.close();
+        node.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "gzip", "snappy", "lz4", "zstd"})
+    void returnsWhatFilteringTheTopicInTheConsumerWould(String codec) throws Exception {
+        Random random = Seeds.random("ViewsTest " + codec, 0);
+        client.createWithView(codec, "view.filter", EU);
+        try (KafkaProducer<String, String> producer =
+                client.producer(Map.of("compression.type", codec, "transactional.id", codec))) {
+            producer.initTransactions();
+            for (int transaction = 0; transaction < 10; transaction++) {
+                int percent = List.of(0, 3, 50, 100).get(random.nextInt(4));
+                producer.beginTransaction();
+                var sent = IntStream.range(0, 1 + random.nextInt(80))
+.mapToObj(index -> record(codec, 0, random.nextInt(100) < percent ? "eu" : "us", "v".repeat(random.nextInt(300))))
+.map(producer::send).toList();
+producer.flush();
+assertThat(sent).allSatisfy(written -> written.get());
+                if (random.nextInt(3) == 0) {
+                    producer.abortTransaction();
+                } else {
+                    producer.commitTransaction();
+                }
+            }
+            producer
+                    .beginTransaction(); // Its first record waits for the last marker, so the end offsets stay as they
+                                         // are.
+            producer.send(record(codec, 0, "us", "open")).get();
+
+            for (String isolation : List.of("read_committed", "read_uncommitted")) {
+                long from = random.nextInt(10);
+                Map<String, Object> configs =
+                        Map.of("isolation.level", isolation, "max.partition.fetch.bytes", 1 + random.nextInt(20_000));
+
+                assertThat(client.read(codec + "-view", 0, from, configs).stream()
+                                .map(ViewsTest::describe))
+                        .containsExactlyElementsOf(client.read(codec, 0, from, configs).stream()
+                                .filter(record ->
+                                        record.headers().lastHeader("region").value()[0] == 'e')
+                                .map(ViewsTest::describe)
+                                .toList());
+            }
+        }
+    }
+
+    private static String describe(ConsumerRecord<String, String> record) {
+        return record.offset() + " " + record.timestamp() + " " + record.leaderEpoch() + " " + record.key() + " "
+                + record.value();
+    }
+
+    @Test
+    void whatTheViewLeavesOutAfterTheCommittedOffsetIsNotLag() throws Exception {
+        client.createWithView("lag", "view.filter", EU);
+        client.produce(
+                List.of(record("lag", 0, "eu", "a"), record("lag", 0, "us", "b"), record("lag", 0, "us", "c")),
+                Map.of());
+
+        client.admin()
+                .alterConsumerGroupOffsets("lag", Map.of(new TopicPartition("lag-view", 0), new OffsetAndMetadata(1)))
+                .all()
+                .get();
+
+        Await.untilAsserted(
+                "the lag is 0",
+                () -> assertThat(http.get("/admin/groups/lag/lag").json().getLong("lag"))
+                        .isZero());
+        client.produce(List.of(record("lag", 0, "eu", "d")), Map.of());
+        Await.untilAsserted(
+                "the new record is lag",
+                () -> assertThat(http.get("/admin/groups/lag/lag").json().getLong("lag"))
+                        .isPositive());
+    }
+
+    @Test
+    void aChangedFilterAppliesToRecordsThatWereSkippedBefore() throws Exception {
+        client.createWithView("changed", "view.filter", EU);
+        client.produce(List.of(record("changed", 0, "us", "a")), Map.of());
+        assertThat(client.values("changed-view")).isEmpty();
+
+        client.alter("changed-view", "view.filter", "value == 'a' && key == 'key'");
+
+        assertThat(client.values("changed-view")).containsExactly("a");
+    }
+
+    @Test
+    void masksItsOwnFieldsAndThoseOfItsTopic() throws Exception {
+        client.createWithView("masked", "view.filter", "value.card == 1", "view.mask", "value.card, headers.region");
+        client.produce(List.of(record("masked", 0, "eu", "{\"card\":1,\"mail\":\"m\",\"n\":2}")), Map.of());
+
+        client.alter("masked", "masked.fields", "value.mail");
+
+        assertThat(client.read("masked-view", 0, 0, Map.of())).singleElement().satisfies(record -> {
+            assertThat(record.value()).isEqualTo("{\"card\":\"***\",\"mail\":\"***\",\"n\":2}");
+            assertThat(record.headers().lastHeader("region").value()).asString().isEqualTo("***");
+        });
+        client.alter("masked-view", "view.mask.inherit", "false");
+        assertThat(client.values("masked-view")).containsExactly("{\"card\":\"***\",\"mail\":\"m\",\"n\":2}");
+    }
+
+    @Test
+    @RequiresFeature("schemas")
+    void filtersAndMasksTheFieldsOfASchema() throws Exception {
+        http.createTopic("avro", 1);
+        int id = new RegistryProbe(http)
+                .register("avro-value", RegistryProbe.record("total", "\"int\"", "card", "\"string\""));
+        assertRejected(
+                view("avro-view", "avro", "view.filter", "value.totl > 5"), "no field totl", "Did you mean total");
+        String records = "[{\"value\":{\"total\":1,\"card\":\"a\"}},{\"value\":{\"total\":9,\"card\":\"b\"}}]";
+        assertThat(http.postKafka(
+                                "/topics/avro", "avro", "{\"value_schema_id\":" + id + ",\"records\":" + records + "}")
+                        .status())
+                .isEqualTo(200);
+
+        client.create(
+                view("avro-view", "avro", "view.filter", "value.total > 5"),
+                view("avro-masked", "avro", "view.mask", "value.card"));
+
+        assertThat(client.values("avro-view"))
+                .containsExactly(client.values("avro").get(1));
+        assertThat(client.values("avro-masked"))
+                .containsExactly("{\"total\":1,\"card\":\"***\"}", "{\"total\":9,\"card\":\"***\"}");
+    }
+
+    @Test
+    @RequiresFeature("search")
+    void isListedAndSearchedOverHttp() throws Exception {
+        client.createWithView("web", "view.filter", EU);
+        client.produce(
+                List.of(
+                        record("web", 0, "us", "hidden"),
+                        record("web", 0, "eu", "shown"),
+                        record("web", 0, "us", "hidden")),
+                Map.of());
+
+        assertThat(http.get("/topics/web-view/search").body()).contains("shown").doesNotContain("hidden");
+        assertThat(http.get("/topics/web-view/search?order=newest").body())
+                .contains("shown")
+                .doesNotContain("hidden");
+        assertThat(http.get("/topics/web-view/partitions/0/records/0").body()).doesNotContain("hidden");
+        assertThat(http.get("/topics").body()).contains("web-view");
+        assertThat(http.get("/admin/topics/web-view").json().getString("view_of"))
+                .isEqualTo("web");
+        assertThat(http.get("/admin/topics/web-view/replicas").body()).contains("\"high_watermark\":3");
+        assertThat(http.get("/admin/topics/web-view/partitions/0/keys").body()).contains("read-only view");
+        assertThat(http.post("/admin/topics/web-view/empty", "").body()).contains("read-only view");
+        assertThat(http.delete("/admin/topics/web?dry_run=true").json().getJsonArray("views"))
+                .containsExactly("web-view");
+    }
+
+    @Test
+    void gainsPartitionsWithItsTopicAndIsDeletedWithIt() throws Exception {
+        client.createWithView("life", "view.filter", EU);
+        client.admin()
+                .createPartitions(Map.of("life", NewPartitions.increaseTo(2)))
+                .all()
+                .get();
+        client.produce(List.of(record("life", 1, "eu", "a")), Map.of());
+        assertThat(client.read("life-view", 1, 0, Map.of())).hasSize(1);
+
+        client.admin().deleteTopics(List.of("life")).all().get();
+
+        assertRejected(view("life-view", "life"), "'life' does not exist");
+        client.create(new NewTopic("life", 1, (short) 1));
+        assertThat(client.admin().listTopics().names().get()).contains("life").doesNotContain("life-view");
+    }
+
+    @Test
+    void rejectsInvalidDefinitions() throws Exception {
+        client.createWithView("bad");
+        client.produce(List.of(record("bad", 0, "eu", "{\"total\":1}")), Map.of());
+
+        assertRejected(view("v", "bad-view"), "itself a view");
+        assertRejected(view("v", "bad", "view.filter", "region == 'eu'"), "column 1", "region");
+        assertRejected(view("v", "bad", "view.filter", "value.totl > 1"), "Did you mean value.total");
+        assertRejected(view("v", "bad", "view.filter", "headers.regoin == 'eu'"), "Did you mean headers.region");
+        assertRejected(view("v", "bad", "view.mask", "card"), "view.mask");
+        assertRejected(view("v", "bad", "table.enable", "true"), "table.enable", "stores no records");
+        assertRejected(new NewTopic("v", 7, (short) 1).configs(Map.of("view.of", "bad")), "1 partition");
+        assertRejected(new NewTopic("v", 1, (short) 1).configs(Map.of("view.filter", EU)), "not a view");
+        assertThatThrownBy(() -> client.alter("bad", "view.of", "other")).hasMessageContaining("not a view");
+        assertThatThrownBy(() -> client.alter("bad-view", "view.of", "other"))
+                .hasMessageContaining("cannot be changed");
+        assertThatThrownBy(() -> client.alter("bad-view", "view.filter", "1 +")).hasMessageContaining("view.filter");
+        client.create(view("v", "bad", "view.filter", "has(value.rare) && value.rare > 1"));
+    }
+
+    private void assertRejected(NewTopic topic, String... facts) {
+        assertThatThrownBy(() -> client.create(topic)).hasMessageContainingAll(facts);
+    }
+
+    @Test
+    void rejectsWritesAndLeavesTheTopicAloneWhenItIsDeleted() throws Exception {
+        client.createWithView("ro");
+        client.produce(List.of(record("ro", 0, "eu", "a")), Map.of());
+        TopicPartition partition = new TopicPartition("ro-view", 0);
+        Admin admin = client.admin();
+
+        assertThatThrownBy(() -> client.produce(List.of(record("ro-view", 0, "eu", "b")), Map.of()))
+                .hasMessageContaining("read-only view of topic ro");
+        assertThatThrownBy(() -> admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(1)))
+                        .all()
+                        .get())
+                .hasCauseInstanceOf(InvalidTopicException.class);
+        assertThatThrownBy(() -> admin.createPartitions(Map.of("ro-view", NewPartitions.increaseTo(2)))
+                        .all()
+                        .get())
+                .hasMessageContaining("read-only view");
+        assertThatThrownBy(() -> admin.alterPartitionReassignments(
+                                Map.of(partition, Optional.of(new NewPartitionReassignment(List.of(1)))))
+                        .all()
+                        .get())
+                .hasMessageContaining("read-only view");
+        admin.deleteTopics(List.of("ro-view")).all().get();
+        assertThat(client.values("ro")).containsExactly("a");
+    }
+
+    @Test
+    void raisesAnAlertIfTheFilterFailsOnEveryRecord() throws Exception {
+        client.createWithView("alert", "view.filter", "value.missing == 1");
+        client.produce(Collections.nCopies(100, record("alert", 0, "eu", "{}")), Map.of());
+
+        assertThat(client.values("alert-view")).isEmpty();
+
+        Await.untilAsserted(
+                "the alert is raised",
+                () -> assertThat(http.get("/admin/alerts").body()).contains("view_filter_failing", "value.missing"));
+        assertThat(http.get("/metrics").body())
+                .containsPattern("millrace_view_records_total\\{(?=.*alert-view)(?=.*failed).*} 100");
+    }
+}
