@@ -17,13 +17,13 @@ final class GapMarkers {
     private GapMarkers() {}
 
     /** Returns a commit marker without a producer. Consumers skip it like the end of any transaction. */
-    static ByteBuffer control(long lastOffset, int leaderEpoch, long nowMs) {
+    static ByteBuffer control(long lastOffset, int leaderEpoch) {
         return RecordBatchBuilder.uncompressed()
                 .baseOffset(lastOffset)
                 .leaderEpoch(leaderEpoch)
                 .transactional()
                 .control()
-                .append(nowMs, COMMIT)
+                .append(RecordBatch.NO_TIMESTAMP, COMMIT)
                 .build();
     }
 
@@ -31,11 +31,11 @@ final class GapMarkers {
      * Returns a batch that spans the gap, and whose only record is before the fetch offset, so that the consumer
      * discards it. The application's deserializers still see the record, so it is valid as text and as JSON.
      */
-    static ByteBuffer withoutControl(long fetchOffset, long lastOffset, int leaderEpoch, long nowMs) {
+    static ByteBuffer withoutControl(long fetchOffset, long lastOffset, int leaderEpoch) {
         ByteBuffer placeholder = StandardCharsets.UTF_8.encode("{}");
         ByteBuffer batch = RecordBatchBuilder.uncompressed()
                 .leaderEpoch(leaderEpoch)
-                .append(nowMs, placeholder, placeholder)
+                .append(RecordBatch.NO_TIMESTAMP, placeholder, placeholder)
                 .offsets(0, lastOffset - fetchOffset + 1)
                 .build();
         new RecordBatch().wrap(batch, 0).baseOffset(fetchOffset - 1);

@@ -232,9 +232,8 @@ final class PartitionScan {
         }
         FetchedPartition offsets = Objects.requireNonNull(latest);
         boolean diverged = offsets.divergingEpoch().isPresent(); // Then what was collected may have been truncated.
-        RecordSlice records = diverged
-                ? RecordSlice.EMPTY
-                : output.toSlice(request.command().purpose(), runtime.clock().nowMs());
+        RecordSlice records =
+                diverged ? RecordSlice.EMPTY : output.toSlice(request.command().purpose());
         if (records.sizeBytes() > 0 && request.command().purpose() != FetchPurpose.VIEW) {
             view.counters().sentBytes().addAndGet(records.sizeBytes());
             runtime.partitions()

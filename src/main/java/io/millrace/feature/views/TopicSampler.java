@@ -5,6 +5,7 @@ import io.millrace.http.cluster.InMemoryFetchResult;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
 import io.millrace.log.record.CorruptRecordException;
+import io.millrace.log.record.HeapSlice;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordReader;
 import io.millrace.metadata.TopicRegistration;

@@ -1,5 +1,6 @@
 package io.millrace.feature.views;
 
+import io.millrace.log.record.HeapSlice;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordSlice;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
@@ -68,13 +69,13 @@ final class ViewOutput {
     }
 
     /** Returns the batches, followed by a marker if the cursor has moved past the last of them. */
-    RecordSlice toSlice(FetchPurpose purpose, long nowMs) {
+    RecordSlice toSlice(FetchPurpose purpose) {
         List<ByteBuffer> all = new ArrayList<>(batches);
         if (cursor > collectedEnd && purpose != FetchPurpose.CLIENT_WITHOUT_CONTROL_BATCHES) {
-            all.add(GapMarkers.control(cursor - 1, lastBatchEpoch, nowMs));
+            all.add(GapMarkers.control(cursor - 1, lastBatchEpoch));
         } else if (cursor > collectedEnd && batches.isEmpty()) {
             long lastOffset = Math.min(cursor - 1, read.offset() + Integer.MAX_VALUE - 1);
-            all.add(GapMarkers.withoutControl(read.offset(), lastOffset, lastBatchEpoch, nowMs));
+            all.add(GapMarkers.withoutControl(read.offset(), lastOffset, lastBatchEpoch));
         }
         return HeapSlice.of(all);
     }

@@ -1,7 +1,5 @@
 package io.millrace.feature.views;
 
-import java.util.Objects;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.testkit.Await;
@@ -12,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -104,7 +103,8 @@ final class ViewClient implements AutoCloseable {
         try (KafkaConsumer<String, String> consumer = consumer(configs)) {
             consumer.assign(List.of(partition));
             consumer.seek(partition, from);
-            long end = Objects.requireNonNull(consumer.endOffsets(List.of(partition)).get(partition));
+            long end = Objects.requireNonNull(
+                    consumer.endOffsets(List.of(partition)).get(partition));
             long deadlineNanos = System.nanoTime() + Await.PATIENCE.toNanos();
             while (consumer.position(partition) < end) {
                 assertThat(System.nanoTime() - deadlineNanos)

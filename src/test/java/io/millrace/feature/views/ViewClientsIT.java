@@ -1,7 +1,5 @@
 package io.millrace.feature.views;
 
-import java.util.Objects;
-
 import static io.millrace.feature.views.ViewClient.EU;
 import static io.millrace.feature.views.ViewClient.record;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -88,7 +87,9 @@ class ViewClientsIT {
             assertThat(pollToEnd(consumer)).isEqualTo(MATCHES);
 
             consumer.commitSync();
-            assertThat(Objects.requireNonNull(consumer.committed(Set.of(PARTITION)).get(PARTITION)).offset())
+            assertThat(Objects.requireNonNull(
+                                    consumer.committed(Set.of(PARTITION)).get(PARTITION))
+                            .offset())
                     .isEqualTo(RECORDS);
             assertThat(consumer.metrics().entrySet().stream()
                             .filter(metric -> metric.getKey().name().equals("incoming-byte-total")

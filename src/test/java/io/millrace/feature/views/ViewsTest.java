@@ -1,7 +1,5 @@
 package io.millrace.feature.views;
 
-import java.util.stream.IntStream;
-
 import static io.millrace.feature.views.ViewClient.EU;
 import static io.millrace.feature.views.ViewClient.record;
 import static io.millrace.feature.views.ViewClient.view;
@@ -20,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewPartitions;
@@ -76,19 +75,20 @@ class ViewsTest {
                 int percent = List.of(0, 3, 50, 100).get(random.nextInt(4));
                 producer.beginTransaction();
                 var sent = IntStream.range(0, 1 + random.nextInt(80))
-.mapToObj(index -> record(codec, 0, random.nextInt(100) < percent ? "eu" : "us", "v".repeat(random.nextInt(300))))
-.map(producer::send).toList();
-producer.flush();
-assertThat(sent).allSatisfy(written -> written.get());
+                        .mapToObj(index -> record(
+                                codec, 0, random.nextInt(100) < percent ? "eu" : "us", "v".repeat(random.nextInt(300))))
+                        .map(producer::send)
+                        .toList();
+                producer.flush();
+                assertThat(sent).allSatisfy(written -> written.get());
                 if (random.nextInt(3) == 0) {
                     producer.abortTransaction();
                 } else {
                     producer.commitTransaction();
                 }
             }
-            producer
-                    .beginTransaction(); // Its first record waits for the last marker, so the end offsets stay as they
-                                         // are.
+            producer.beginTransaction(); // Its first record waits for the last marker, so the end offsets stay as they
+            // are.
             producer.send(record(codec, 0, "us", "open")).get();
 
             for (String isolation : List.of("read_committed", "read_uncommitted")) {

@@ -35,7 +35,16 @@ final class TopicKeys {
     private TopicKeys() {}
 
     static List<ConfigKey> all() {
-        return Stream.of(segments(), retention(), messages(), schemas(), durability(), views(), tables(), tiering(), schedules())
+        return Stream.of(
+                        segments(),
+                        retention(),
+                        messages(),
+                        schemas(),
+                        durability(),
+                        views(),
+                        tables(),
+                        tiering(),
+                        schedules())
                 .flatMap(List::stream)
                 .toList();
     }

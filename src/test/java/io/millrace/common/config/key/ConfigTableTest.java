@@ -71,10 +71,10 @@ class ConfigTableTest {
                                 !KAFKA_TOPIC_DEFAULTS.containsKey(key) && !key.matches("(confluent|table)[.].*")))
                 .containsExactlyInAnyOrder(
                         "view.of",
-"view.filter",
-"view.mask",
-"view.mask.inherit",
-"acks.min",
+                        "view.filter",
+                        "view.mask",
+                        "view.mask.inherit",
+                        "acks.min",
                         "flush.before.ack",
                         "description",
                         "owner",

@@ -1,12 +1,11 @@
-package io.millrace.feature.views;
+package io.millrace.log.record;
 
-import io.millrace.log.record.RecordSlice;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.List;
 
 /** Record batches that were built in memory. Immutable. */
-final class HeapSlice implements RecordSlice {
+public final class HeapSlice implements RecordSlice {
     private final byte[] bytes;
     private final int sizeBytes;
 
@@ -16,7 +15,7 @@ final class HeapSlice implements RecordSlice {
     }
 
     /** Concatenates batches. */
-    static RecordSlice of(List<ByteBuffer> batches) {
+    public static RecordSlice of(List<ByteBuffer> batches) {
         ByteBuffer all = ByteBuffer.allocate(
                 batches.stream().mapToInt(ByteBuffer::remaining).sum());
         batches.forEach(batch -> all.put(batch.duplicate()));
