@@ -211,18 +211,25 @@ class SchedulesTest {
         String at = "deliver-at=" + (System.currentTimeMillis() + 200);
 
         send("small", "a", at);
-        send("small", "x".repeat(600), at);
+        long tooLarge = send("small", "x".repeat(600), at);
         send("small", "b", at);
 
         assertThat(read("small", 2)).extracting(ConsumerRecord::value).containsExactly("a", "b");
         assertThat(Delivered.headers(read("small-later.dlq", 1).get(0)))
                 .containsEntry("dlq.reason", "undeliverable")
-                .containsEntry("__dlq.errors.offset", "1");
+                .containsEntry("__dlq.errors.offset", Long.toString(tooLarge));
         assertThat(alter("small", "max.message.bytes", "5000")).isNull();
         Answer redrive =
                 broker.http().post("/admin/dead-letters/small-later.dlq/redrive", "{\"to\":\"source\",\"all\":true}");
         assertThat(redrive.status() / 100).as(redrive.body()).isEqualTo(2);
         assertThat(read("small", 3).get(2).value()).hasSize(600);
+        Await.until(
+                "the DLQ has no unresolved records",
+                () -> broker.http()
+                                .get("/admin/dead-letters/small-later.dlq")
+                                .json()
+                                .getLong("open")
+                        == 0);
     }
 
     @Test

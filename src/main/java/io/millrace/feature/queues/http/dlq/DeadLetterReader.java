@@ -35,6 +35,7 @@ final class DeadLetterReader {
     /** The size of one read, unless a single record is larger. Decompressed records can take much more memory. */
     private static final int CHUNK_BYTES = 1 << 20;
 
+    private static final int MAX_GAPS = 10_000;
     private static final long MAX_PAUSE_MS = 20;
 
     private final RoutedReads reads;
@@ -62,9 +63,10 @@ final class DeadLetterReader {
     /**
      * Consecutive DLQ records of a partition. Immutable.
      *
+     * @param gaps offsets without a committed record, such as transaction markers
      * @param next the next offset to read; unchanged at the end of the partition
      */
-    record Chunk(List<DeadLetterRecord> deadLetters, long next) {}
+    record Chunk(List<DeadLetterRecord> deadLetters, List<Long> gaps, long next) {}
 
     /** The offset range of a partition. Immutable. */
     record Span(long first, long end) {}
@@ -79,8 +81,13 @@ final class DeadLetterReader {
 
     /** Reads batches from an offset, up to a size limit. */
     Future<InMemoryFetchResult> batches(TopicRegistration topic, int partition, long from) {
+        return batches(topic, partition, from, FetchIsolation.HIGH_WATERMARK);
+    }
+
+    private Future<InMemoryFetchResult> batches(
+            TopicRegistration topic, int partition, long from, FetchIsolation isolation) {
         FetchCommand command = new FetchCommand(
-                FetchIsolation.HIGH_WATERMARK,
+                isolation,
                 0,
                 READ_BYTES,
                 0,
@@ -95,22 +102,33 @@ final class DeadLetterReader {
 
     /** Reads the next chunk from an offset, skipping records that are not DLQ records. */
     Future<Chunk> read(TopicRegistration topic, int partition, long from) {
-        return batches(topic, partition, from)
+        return batches(topic, partition, from, FetchIsolation.LAST_STABLE_OFFSET)
                 .compose(found -> runThrottled(() -> {
                     List<DeadLetterRecord> letters = new ArrayList<>();
                     long[] bytes = {0};
+                    List<Long> gaps = new ArrayList<>();
+                    long[] expected = {from};
                     FetchedRecordExtractor unpacking = new FetchedRecordExtractor(topic.name(), partition, from, found);
                     unpacking.forEach(record -> {
                         if (bytes[0] >= CHUNK_BYTES) {
                             return false;
                         }
+                        addGap(gaps, expected[0], record.offset());
+                        expected[0] = record.offset() + 1;
                         bytes[0] += sizeBytes(record.key()) + sizeBytes(record.value());
                         DeadLetterHeaders.read(record.headers())
                                 .ifPresent(says -> letters.add(new DeadLetterRecord(record, says)));
                         return true;
                     });
-                    return new Chunk(letters, unpacking.nextOffset());
+                    addGap(gaps, expected[0], unpacking.nextOffset());
+                    return new Chunk(letters, gaps, unpacking.nextOffset());
                 }));
+    }
+
+    private static void addGap(List<Long> gaps, long from, long toExclusive) {
+        for (long offset = from; offset < toExclusive && gaps.size() < MAX_GAPS; offset++) {
+            gaps.add(offset);
+        }
     }
 
     private static int sizeBytes(@Nullable ByteBuffer part) {

@@ -256,7 +256,8 @@ final class DeadLetterResource {
                             .toList();
                     return (dryRun
                                     ? Future.<Void>succeededFuture()
-                                    : ledger.resolve(topic, found.partition(), offsets, found.logStart(), false))
+                                    : ledger.resolve(
+                                            topic, found.partition(), found.withGaps(offsets), found.logStart(), false))
                             .map(true);
                 }))
                 .map(complete -> ApiReply.json(new JsonObject()

@@ -10,6 +10,7 @@ import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,10 +76,22 @@ final class DeadLetterScan {
     }
 
     /** The selected records of one partition, and its log start offset. */
-    record Page(int partition, long logStart, ResolvedDeadLetters resolved, List<DeadLetterRecord> deadLetters) {}
+    record Page(
+            int partition,
+            long logStart,
+            ResolvedDeadLetters resolved,
+            List<DeadLetterRecord> deadLetters,
+            List<Long> gaps) {
+        /** Adds the unresolved offsets that have no record, which would otherwise stay unresolved forever. */
+        List<Long> withGaps(List<Long> offsets) {
+            return Stream.concat(offsets.stream(), gaps.stream().filter(resolved::isOpen))
+                    .sorted()
+                    .toList();
+        }
+    }
 
     /** The selected records of a chunk, and the offset after the last record examined. */
-    private record Matches(List<DeadLetterRecord> deadLetters, long next) {}
+    private record Matches(List<DeadLetterRecord> deadLetters, List<Long> gaps, long next) {}
 
     /**
      * Delivers records until none are left, the limit is reached, {@code take} returns false, or the caller stops
@@ -134,8 +147,12 @@ final class DeadLetterScan {
                             : known.span().end(); // Otherwise there is nothing to read.
                     return meant.deadLetters().isEmpty()
                             ? Future.succeededFuture(true)
-                            : take.apply(
-                                    new Page(partition, known.span().first(), known.resolved(), meant.deadLetters()));
+                            : take.apply(new Page(
+                                    partition,
+                                    known.span().first(),
+                                    known.resolved(),
+                                    meant.deadLetters(),
+                                    meant.gaps()));
                 });
     }
 
@@ -151,7 +168,7 @@ final class DeadLetterScan {
         List<DeadLetterRecord> letters = new ArrayList<>();
         for (DeadLetterRecord deadLetterRecord : chunk.deadLetters()) {
             if (letters.size() >= left) {
-                return new Matches(letters, deadLetterRecord.offset());
+                return new Matches(letters, chunk.gaps(), deadLetterRecord.offset());
             }
             if (deadLetterRecord.timestampMs() <= untilMs
                     && (includeResolved || settled.isOpen(deadLetterRecord.offset()))
@@ -159,6 +176,6 @@ final class DeadLetterScan {
                 letters.add(deadLetterRecord);
             }
         }
-        return new Matches(letters, chunk.next());
+        return new Matches(letters, chunk.gaps(), chunk.next());
     }
 }

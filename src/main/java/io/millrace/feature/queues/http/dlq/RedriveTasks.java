@@ -208,7 +208,7 @@ final class RedriveTasks {
                     tally.redriven().stream().map(DeadLetterRecord::offset).toList();
             return offsets.isEmpty()
                     ? Future.succeededFuture(tally)
-                    : ledger.resolve(topic, found.partition(), offsets, found.logStart(), true)
+                    : ledger.resolve(topic, found.partition(), found.withGaps(offsets), found.logStart(), true)
                             .map(tally);
         });
     }
