@@ -51,7 +51,7 @@ public final class FakeDataServices
     private Optional<OperationError.Reason> refusal = Optional.empty();
     private long nextProducerId;
 
-    /** From now on every append is refused for this reason. */
+    /** From now on every append and fetch is rejected for this reason. */
     public void refuseWith(OperationError.Reason reason) {
         refusal = Optional.of(reason);
     }
@@ -96,6 +96,10 @@ public final class FakeDataServices
     @Override
     public Future<List<Outcome<FetchedPartition>>> fetch(FetchCommand command) {
         fetches.add(command);
+        if (refusal.isPresent()) {
+            Outcome<FetchedPartition> refused = Outcome.refused(refusal.get(), "scripted");
+            return Future.succeededFuture(Collections.nCopies(command.reads().size(), refused));
+        }
         List<Outcome<FetchedPartition>> outcomes = new ArrayList<>();
         for (PartitionRead read : command.reads()) {
             boolean unnamed = read.topic().isEmpty() && read.topicId().equals(TopicId.ZERO);

@@ -121,7 +121,10 @@ final class FetchHandler implements ApiHandler<FetchRequestData, FetchResponseDa
         Future<List<Outcome<FetchedPartition>>> outcomes = reads.isEmpty()
                 ? Future.succeededFuture(List.of())
                 : service.fetch(context.access(), session.usesTopicIds(), targets, command);
-        return outcomes.map(found -> FetchResponseBuilder.of(targets, found, isolation, session.usesTopicIds()));
+        return outcomes.map(found -> {
+            IsolatedBroker.redirectIfRejected(context, found);
+            return FetchResponseBuilder.of(targets, found, isolation, session.usesTopicIds());
+        });
     }
 
     /** kafka-python before 2.0.3 does not know control batches. Only its default client ID identifies it. */

@@ -92,7 +92,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
         }
         return service.append(commands, scope(context, request), request.acks(), request.timeoutMs())
                 .compose(outcomes -> {
-                    redirectIfNoMetadata(context, outcomes);
+                    IsolatedBroker.redirectIfRejected(context, outcomes);
                     context.throttle(service.throttleTimeMs(commands));
                     return respond(context, request, response(context.apiVersion(), request, refusals, outcomes));
                 });
@@ -114,17 +114,6 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
                 .topic(TopicIds.of(topic.topicId()))
                 .map(known -> context.isAuthorized(WRITE, TOPIC, known.name()))
                 .orElse(true);
-    }
-
-    /** Makes the producer look for the leader elsewhere if this broker has no usable metadata. */
-    private static void redirectIfNoMetadata(RequestContext context, List<Outcome<AppendReply>> outcomes) {
-        for (Outcome<AppendReply> outcome : outcomes) {
-            if (outcome instanceof Outcome.Refused<AppendReply> refused
-                    && refused.error().reason() == OperationError.Reason.SEPARATED) {
-                context.closeConnection(refused.error().message());
-                return;
-            }
-        }
     }
 
     private static Optional<TransactionScope> scope(RequestContext context, ProduceRequestData request) {

@@ -2,6 +2,7 @@ package io.millrace.kafka.api.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.OperationError;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.memory.HeapAccount;
 import io.millrace.common.memory.HeapBudget;
@@ -72,6 +73,18 @@ class FetchHandlerTest {
         assertThat(sessions.size()).isOne();
         fetch(12, request(id, 1, longName, 2)); // It outgrows the limit.
         assertThat(heap.usedBytes()).isZero();
+    }
+
+    @Test
+    void closesTheConnectionOfAConsumerThatAnIsolatedBrokerRejects() {
+        FakeRequestContext context = new FakeRequestContext(12);
+        services.refuseWith(OperationError.Reason.SEPARATED);
+
+        FetchResponseData response = fetch(context, request(0, -1, "t", 0));
+
+        assertThat(response.responses().get(0).partitions().get(0).errorCode())
+                .isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER.code());
+        assertThat(context.closeReason()).isPresent();
     }
 
     @Test
