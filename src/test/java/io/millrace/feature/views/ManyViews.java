@@ -23,6 +23,10 @@ final class ManyViews implements Crowd {
     private static final String TOPIC = "tenants";
     private static final int RECORDS_PER_VIEW = 2;
 
+    /** One request creates all views. A producer rejects a delivery timeout that is shorter than its request timeout. */
+    private static final Map<String, Object> TIMEOUTS =
+            Map.of("request.timeout.ms", 300_000, "default.api.timeout.ms", 300_000, "delivery.timeout.ms", 360_000);
+
     private final int views;
 
     ManyViews(int views) {
@@ -32,8 +36,7 @@ final class ManyViews implements Crowd {
     @Override
     public String run(CrowdCluster cluster) throws Exception {
         cluster.createTopic(TOPIC, 1, Map.of());
-        try (ViewClient client = new ViewClient(
-                cluster.bootstrap(), Map.of("default.api.timeout.ms", 300_000, "request.timeout.ms", 300_000))) {
+        try (ViewClient client = new ViewClient(cluster.bootstrap(), TIMEOUTS)) {
             client.create(IntStream.range(0, views)
                     .mapToObj(tenant -> view(name(tenant), TOPIC, "view.filter", "headers.region == 'r" + tenant + "'"))
                     .toArray(NewTopic[]::new));
