@@ -219,8 +219,7 @@ class SchedulesTest {
                 .containsEntry("dlq.reason", "undeliverable")
                 .containsEntry("__dlq.errors.offset", Long.toString(tooLarge));
         assertThat(alter("small", "max.message.bytes", "5000")).isNull();
-        Answer redrive =
-                broker.http().post("/admin/dead-letters/small-later.dlq/redrive", "{\"to\":\"source\",\"all\":true}");
+        Answer redrive = broker.http().post("/admin/dead-letters/small-later.dlq/redrive", "{\"all\":true}");
         assertThat(redrive.status() / 100).as(redrive.body()).isEqualTo(2);
         assertThat(read("small", 3).get(2).value()).hasSize(600);
         Await.until(

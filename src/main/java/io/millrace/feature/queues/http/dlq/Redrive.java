@@ -37,7 +37,9 @@ final class Redrive {
 
     /** Returns whether a record is redelivered in place to a share group. */
     static boolean isInPlace(DeadLetterRecord deadLetterRecord, RedriveDestination to) {
-        boolean shared = !deadLetterRecord.parsedHeaders().reason().equals(DeadLetterReason.NACK.label());
+        var headers = deadLetterRecord.parsedHeaders();
+        // An undeliverable scheduled record has no group.
+        boolean shared = !headers.groupId().isEmpty() && !headers.reason().equals(DeadLetterReason.NACK.label());
         return to.kind() == RedriveDestination.Kind.GROUP || (to.kind() == RedriveDestination.Kind.AUTO && shared);
     }
 
