@@ -12,10 +12,12 @@ import io.millrace.feature.tiering.restore.RestorePlan;
 import io.millrace.feature.tiering.restore.RestorePlan.Source;
 import io.millrace.feature.tiering.restore.StoredCluster;
 import io.millrace.log.directory.RestoreDirectories;
+import io.millrace.metadata.ScheduleTopics;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Implements the steps of the restore command for one broker. Confined to one thread. */
@@ -82,6 +84,7 @@ public final class BrokerRestore implements Restoration {
         describeSource(
                 plan, "Downloaded to disk, " + DisplayFormat.bytes((double) restorePlan.downloadBytes()), Source.COPY);
         describeSource(plan, "Empty, because they have no data in remote storage", Source.NOWHERE);
+        lostSchedules().ifPresent(plan::add);
         if (nodes.size() > 1) {
             plan.add("The cluster has brokers " + nodes
                     + ". Restore a majority of them before you start the first one. The others can then start with"
@@ -92,6 +95,18 @@ public final class BrokerRestore implements Restoration {
                     + ". These topics have so few replicas that a partition may be empty if a broker is skipped.");
         }
         return plan;
+    }
+
+    /** Returns a warning if this broker has schedule topics, whose records are never backed up. */
+    private Optional<String> lostSchedules() {
+        List<String> topics = restorePlan.topics(Source.NOWHERE).stream()
+                .filter(topic -> !ScheduleTopics.targetOf(restorePlan.state().image(), topic)
+                        .isEmpty())
+                .toList();
+        return topics.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Schedule topics are not backed up. Any pending or repeating records of "
+                        + DisplayFormat.names(topics) + " are lost. Produce them again after the restore.");
     }
 
     private void describeSource(List<String> plan, String what, Source source) {
@@ -110,7 +125,7 @@ public final class BrokerRestore implements Restoration {
     public List<String> execute(boolean allowMissing) {
         try {
             List<String> defects = cluster.restore(restorePlan, config.logDirs(), corrections, allowMissing);
-            return defects.isEmpty() && restorePlan.missing().isEmpty()
+            List<String> result = defects.isEmpty() && restorePlan.missing().isEmpty()
                     ? List.of("Verified: the checksums, sizes and end offsets of " + count(Source.COPY)
                             + " on the disk, and the presence and size of every segment of " + count(Source.STORE)
                             + " in tiered storage.")
@@ -118,6 +133,7 @@ public final class BrokerRestore implements Restoration {
                                     defects.stream(),
                                     Stream.of("The restore is incomplete: the records listed above are missing."))
                             .toList();
+            return Stream.concat(result.stream(), lostSchedules().stream()).toList();
         } catch (IOException failed) {
             throw failure(failed);
         }
