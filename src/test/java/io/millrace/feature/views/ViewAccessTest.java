@@ -48,6 +48,8 @@ class ViewAccessTest {
                 PLAIN + "user_root=\"secret\" user_ann=\"secret\";",
                 "authorizer.class.name",
                 "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                "http.login",
+                "true",
                 "super.users",
                 "User:root");
         root = client("root");
