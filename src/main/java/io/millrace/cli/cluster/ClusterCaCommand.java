@@ -4,12 +4,12 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.Clock;
+import io.millrace.common.text.TextFile;
 import io.millrace.security.keys.CertificateAuthority;
 import io.millrace.security.keys.ClusterCaFile;
 import io.millrace.security.keys.PrivateFiles;
 import io.millrace.security.keys.UnusableKeysException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -72,8 +72,7 @@ final class ClusterCaCommand implements Callable<Integer> {
 
     private ClusterCaFile read() throws IOException {
         try {
-            return new ClusterCaFile(
-                    CertificateAuthority.read(file.toString(), Files.readString(file, StandardCharsets.UTF_8)));
+            return new ClusterCaFile(CertificateAuthority.read(file.toString(), TextFile.read(file)));
         } catch (UnusableKeysException unusable) {
             throw CommandFailure.failed(String.valueOf(unusable.getMessage()), unusable);
         }

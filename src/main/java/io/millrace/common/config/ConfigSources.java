@@ -6,9 +6,9 @@ import io.millrace.common.config.key.ConfigTable;
 import io.millrace.common.config.key.ConfigType;
 import io.millrace.common.config.key.KafkaKeys;
 import io.millrace.common.text.PropertiesFile;
+import io.millrace.common.text.TextFile;
 import io.millrace.common.text.Whitespace;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -200,7 +200,7 @@ public final class ConfigSources {
     }
 
     /**
-     * Reads a password from a file, such as a secret mounted by an orchestrator. A trailing newline is not part of it.
+     * Reads a password from a file, such as a secret mounted by an orchestrator. Trailing line breaks are not part of it.
      */
     private boolean tryPutFromFile(String name, String file, String origin) {
         String secret = name.substring(0, name.length() - IN_FILE.length());
@@ -211,10 +211,10 @@ public final class ConfigSources {
             return false;
         }
         try {
-            String text = Files.readString(Path.of(Whitespace.strip(file))).replaceFirst("\\r?\\n\\z", "");
+            String text = TextFile.read(Path.of(Whitespace.strip(file))).replaceFirst("[\\r\\n]+\\z", "");
             assignments.put(secret, new Assignment(text, origin + ", as " + name));
-        } catch (IOException missing) {
-            readErrors.add("Cannot read the file specified by " + name + ": " + FileErrorMessages.describe(missing)
+        } catch (IOException unreadable) {
+            readErrors.add("Cannot read the file specified by " + name + ": " + FileErrorMessages.describe(unreadable)
                     + ". (" + origin + ")");
         }
         return true;

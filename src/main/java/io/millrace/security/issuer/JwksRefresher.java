@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.millrace.common.Clock;
 import io.millrace.common.FileErrorMessages;
 import io.millrace.common.SocketErrorMessages;
+import io.millrace.common.text.TextFile;
 import io.millrace.security.token.IdentityProviderConfig;
 import io.millrace.security.token.JwksRefreshSchedule;
 import io.millrace.security.token.KeySet;
@@ -13,7 +14,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Optional;
@@ -104,7 +104,7 @@ final class JwksRefresher {
 
     private Future<String> read() {
         return settings.isFile()
-                ? context.executeBlocking(() -> Files.readString(Path.of(settings.jwksUri())), false)
+                ? context.executeBlocking(() -> TextFile.read(Path.of(settings.jwksUri())), false)
                 : client.get(settings.jwksUri()).map(answer -> answer.toString(UTF_8));
     }
 

@@ -2,17 +2,15 @@ package io.millrace.security.login;
 
 import io.millrace.common.FileErrorMessages;
 import io.millrace.common.Secret;
-import io.millrace.common.text.Utf8Transcoder;
+import io.millrace.common.text.TextFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -27,6 +25,12 @@ public record JaasFile(String location, Map<String, List<JaasModule>> sections) 
     public static final JaasFile NONE = new JaasFile("", Map.of());
 
     private static final String SERVER = "KafkaServer";
+    private static final Set<String> SUPPORTED_MODULES = Set.of(
+            "org.apache.kafka.common.security.plain.PlainLoginModule",
+            "org.apache.kafka.common.security.scram.ScramLoginModule",
+            "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule",
+            JaasModule.KERBEROS);
+    private static final char UNDECODABLE = '\uFFFD';
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{([^}]+)}");
 
     public JaasFile {
@@ -45,7 +49,7 @@ public record JaasFile(String location, Map<String, List<JaasModule>> sections) 
             return NONE;
         }
         try {
-            Map<String, List<JaasModule>> sections = JaasParser.sections(read(Path.of(location)));
+            Map<String, List<JaasModule>> sections = JaasParser.sections(TextFile.readLeniently(Path.of(location)));
             sections.values().forEach(modules -> modules.replaceAll(module -> expanded(module, system)));
             return new JaasFile(location, sections);
         } catch (IOException unreadable) {
@@ -59,12 +63,6 @@ public record JaasFile(String location, Map<String, List<JaasModule>> sections) 
         }
     }
 
-    private static String read(Path file) throws IOException {
-        Utf8Transcoder transcoder = Utf8Transcoder.ofText(Optional.empty());
-        return new String(transcoder.next(Files.readAllBytes(file)), StandardCharsets.UTF_8)
-                + new String(transcoder.end(), StandardCharsets.UTF_8);
-    }
-
     private static JaasModule expanded(JaasModule module, Properties system) {
         Map<String, String> options = new HashMap<>(module.options());
         options.replaceAll((name, value) -> REFERENCE
@@ -75,8 +73,36 @@ public record JaasFile(String location, Map<String, List<JaasModule>> sections) 
 
     /** Returns the login modules of the listener's own section, or else those of {@code KafkaServer}. */
     public List<JaasModule> modules(String listener) {
-        return sections.getOrDefault(
-                listener.toLowerCase(Locale.ROOT) + "." + SERVER, sections.getOrDefault(SERVER, List.of()));
+        return sections.getOrDefault(ownSection(listener), sections.getOrDefault(SERVER, List.of()));
+    }
+
+    private static String ownSection(String listener) {
+        return listener.toLowerCase(Locale.ROOT) + "." + SERVER;
+    }
+
+    /**
+     * Checks that the listener would authenticate its clients as the file intends.
+     *
+     * @param hasConfig whether the listener has a {@code sasl.jaas.config}, and so needs no section
+     * @throws IllegalArgumentException with a user-facing message if it would not
+     */
+    public void requireUsable(String listener, boolean hasConfig) {
+        if (!hasConfig && modules(listener).isEmpty()) {
+            throw new IllegalArgumentException(
+                    "The JAAS file %s has no section %s or %s with a login module for the listener %s. Add one."
+                            .formatted(location, SERVER, ownSection(listener), listener));
+        }
+        for (JaasModule module : modules(listener)) {
+            if (!SUPPORTED_MODULES.contains(module.className())) {
+                throw new IllegalArgumentException(
+                        "The JAAS file " + location + " uses the login module " + module.className()
+                                + ", which is not supported. Use Kafka's modules for PLAIN, SCRAM or OAUTHBEARER, or Krb5LoginModule.");
+            }
+            if (module.options().toString().indexOf(UNDECODABLE) >= 0) {
+                throw new IllegalArgumentException("The JAAS file " + location
+                        + " has an option that is not valid UTF-8. Save the file as UTF-8.");
+            }
+        }
     }
 
     /** Returns the passwords of a listener's SASL/PLAIN users, by user name. */

@@ -6,31 +6,28 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
  * What a broker sees of its container.
  *
- * @param jaasFile the file in the system property {@code java.security.auth.login.config}
  * @param isVolume tests whether a path exists and is on a mounted volume
  * @param warnings receives messages for the operator
  */
 record Container(
         Map<String, String> variables,
-        Optional<Path> jaasFile,
+        Properties systemProperties,
         Path root,
         Predicate<Path> isVolume,
         Consumer<String> warnings) {
 
     static Container ofThisProcess(Consumer<String> warnings) {
         Path root = Path.of("/");
-        // A leading equals sign tells the JDK to use no other file.
-        Optional<Path> jaasFile = Optional.ofNullable(System.getProperty("java.security.auth.login.config"))
-                .map(name -> Path.of(name.replaceFirst("^=?(file:)?", "")));
         return new Container(
                 System.getenv(),
-                jaasFile,
+                System.getProperties(),
                 root,
                 path -> Files.exists(path) && !device(path).equals(device(root)),
                 warnings);

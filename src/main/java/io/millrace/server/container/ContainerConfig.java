@@ -103,10 +103,8 @@ public final class ContainerConfig {
         KraftQuorum quorum = new KraftQuorum(settings, container);
         quorum.apply();
         BrokerConfig config = settings.sources().load();
-        if (container.jaasFile().isPresent()) {
-            new JaasFile(container.jaasFile().get(), settings).applyTo(config);
-        }
         KafkaSecurity security = new KafkaSecurity(settings, config);
+        security.useJaasFile(container.systemProperties());
         security.protectHttp();
         security.protectCluster(quorum.isController());
     }

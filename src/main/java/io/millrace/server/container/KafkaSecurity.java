@@ -6,16 +6,19 @@ import io.millrace.common.config.Listener;
 import io.millrace.common.config.PortConfig;
 import io.millrace.common.config.SecurityProtocol;
 import io.millrace.metadata.BrokerRegistration;
+import io.millrace.security.login.JaasFile;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.stream.Stream;
 
 /**
- * Extends the security of Kafka's listeners to the ports that Kafka does not have: those between brokers, and HTTP.
- * Confined to the startup thread.
+ * Secures the listeners as Kafka would, and extends that to the ports that Kafka does not have: those between brokers,
+ * and HTTP. Confined to the startup thread.
  */
 record KafkaSecurity(Settings settings, BrokerConfig config) {
+    private static final String JAAS_CONFIG = "sasl.jaas.config";
     private static final List<String> TLS_KEYS = List.of(
             "keystore.location",
             "keystore.password",
@@ -25,6 +28,37 @@ record KafkaSecurity(Settings settings, BrokerConfig config) {
             "truststore.location",
             "truststore.password",
             "truststore.certificates");
+
+    /**
+     * Checks the JAAS file that the system properties name, if any. The SASL listeners read it when they start.
+     *
+     * @throws ConfigException if a SASL listener cannot use the file
+     */
+    void useJaasFile(Properties system) throws ConfigException {
+        List<Listener> listeners = config.listeners().stream()
+                .filter(listener -> !listener.name().equals(BrokerRegistration.CONTROLLER_ONLY))
+                .filter(listener -> config.protocol(listener).usesSasl())
+                .toList();
+        try {
+            JaasFile file = listeners.isEmpty() ? JaasFile.NONE : JaasFile.of(system);
+            if (!file.equals(JaasFile.NONE)) {
+                listeners.forEach(listener -> useJaasFile(file, listener));
+            }
+        } catch (IllegalArgumentException unusable) {
+            throw new ConfigException(String.valueOf(unusable.getMessage()), unusable);
+        }
+    }
+
+    private void useJaasFile(JaasFile file, Listener listener) {
+        String prefix = config.of(listener).prefix();
+        boolean hasConfig = Stream.of("", "plain.", "scram-sha-256.", "scram-sha-512.", "oauthbearer.", "gssapi.")
+                .anyMatch(mechanism -> settings.has(prefix + mechanism + JAAS_CONFIG));
+        file.requireUsable(listener.name(), hasConfig);
+        // Kafka's brokers ignore the config without a listener prefix, so it must not hide the file's users.
+        if (settings.has(JAAS_CONFIG) && !file.modules(listener.name()).isEmpty()) {
+            settings.setIfAbsent(prefix + JAAS_CONFIG, "", "file " + file.location());
+        }
+    }
 
     /** Requires authentication over HTTP if any listener requires it. */
     void protectHttp() {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.millrace.common.Secret;
 import io.millrace.common.config.key.ConfigTable;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -126,6 +128,26 @@ class PortKeysTest {
         assertThat(port.secret("ssl.key.password")).isEqualTo(Secret.of("marked "));
         assertThat(port.secret("ssl.keystore.password")).isEqualTo(Secret.of("marked "));
         assertThatThrownBy(missing::load).hasMessageContainingAll("ssl.key.password.file", "does not exist");
+    }
+
+    @Test
+    void readsPasswordFilesAsEditorsSaveThem(@TempDir Path directory) throws Exception {
+        Path file = directory.resolve("password");
+        for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
+            for (String text : List.of("sésame", "\uFEFFsésame\r\n", "sésame\r", "\uFEFFsésame\r\n\r\n")) {
+                Files.writeString(file, text, charset);
+
+                BrokerConfig config =
+                        new ConfigSources().set("ssl.key.password.file=" + file).load();
+
+                assertThat(new PortConfig(config, "").secret("ssl.key.password"))
+                        .isEqualTo(Secret.of("sésame"));
+            }
+        }
+        Files.writeString(file, "sésame", StandardCharsets.ISO_8859_1);
+        assertThatThrownBy(new ConfigSources().set("ssl.key.password.file=" + file)::load)
+                .hasMessageContainingAll("not valid UTF-8", file.toString())
+                .hasMessageNotContaining("same");
     }
 
     @Test

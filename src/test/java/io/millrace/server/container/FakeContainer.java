@@ -2,8 +2,10 @@ package io.millrace.server.container;
 
 import io.millrace.cli.start.StartRequest;
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.security.login.JaasFile;
 import io.millrace.server.BrokerConfigLoader;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 
 /** A container of the image, with its file system in a directory. */
@@ -28,11 +31,11 @@ final class FakeContainer {
             """;
 
     final List<String> warnings = new ArrayList<>();
+    final Properties systemProperties = new Properties();
     final Path root;
 
     private final Map<String, String> variables = new HashMap<>(ContainerConfig.IMAGE_VARIABLES);
     private final Set<Path> volumes = new HashSet<>();
-    private Optional<Path> jaasFile = Optional.empty();
 
     FakeContainer(Path root) {
         this.root = root;
@@ -63,8 +66,9 @@ final class FakeContainer {
         volumes.add(root.resolve(path));
     }
 
-    void jaas(String text) throws IOException {
-        jaasFile = Optional.of(write("etc/kafka/secrets/jaas.conf", text));
+    void jaas(String text, Charset charset) throws IOException {
+        Path file = Files.writeString(root.resolve("jaas.conf"), text, charset);
+        systemProperties.setProperty(JaasFile.PROPERTY, file.toString());
     }
 
     BrokerConfig load() {
@@ -73,7 +77,7 @@ final class FakeContainer {
 
     /** Loads the config as {@code start} does with these {@code --set} options. */
     BrokerConfig load(Map<String, String> options) {
-        Container container = new Container(variables, jaasFile, root, volumes::contains, warnings::add);
+        Container container = new Container(variables, systemProperties, root, volumes::contains, warnings::add);
         return BrokerConfigLoader.load(
                 new StartRequest(Optional.empty(), options, false), Optional.of(new ContainerConfig(container)));
     }

@@ -5,11 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.common.Secret;
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.Listener;
 import io.millrace.common.config.PortConfig;
-import io.millrace.security.login.JaasUsers;
+import io.millrace.kafka.net.SaslPolicy;
+import io.millrace.security.login.JaasFile;
+import io.millrace.security.login.TokenDirectory;
+import io.millrace.security.login.Users;
+import io.millrace.testkit.ManualClock;
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +39,7 @@ class KafkaSecurityTest {
 
     @Test
     void usesTheListenersCertificatesBetweenBrokers() throws IOException {
-        container.write("etc/kafka/secrets/creds", "open sesame\r\n");
+        container.write("etc/kafka/secrets/creds", "\uFEFFopen sesame\r\n");
         container.with(FakeContainer.FIRST_OF_THREE).with(TLS).with("KAFKA_SSL_KEYSTORE_CREDENTIALS=creds");
 
         BrokerConfig config = container.load();
@@ -91,12 +99,15 @@ class KafkaSecurityTest {
         assertThat(users(container.load(), 0)).containsOnlyKeys("ann", "bob");
     }
 
-    @Test
-    void readsUsersFromTheListenersSectionOfAJaasFile() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void readsUsersFromTheListenersSectionOfAJaasFile(Charset charset) throws IOException {
         container.with(
                 "KAFKA_LISTENERS=A://:1,B://:2 KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=A:SASL_PLAINTEXT,B:SASL_PLAINTEXT");
-        container.jaas("// users\r\nKafkaServer {\r\n" + PLAIN + "user_ann=\"a\\\"\\\\;\";\r\n};\r\n"
-                + "b.KafkaServer { " + PLAIN + "user_bob=\"b\"; };\r\nClient { com.example.Other required; };");
+        container.jaas(
+                "\uFEFF// users\r\nKafkaServer {\r\n" + PLAIN + "user_ann=\"a\\\"\\\\;\";\r\n};\r\n"
+                        + "b.KafkaServer { " + PLAIN + "user_bob=\"b\"; };\r\nClient { com.example.Other required; };",
+                charset);
 
         BrokerConfig config = container.load();
 
@@ -107,20 +118,46 @@ class KafkaSecurityTest {
         assertThat(users(config, 1)).containsOnlyKeys("bob");
     }
 
+    @Test
+    void onlyAListenersOwnConfigOverridesTheJaasFile() throws IOException {
+        container
+                .with(
+                        "KAFKA_LISTENERS=A://:1,B://:2 KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=A:SASL_PLAINTEXT,B:SASL_PLAINTEXT")
+                .set("KAFKA_SASL_JAAS_CONFIG", PLAIN + "username=\"admin\" password=\"x\";")
+                .set("KAFKA_LISTENER_NAME_B_PLAIN_SASL_JAAS_CONFIG", PLAIN + "user_bob=\"b\";")
+                .jaas("KafkaServer { " + PLAIN + "user_ann=\"a\"; };", StandardCharsets.UTF_8);
+
+        BrokerConfig config = container.load();
+
+        assertThat(users(config, 0)).containsOnlyKeys("ann");
+        assertThat(users(config, 1)).containsOnlyKeys("bob");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
     KafkaServer { a.B required user_ann "hunter2"; };   | line 1
     KafkaServer { a.B required user_ann="a" hunter2; }; | line 1
     KafkaServer { a.Ldap required key="hunter2"; };     | a.Ldap
     KafkaClient { a.B required key="hunter2"; };        | no section KafkaServer
+    KafkaServer { com.sun.security.auth.module.Krb5LoginModule required key="hunter2é"; }; | not valid UTF-8
     """)
     void rejectsAnUnusableJaasFileWithoutQuotingIt(String text, String cause) throws IOException {
-        container.with("KAFKA_LISTENERS=SASL_PLAINTEXT://:9092").jaas(text);
+        container.with("KAFKA_LISTENERS=SASL_PLAINTEXT://:9092").jaas(text, StandardCharsets.ISO_8859_1);
 
         assertThatThrownBy(container::load).hasMessageContaining(cause).hasMessageNotContaining("hunter2");
     }
 
-    private static Map<String, Secret> users(BrokerConfig config, int listener) {
-        return JaasUsers.of(config.of(config.listeners().get(listener)).secret("plain.sasl.jaas.config"));
+    private Map<String, Secret> users(BrokerConfig config, int index) {
+        Listener listener = config.listeners().get(index);
+        JaasFile file = JaasFile.of(container.systemProperties);
+        return new SaslPolicy(
+                        config.of(listener),
+                        listener,
+                        () -> Users.NONE,
+                        TokenDirectory.NONE,
+                        Optional.empty(),
+                        file,
+                        new ManualClock(0))
+                .passwords();
     }
 }

@@ -1,16 +1,14 @@
 package io.millrace.feature.mirror.source;
 
+import io.millrace.common.text.PropertiesFile;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.security.plugin.SaslPlugins;
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.function.Function;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.AdminClientConfig;
@@ -96,16 +94,12 @@ record SourceSettings(MirrorLink link, Optional<Path> directory, SaslPlugins plu
     }
 
     private static Map<String, Object> file(Path file) {
-        Properties found = new Properties();
-        try (Reader text = Files.newBufferedReader(file)) {
-            found.load(text);
+        try {
+            return new HashMap<>(PropertiesFile.read(file));
         } catch (NoSuchFileException none) {
             return Map.of();
-        } catch (IOException | IllegalArgumentException unreadable) {
+        } catch (IOException unreadable) {
             throw new ConfigException("Failed to read the properties file " + file + " on this broker: " + unreadable);
         }
-        Map<String, Object> settings = new HashMap<>();
-        found.forEach((name, value) -> settings.put(name.toString(), value));
-        return settings;
     }
 }
