@@ -11,9 +11,11 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -95,6 +97,33 @@ public record KafkaMetadataLog(Path directory, List<Path> snapshots, List<Path> 
             }
         }
         return replay.finish(fingerprint());
+    }
+
+    /** Returns the IDs of the brokers and controllers that have registered, in any of the log's files. */
+    public Set<Integer> nodeIds() throws IOException {
+        Set<Integer> ids = new HashSet<>();
+        for (Path file : Stream.concat(snapshots.stream(), segments.stream()).toList()) {
+            try {
+                read(file, batch -> addNodeIds(batch, ids));
+            } catch (CorruptRecordException corrupt) {
+                throw new IOException("Cannot read Kafka's metadata in " + file + ": " + corrupt.getMessage(), corrupt);
+            }
+        }
+        return ids;
+    }
+
+    private static void addNodeIds(RecordBatch batch, Set<Integer> ids) throws CorruptRecordException {
+        if (batch.isControl()) {
+            return;
+        }
+        try (RecordReader records = RecordReader.open(batch)) {
+            while (records.next()) {
+                ByteBuffer value = records.value();
+                if (value != null) {
+                    RecordKind.registeredNode(value).ifPresent(ids::add);
+                }
+            }
+        }
     }
 
     private static long offsetOf(Path file) {

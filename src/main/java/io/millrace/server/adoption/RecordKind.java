@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -26,6 +27,9 @@ record RecordKind(int number, String name, int latestVersion, List<Field> fields
 
     /** Record types about Kafka's runtime state and node discovery, which are irrelevant once it has stopped. */
     private static final Set<Integer> IGNORED_TYPES = Set.of(0, 1, 7, 8, 17, 20, 21, 27, 28, 29);
+
+    /** RegisterBrokerRecord and RegisterControllerRecord. */
+    private static final Set<Integer> REGISTRATION_TYPES = Set.of(0, 27);
 
     /**
      * Type code, name and latest version, then each field with its type, {@code @version} if added later, and {@code
@@ -102,6 +106,21 @@ record RecordKind(int number, String name, int latestVersion, List<Field> fields
                 return Optional.empty();
             }
             throw new CorruptRecordException("it has record type " + number + ", which does not exist in Kafka 4.4");
+        } catch (BufferUnderflowException cut) {
+            throw new CorruptRecordException("it is truncated in the middle of a field", cut);
+        }
+    }
+
+    /** Returns the ID of the broker or controller that the record in {@code value} registers; empty for other records. */
+    static OptionalInt registeredNode(ByteBuffer value) throws CorruptRecordException {
+        try {
+            boolean registers = FieldType.readUnsignedVarint(value) == FRAME_VERSION
+                    && REGISTRATION_TYPES.contains(FieldType.readUnsignedVarint(value));
+            if (!registers) {
+                return OptionalInt.empty();
+            }
+            FieldType.readUnsignedVarint(value); // The ID is the first field in every version.
+            return OptionalInt.of(value.getInt());
         } catch (BufferUnderflowException cut) {
             throw new CorruptRecordException("it is truncated in the middle of a field", cut);
         }

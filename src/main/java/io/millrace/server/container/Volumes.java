@@ -53,12 +53,8 @@ record Volumes(Container container) {
         if (!StandaloneClusterStore.exists(config.logDirs().get(0))) {
             for (Path directory : directories) {
                 requireWritable(directory);
-                if (!config.cluster().isStandalone()
-                        && KafkaMetadataLog.find(directory).isPresent()) {
-                    throw new ConfigException(
-                            "Cannot start on " + directory + ": it belongs to a node of a Kafka cluster, and only"
-                                    + " the data of a single-node Kafka can be imported. Nothing was changed. Start Millrace on new"
-                                    + " volumes, and copy the data from the running Kafka cluster with 'millrace migrate'.");
+                if (!config.cluster().isStandalone()) {
+                    requireNoKafkaData(directory);
                 }
             }
         }
@@ -71,6 +67,27 @@ record Volumes(Container container) {
                     .accept("Ignoring the cluster ID " + wanted.get()
                             + ", because the existing data belongs to cluster " + existing.get() + ".");
         }
+    }
+
+    /** Only a standalone broker imports Kafka's data. */
+    private static void requireNoKafkaData(Path directory) throws ConfigException, IOException {
+        Optional<KafkaMetadataLog> log = KafkaMetadataLog.find(directory);
+        if (log.isEmpty()) {
+            return;
+        }
+        int nodes = log.get().nodeIds().size();
+        String migrate = "Millrace on new volumes, and copy the data from the running Kafka with 'millrace migrate'.";
+        if (nodes > 1) {
+            throw new ConfigException("Cannot start on " + directory
+                    + ": it belongs to a node of a Kafka cluster, and only"
+                    + " the data of a single-node Kafka can be imported. Nothing was changed. Start " + migrate);
+        }
+        throw new ConfigException("Cannot start on " + directory + ": it holds the data of "
+                + (nodes == 1 ? "a single-node Kafka" : "Kafka")
+                + ", which only a standalone broker can import, but this node is configured for a cluster. Nothing was"
+                + " changed. To start standalone, make this node the only voter in KAFKA_CONTROLLER_QUORUM_VOTERS, with the"
+                + " roles broker,controller, set no replication factor above 1, and do not set MILLRACE_CLUSTER."
+                + " Alternatively, start " + migrate);
     }
 
     /** Kafka's image runs as another user. An import that failed halfway would leave files of both. */

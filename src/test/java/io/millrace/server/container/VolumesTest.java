@@ -3,7 +3,10 @@ package io.millrace.server.container;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.millrace.log.record.RecordBatchBuilder;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,10 +56,38 @@ class VolumesTest {
 
     @Test
     void rejectsTheVolumeOfAKafkaClusterNode() throws IOException {
-        container.write("tmp/kafka-logs/meta.properties", META);
-        container.write("tmp/kafka-logs/__cluster_metadata-0/00000000000000000000.log", "");
+        writeKafkaVolume(1, 2);
 
         assertThatThrownBy(container.with(FakeContainer.FIRST_OF_THREE)::load)
-                .hasMessageContainingAll("kafka-logs", "millrace migrate");
+                .hasMessageContainingAll("kafka-logs", "a node of a Kafka cluster", "millrace migrate")
+                .hasMessageNotContaining("standalone");
+    }
+
+    @Test
+    void suggestsAStandaloneStartForTheVolumeOfASingleKafkaNode() throws IOException {
+        writeKafkaVolume(1, 1);
+
+        assertThatThrownBy(container.with(FakeContainer.FIRST_OF_THREE)::load)
+                .hasMessageContainingAll("kafka-logs", "holds the data of a single-node Kafka", "To start standalone")
+                .hasMessageNotContaining("Kafka cluster");
+    }
+
+    private void writeKafkaVolume(int controller, int broker) throws IOException {
+        RecordBatchBuilder builder = RecordBatchBuilder.uncompressed();
+        builder.append(1, null, registration(27, controller));
+        builder.append(1, null, registration(0, broker));
+        ByteBuffer batch = builder.build();
+        byte[] bytes = new byte[batch.remaining()];
+        batch.get(bytes);
+        container.write("tmp/kafka-logs/meta.properties", META);
+        Files.write(container.write("tmp/kafka-logs/__cluster_metadata-0/00000000000000000000.log", ""), bytes);
+    }
+
+    /** The start of a metadata record: its frame version, type and version, and the node's ID. */
+    private static ByteBuffer registration(int type, int nodeId) {
+        return ByteBuffer.allocate(7)
+                .put(new byte[] {1, (byte) type, 0})
+                .putInt(nodeId)
+                .flip();
     }
 }
