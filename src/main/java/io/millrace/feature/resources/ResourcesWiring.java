@@ -16,6 +16,7 @@ import io.millrace.feature.resources.yaml.InvalidFileException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.alert.AlertSource;
 import io.millrace.metadata.controller.Controller;
+import io.millrace.metadata.service.ViewValidator;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -73,7 +74,8 @@ final class ResourcesWiring implements BrokerFeature {
                 http.services(),
                 thread,
                 () -> new Controller(broker.config(), new SecureRandom(), broker.heap()),
-                registry);
+                registry,
+                context.extensions().find(ViewValidator.class).orElse(ViewValidator.UNAVAILABLE));
         new ApplyResource(http, broker.clock(), thread, planner, registry).addTo(routes);
         startup = declaration.map(declared -> new StartupApply(
                 broker,

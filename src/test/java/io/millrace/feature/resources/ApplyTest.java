@@ -39,9 +39,12 @@ class ApplyTest {
         node = start("first", USERS + """
                 topics:
                   - {name: impossible, replicationFactor: 3}
+                  - {name: initial-view, configs: {view.of: initial}}
                   - {name: initial, partitions: 2}
                 acls:
                   - {principal: ops, allow: all, cluster: true}
+                  - {principal: ops, allow: [describe, describe-configs, alter-configs], topic: "initial*"}
+                  - {principal: ops, allow: delete, topic: undescribed}
                 """);
     }
 
@@ -89,7 +92,7 @@ class ApplyTest {
 
     @Test
     void startsDespiteAnImpossibleChange() {
-        assertThat(export()).contains("name: initial").doesNotContain("impossible", "hunter2");
+        assertThat(export()).contains("name: initial\n").doesNotContain("impossible", "hunter2");
     }
 
     @Test
@@ -165,6 +168,64 @@ class ApplyTest {
 
         assertThat(pruned.out()).contains("1 to update, 3 to delete", "Applied 4 changes");
         assertThat(export()).isEqualTo(before);
+    }
+
+    @Test
+    @RequiresFeature("views")
+    void definesAViewOnlyForAReaderOfItsTopic() throws IOException {
+        String created = "topics: {initial-2: {configs: {view.of: initial}}}";
+        String changed = "topics: {initial-view: {configs: {view.filter: 'key_text == \"é\"'}}}";
+
+        assertThat(apply("ops", created).err()).contains("READ permission on topic 'initial'");
+        assertThat(apply("ops", changed).err()).contains("READ permission on topic 'initial'");
+        assertThat(apply("root", changed).out()).contains("Applied 1 change");
+        assertThat(export()).contains("view.filter: 'key_text == \"é\"'");
+    }
+
+    @Test
+    @RequiresFeature("views")
+    void rejectsAFilterThatDoesNotCompile() throws IOException {
+        Run run = apply("root", """
+                topics:
+                  - {name: initial-view, configs: {view.filter: "key_text =="}}
+                  - {name: broken, configs: {view.of: initial, view.filter: "("}}
+                """);
+
+        assertThat(run.err())
+                .contains(
+                        "r.yaml:2: topic initial-view: Invalid view.filter",
+                        "r.yaml:3: topic broken: Invalid view.filter",
+                        "Nothing was changed");
+    }
+
+    @Test
+    @RequiresFeature({"views", "schedules"})
+    void prunesViewsAndScheduleTopicsButNotWhatTheyNeed() throws IOException {
+        String before = export();
+        String dependents = """
+                topics:
+                  - {name: view, configs: {view.of: base}}
+                  - {name: later, configs: {schedule.target: base}}
+                """;
+        assertThat(apply("root", dependents + "  - name: base").out()).contains("Applied 3 changes");
+
+        assertThat(apply("root", dependents, "--prune", "--dry-run").err())
+                .contains("r.yaml:2: topic view: It needs topic base", "r.yaml:3: topic later: It needs topic base");
+        assertThat(apply("root", before, "--prune", "--yes").out())
+                .contains("view of base", "pending records will never be delivered to base", "Applied 3 changes");
+        assertThat(export()).isEqualTo(before);
+    }
+
+    @Test
+    void doesNotPruneWhatTheCallersExportOmits() throws IOException {
+        apply("root", "topics: [{name: undescribed}]");
+        Run export = run(node, "ops", "export");
+
+        Run pruned = apply("ops", export.out(), "--prune", "--dry-run");
+
+        assertThat(export.err()).contains("not authorized");
+        assertThat(pruned.out()).contains("No changes");
+        assertThat(pruned.err()).contains("Not pruning 1 topic");
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -26,6 +27,9 @@ import picocli.CommandLine.Mixin;
             "  millrace export > resources.yaml"
         })
 public final class ExportCommand implements Callable<Integer> {
+    /** An export grows with the cluster, and waits for any file that the broker is applying. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
     private final Console console;
 
     @Mixin
@@ -37,7 +41,7 @@ public final class ExportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        JsonObject export = http.httpClient().get(ApplyCommand.PATH);
+        JsonObject export = http.httpClient().withTimeout(TIMEOUT).get(ApplyCommand.PATH);
         String content = export.getString("content");
         content.lines().forEach(console::println);
         console.flush();

@@ -113,7 +113,10 @@ final class ConfigPlanner {
                         diff,
                         RoutePermission.onTopic(Operation.ALTER_CONFIGS, name),
                         new AlterConfig.TopicTarget(name))
-                .withWarnings(losses(current.get().overrides(), diff.after(), brokerAfter));
+                .withWarnings(
+                        current.get().isView()
+                                ? List.of()
+                                : losses(current.get().overrides(), diff.after(), brokerAfter));
         if (diff.removesAny()) {
             resets.add(change);
         } else {
@@ -143,7 +146,7 @@ final class ConfigPlanner {
         });
     }
 
-    private static Change change(
+    private Change change(
             Target target, int line, ConfigDiff diff, RoutePermission permission, AlterConfig.Target owner) {
         return new Change(
                 target,
@@ -152,7 +155,9 @@ final class ConfigPlanner {
                 diff.detail(),
                 diff.removesAny() ? List.of("Configs that the file does not list are reset.") : List.of(),
                 permission,
-                new Action.Metadata<>(Deciders.ALTER_CONFIGS, new AlterConfig(owner, diff.operations(), false)));
+                new Action.Metadata<>(
+                        Deciders.ALTER_CONFIGS,
+                        new AlterConfig(owner, diff.operations(), false, draft.readableTopics())));
     }
 
     /** Returns what the new defaults delete from topics that have no change of their own. */

@@ -4,10 +4,12 @@ import io.millrace.common.text.OneLine;
 import io.millrace.feature.resources.file.Declaration;
 import io.millrace.http.RoutePermission;
 import io.millrace.metadata.ClusterImage;
+import io.millrace.security.access.Access;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** A plan under construction, with the request and the metadata that it is based on. Confined to the planner. */
 final class Draft {
@@ -36,6 +38,12 @@ final class Draft {
 
     boolean canSeeTopic(String name) {
         return request.access().allows(Operation.DESCRIBE, ResourceKind.TOPIC, name);
+    }
+
+    /** Returns the topics whose views the caller may define. The controller's thread evaluates it. */
+    Predicate<String> readableTopics() {
+        Access access = request.access();
+        return name -> access.allows(Operation.READ, ResourceKind.TOPIC, name);
     }
 
     /**

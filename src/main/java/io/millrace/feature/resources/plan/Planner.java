@@ -7,10 +7,12 @@ import io.millrace.http.Problems;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.controller.Controller;
 import io.millrace.metadata.controller.Decision;
+import io.millrace.metadata.service.ViewValidator;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -22,6 +24,7 @@ public final class Planner {
     private final ResourceWorker worker;
     private final Supplier<Controller> controllers;
     private final Optional<SubjectRegistry> registry;
+    private final ViewChecks views;
     private final PasswordChecks passwords = new PasswordChecks();
 
     /**
@@ -34,11 +37,13 @@ public final class Planner {
             BrokerServices services,
             ResourceWorker worker,
             Supplier<Controller> controllers,
-            Optional<SubjectRegistry> registry) {
+            Optional<SubjectRegistry> registry,
+            ViewValidator views) {
         this.services = services;
         this.worker = worker;
         this.controllers = controllers;
         this.registry = registry;
+        this.views = new ViewChecks(views, worker);
     }
 
     /**
@@ -50,20 +55,19 @@ public final class Planner {
         ClusterState state =
                 Problems.valueOf(worker.await(() -> services.metadata().submit(now -> new Decision<>(List.of(), now))));
         Draft draft = new Draft(request, state.image());
-        TopicPlanner topics = new TopicPlanner(draft);
         UserPlanner users = new UserPlanner(draft, passwords, services, worker);
-        topics.createAndGrow();
+        new TopicPlanner(draft).createAndGrow();
         new ConfigPlanner(draft, services.config()).plan();
         SchemaPlanner.plan(draft, registry, worker);
         QuotaPlanner.plan(draft);
-        topics.prune();
+        TopicPruner.plan(draft);
         Optional<Change> ownUser = users.planOthers();
         new AclPlanner(draft, services.access()).plan();
         ownUser.ifPresent(draft::add);
-        return preview(draft.toPlan(), state);
+        return preview(draft.toPlan(), state, request.isOverdue());
     }
 
-    private Plan preview(Plan plan, ClusterState initial) {
+    private Plan preview(Plan plan, ClusterState initial, BooleanSupplier isOverdue) {
         Controller controller = controllers.get();
         List<Change> possible = new ArrayList<>();
         List<PlanError> errors = new ArrayList<>(plan.errors());
@@ -81,7 +85,13 @@ public final class Planner {
                         .ifPresentOrElse(errors::add, () -> possible.add(change));
             }
         }
-        errors.sort(Comparator.comparingInt(PlanError::line));
-        return new Plan(possible, errors, plan.notices());
+        Plan checked =
+                views.check(new Plan(possible, errors, plan.notices()), initial.image(), state.image(), isOverdue);
+        return new Plan(
+                checked.changes(),
+                checked.errors().stream()
+                        .sorted(Comparator.comparingInt(PlanError::line))
+                        .toList(),
+                checked.notices());
     }
 }

@@ -3,25 +3,21 @@ package io.millrace.feature.resources.plan;
 import io.millrace.common.text.Amounts;
 import io.millrace.feature.resources.file.ConfigScope;
 import io.millrace.feature.resources.file.Declaration.Topic;
-import io.millrace.feature.resources.file.Unmanaged;
 import io.millrace.feature.resources.plan.Change.Verb;
 import io.millrace.http.RoutePermission;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.AddPartitions;
 import io.millrace.metadata.controller.ConfigOperation;
 import io.millrace.metadata.controller.CreateTopic;
-import io.millrace.metadata.controller.TopicSelector;
 import io.millrace.security.access.Operation;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 
-/** Plans the creation, growth and deletion of topics. Confined to the planner. */
+/** Plans the creation and growth of topics. Confined to the planner. */
 final class TopicPlanner {
     /** The configs whose value is the name of another topic. */
     private static final List<String> TOPIC_REFERENCES = List.of("view.of", "schedule.target");
@@ -53,7 +49,8 @@ final class TopicPlanner {
                 topic -> compareCounts(topic, draft.image().topic(topic.name()).orElseThrow()));
     }
 
-    private static <T> List<T> referenced(Map<String, String> configs, Map<String, T> topics) {
+    /** Returns those of the topics that the configs name. */
+    static <T> List<T> referenced(Map<String, String> configs, Map<String, T> topics) {
         return TOPIC_REFERENCES.stream()
                 .map(key -> topics.get(configs.getOrDefault(key, "").strip()))
                 .filter(Objects::nonNull)
@@ -74,7 +71,8 @@ final class TopicPlanner {
                 topic.partitions().orElse(CreateTopic.DEFAULT),
                 topic.replicationFactor().orElse(CreateTopic.DEFAULT),
                 Map.of(),
-                configs);
+                configs,
+                draft.readableTopics());
         draft.add(new Change(
                 target(topic.name()),
                 topic.line(),
@@ -115,36 +113,5 @@ final class TopicPlanner {
                         ("The topic has replication factor %d, not %d. Change it with 'millrace partition reassign',"
                                         + " or set replicationFactor to %d.")
                                 .formatted(factor, other, factor))));
-    }
-
-    /** Deletes a topic before those that it refers to. Mirror topics belong to their link, and are kept. */
-    void prune() {
-        if (!draft.request().prune() || draft.file().topics().isEmpty()) {
-            return;
-        }
-        Map<String, TopicRegistration> unlisted = new TreeMap<>(draft.image().topicsByName());
-        unlisted.values()
-                .removeIf(topic -> declared.containsKey(topic.name())
-                        || Unmanaged.isInternal(topic.name())
-                        || !draft.canSeeTopic(topic.name())
-                        || draft.image().mirrors().sourceOf(topic.id()).isPresent());
-        List<String> names = DependencyOrder.of(
-                unlisted.keySet(),
-                name -> referenced(Objects.requireNonNull(unlisted.get(name)).overrides(), unlisted).stream()
-                        .map(TopicRegistration::name)
-                        .toList());
-        Collections.reverse(names);
-        names.forEach(name -> delete(Objects.requireNonNull(unlisted.get(name))));
-    }
-
-    private void delete(TopicRegistration topic) {
-        draft.add(new Change(
-                target(topic.name()),
-                0,
-                Verb.DELETE,
-                Amounts.count(topic.partitions().size(), "partition"),
-                List.of("All records of the topic will be deleted."),
-                RoutePermission.onTopic(Operation.DELETE, topic.name()),
-                new Action.Metadata<>(Deciders.DELETE_TOPICS, new TopicSelector.ById(topic.id()))));
     }
 }

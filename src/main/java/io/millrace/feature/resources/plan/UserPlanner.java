@@ -73,7 +73,8 @@ final class UserPlanner {
             Secret password = user.password().get();
             if (!passwords.isKnown(credentials, password)) {
                 if (hasProgressed && draft.request().isOverdue().getAsBoolean()) {
-                    throw new PlanIncompleteException(index, declared.size());
+                    throw new PlanIncompleteException(
+                            "Compared the passwords of " + index + " of " + declared.size() + " users.");
                 }
                 hasProgressed = true;
             }

@@ -39,6 +39,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -47,6 +48,7 @@ import java.util.stream.Collectors;
  */
 public final class Exporter {
     private static final String DEFAULT_LEVEL = "BACKWARD";
+    private static final Pattern UNQUOTED_VALUE = Pattern.compile("true|false|0|-?[1-9][0-9]{0,14}");
 
     private final ClusterImage image;
     private final Access access;
@@ -92,13 +94,14 @@ public final class Exporter {
     private boolean allows(Operation operation, ResourceKind kind, String name) {
         boolean allowed = access.allows(operation, kind, name);
         if (!allowed) {
-            omissions.add("Topics, groups and subjects that you are not authorized to describe are omitted.");
+            omissions.add(
+                    "Topics, groups and subjects are omitted if you are not authorized to describe them or their configs.");
         }
         return allowed;
     }
 
     private void topics() {
-        List<TopicRegistration> topics = image.topicsByName().values().stream()
+        List<TopicRegistration> topics = image.topicsAndViews()
                 .filter(topic -> !Unmanaged.isInternal(topic.name())
                         && allows(Operation.DESCRIBE, ResourceKind.TOPIC, topic.name())
                         && allows(Operation.DESCRIBE_CONFIGS, ResourceKind.TOPIC, topic.name()))
@@ -106,11 +109,13 @@ public final class Exporter {
                 .toList();
         section("topics", topics, topic -> {
             line(2, "- name: " + quote(topic.name()));
-            line(4, "partitions: " + topic.partitions().size());
-            line(
-                    4,
-                    "replicationFactor: "
-                            + topic.partitions().get(0).targetReplicas().size());
+            if (!topic.isView()) {
+                line(4, "partitions: " + topic.partitions().size());
+                line(
+                        4,
+                        "replicationFactor: "
+                                + topic.partitions().get(0).targetReplicas().size());
+            }
             if (!topic.overrides().isEmpty()) {
                 overrides(4, "configs", ConfigScope.TOPIC, topic.overrides());
             }
@@ -141,8 +146,8 @@ public final class Exporter {
                 .forEach(name -> omissions.add("The config " + name + " is omitted, because it may be a secret."));
         shown.keySet().removeIf(name -> scope.isSecret(name) || Unmanaged.isThrottle(name));
         line(indent, key + (shown.isEmpty() ? ": {}" : ":"));
-        shown.forEach((name, value) -> line(
-                indent + 2, name + ": " + (value.matches("true|false|0|-?[1-9][0-9]{0,14}") ? value : quote(value))));
+        shown.forEach((name, value) ->
+                line(indent + 2, name + ": " + (UNQUOTED_VALUE.matcher(value).matches() ? value : quote(value))));
     }
 
     private void users() {

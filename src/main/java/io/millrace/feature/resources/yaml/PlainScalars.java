@@ -13,6 +13,9 @@ public final class PlainScalars {
     private static final Pattern DATE = Pattern.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}");
     private static final Pattern SAFE = Pattern.compile("[A-Za-z_][A-Za-z0-9_.:*@/-]*+(?<!:)");
 
+    /** Unescaped, it looks like the result of a wrong encoding. */
+    private static final int REPLACEMENT_CHARACTER = 0xFFFD;
+
     private PlainScalars() {}
 
     static boolean isNull(String text) {
@@ -39,7 +42,7 @@ public final class PlainScalars {
         if (text.length() > 1 && SAFE.matcher(text).matches() && otherType(text).isEmpty()) {
             return text;
         }
-        if (text.contains("\"") && text.chars().allMatch(PlainScalars::isPrintable)) {
+        if (text.contains("\"") && text.codePoints().allMatch(PlainScalars::isPrintable)) {
             return "'" + text.replace("'", "''") + "'";
         }
         StringBuilder quoted = new StringBuilder("\"");
@@ -53,12 +56,22 @@ public final class PlainScalars {
                 && !text.endsWith("\n\n")
                 && !text.contains(" \n")
                 && !Character.isWhitespace(text.charAt(0))
-                && text.chars().allMatch(character -> character == '\n' || isPrintable(character));
+                && text.codePoints().allMatch(character -> character == '\n' || isPrintable(character));
     }
 
-    /** Only ASCII is written, so that an export survives any terminal encoding. */
+    /** Characters that a reader cannot see, or that YAML 1.1 reads as line breaks, must be escaped. */
     private static boolean isPrintable(int character) {
-        return character >= ' ' && character <= '~';
+        return switch (Character.getType(character)) {
+            case Character.SPACE_SEPARATOR -> character == ' ';
+            case Character.CONTROL,
+                    Character.FORMAT,
+                    Character.LINE_SEPARATOR,
+                    Character.PARAGRAPH_SEPARATOR,
+                    Character.SURROGATE,
+                    Character.PRIVATE_USE,
+                    Character.UNASSIGNED -> false;
+            default -> character != REPLACEMENT_CHARACTER;
+        };
     }
 
     private static String escape(int character) {

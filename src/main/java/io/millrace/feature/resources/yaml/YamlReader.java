@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.events.AliasEvent;
@@ -36,6 +37,13 @@ public final class YamlReader {
     private static final int MAX_DEPTH = 32;
     private static final String MERGE_KEY = "<<";
     private static final String STRING_TAG = "tag:yaml.org,2002:str";
+
+    /** Spaces that text copied from a web page or a chat can have. To YAML they are letters. */
+    private static final Pattern UNICODE_SPACE = Pattern.compile("[\\p{Zs}\\u200b\\u2060\\ufeff&&[^ ]]");
+
+    /** Such a space where it was meant as indentation or as a separator, and not as part of the text. */
+    private static final Pattern MISPLACED_SPACE =
+            Pattern.compile("(?<=^|^-|:)" + UNICODE_SPACE + "|" + UNICODE_SPACE + "$");
 
     private final Iterator<Event> events;
     private final Map<String, Anchored> anchors = new HashMap<>();
@@ -79,23 +87,39 @@ public final class YamlReader {
 
     private static InvalidFileException syntaxError(String text, MarkedYamlEngineException malformed) {
         int line = line(malformed.getProblemMark());
-        String source = text.lines().skip(Math.max(0, line - 1)).findFirst().orElse("");
+        String source = sourceLine(text, line);
         if (source.contains("\t")) {
             return new InvalidFileException(line, "The line has a tab, which YAML does not allow here. Use spaces.");
         }
-        if (source.contains("\u00a0")) {
-            return new InvalidFileException(line, "The line has a no-break space (U+00A0). Use ordinary spaces.");
+        int begin = line(malformed.getContextMark());
+        Optional<InvalidFileException> space = spaceError(UNICODE_SPACE, source, line)
+                .or(() -> spaceError(MISPLACED_SPACE, sourceLine(text, begin), begin));
+        if (space.isPresent()) {
+            return space.get();
         }
         String context = String.valueOf(malformed.getContext());
         if (context.contains("alias")) {
             return new InvalidFileException(line, "A value that begins with * must be in quotes, such as \"*\".");
         }
-        int begin = line(malformed.getContextMark());
         return new InvalidFileException(
                 line,
                 "Invalid YAML: " + EmbeddedMessage.asClause(malformed.getProblem())
                         + (begin > 0 && begin != line ? " (" + context + " that begins on line " + begin + ")" : "")
                         + ". Check the indentation, the colons and the quotes.");
+    }
+
+    private static String sourceLine(String text, int line) {
+        return line == 0 ? "" : text.lines().skip(line - 1).findFirst().orElse("");
+    }
+
+    private static Optional<InvalidFileException> spaceError(Pattern spaces, String text, int line) {
+        return spaces.matcher(text).results().findFirst().map(found -> {
+            int space = found.group().charAt(0);
+            return new InvalidFileException(
+                    line,
+                    "The line has a %s (U+%04X), which YAML reads as text. Use ordinary spaces."
+                            .formatted(space == '\u00a0' ? "no-break space" : "special space", space));
+        });
     }
 
     private static int line(Optional<Mark> mark) {
@@ -145,6 +169,11 @@ public final class YamlReader {
 
     private Scalar scalar(ScalarEvent event, int line) {
         rejectTag(event.getTag().filter(tag -> !tag.equals(STRING_TAG)), line);
+        if (event.isPlain()) {
+            spaceError(MISPLACED_SPACE, event.getValue(), line).ifPresent(error -> {
+                throw error;
+            });
+        }
         count(line, 1, event.getValue().length());
         return new Scalar(
                 line, event.getValue(), event.isPlain() && event.getTag().isEmpty());

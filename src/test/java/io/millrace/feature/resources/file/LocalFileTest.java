@@ -10,6 +10,8 @@ import io.millrace.common.Secret;
 import io.millrace.feature.resources.file.Declaration.Topic;
 import io.millrace.feature.resources.yaml.InvalidFileException;
 import io.millrace.feature.resources.yaml.PlainScalars;
+import io.millrace.feature.resources.yaml.YamlNode;
+import io.millrace.feature.resources.yaml.YamlReader;
 import io.millrace.testkit.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,6 +55,13 @@ class LocalFileTest {
                 arguments("topics:\n- name: a\n  partitions: [1]", 3, "is a list"),
                 arguments("topics:\n- name: a\n  partitions: 010", 3, "leading zeros"),
                 arguments("topics:\n\t- name: a", 2, "tab"),
+                arguments("topics:\n\u00a0\u00a0- name: a", 2, "no-break space"),
+                arguments("topics:\n- name: a\n\u00a0 partitions: 1", 3, "no-break space"),
+                arguments("topics:\n-\u00a0name: a", 2, "no-break space"),
+                arguments("topics: []\n\u00a0\nusers: []", 2, "no-break space"),
+                arguments("topics:\n\u3000a: {}", 2, "U+3000"),
+                arguments("users:\n- name:\u00a0hunter2", 2, "no-break space"),
+                arguments("users:\n- name: a\u00a0\n", 2, "no-break space"),
                 arguments("topics:\n- name: no", 2, "a boolean"),
                 arguments("topics:\n- name: 1e3", 2, "a number"),
                 arguments("topics:\n  010: {}", 2, "a number"),
@@ -117,6 +126,15 @@ class LocalFileTest {
         assertThat(topic.name()).isEqualTo("no");
         assertThat(topic.partitions()).contains(3);
         assertThat(topic.configs()).isEqualTo(Map.of("retention.ms", "86400000", "segment.ms", "604800000"));
+    }
+
+    @Test
+    void readsSurrogatePairsThatCrossTheParsersBuffer() {
+        for (String prefix : new String[] {"", "a"}) {
+            String text = prefix + "\uD83D\uDE00".repeat(2_000);
+
+            assertThat(YamlReader.read(PlainScalars.quote(text))).isEqualTo(new YamlNode.Scalar(1, text, false));
+        }
     }
 
     @Test
