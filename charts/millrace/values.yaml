@@ -130,6 +130,7 @@ serviceAccount:
   create: true
   name: ""
   # For cloud identities, such as eks.amazonaws.com/role-arn or iam.gke.io/gcp-service-account.
+  # Also set the broker config remote.store.credentials.provider.
   annotations: {}
 
 # required puts every broker on a different node. preferred also allows fewer nodes than brokers.

@@ -91,6 +91,11 @@ public final class BrokerConfig {
         return new IgnoredKafkaConfigs(layers.staticConfigs()).logMessage();
     }
 
+    /** Returns an error message if a listener names a Kafka security plugin, which the broker would ignore. */
+    public Optional<String> listenerPluginError() {
+        return new IgnoredKafkaConfigs(layers.staticConfigs()).listenerPluginError(this);
+    }
+
     /** Returns a log message about values that appear to end in a comment, or empty if there are none. */
     public Optional<String> trailingCommentsWarning() {
         return TrailingComments.warning(layers.staticConfigs());

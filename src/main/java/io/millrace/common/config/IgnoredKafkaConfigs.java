@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Checks the ignored Kafka broker configs for values that the broker must not ignore silently. Immutable. */
@@ -60,11 +61,20 @@ record IgnoredKafkaConfigs(Map<String, String> values) {
                             + " segments is not supported. If server-side encryption is sufficient, enable it on the bucket"
                             + " and remove this config.");
         }
+        return pluginError(config, SECURITY_PLUGIN_KEYS::contains);
+    }
+
+    /** Returns an error message if a listener names a security plugin class of its own. */
+    Optional<String> listenerPluginError(BrokerConfig config) {
+        return pluginError(config, IgnoredKafkaConfigs::namesListenerPlugin);
+    }
+
+    private Optional<String> pluginError(BrokerConfig config, Predicate<String> namesPlugin) {
         boolean guarded = config.listeners().stream()
                 .anyMatch(listener -> config.protocol(listener) != SecurityProtocol.PLAINTEXT);
         return values.keySet().stream()
                 .sorted()
-                .filter(IgnoredKafkaConfigs::namesSecurityPlugin)
+                .filter(namesPlugin)
                 .filter(name -> guarded && !value(name).isBlank() && !BUILT_IN_PLUGINS.contains(value(name)))
                 .findFirst()
                 .map(name -> "Invalid value '" + value(name) + "' for " + name
@@ -72,9 +82,9 @@ record IgnoredKafkaConfigs(Map<String, String> values) {
                         + " the plugin.");
     }
 
-    private static boolean namesSecurityPlugin(String name) {
+    private static boolean namesListenerPlugin(String name) {
         return SECURITY_PLUGIN_KEYS.stream()
-                .anyMatch(key -> name.equals(key) || (name.startsWith("listener.name.") && name.endsWith("." + key)));
+                .anyMatch(key -> name.startsWith("listener.name.") && name.endsWith("." + key));
     }
 
     /** Returns the given values with the controller listeners removed. */

@@ -64,7 +64,7 @@ public record RemoteAccessConfig(
 
     static RemoteAccessConfig of(ConfigValues values) {
         return new RemoteAccessConfig(
-                CredentialProvider.valueOf(constant(values.enumValue(PROVIDER))),
+                provider(values),
                 optionalText(values, "remote.store.credentials.endpoint"),
                 optionalText(values, ROLE),
                 optionalText(values, TOKEN_FILE),
@@ -77,6 +77,14 @@ public record RemoteAccessConfig(
                         values.secret("remote.store.proxy.password"),
                         optionalText(values, "remote.store.proxy.exclude").orElse(""),
                         values.flag("remote.store.proxy.from.environment")));
+    }
+
+    /** A platform sets the variables of an identity for the whole pod, so they alone must not end anonymous access. */
+    private static CredentialProvider provider(ConfigValues values) {
+        if (optionalText(values, PROVIDER).isPresent()) {
+            return CredentialProvider.valueOf(constant(values.enumValue(PROVIDER)));
+        }
+        return firstSet(values, ROLE, TOKEN_FILE).isPresent() ? CredentialProvider.AUTO : CredentialProvider.STATIC;
     }
 
     private static String constant(String value) {

@@ -38,6 +38,7 @@ import org.slf4j.LoggerFactory;
 public final class SaslPolicy {
     private static final Logger log = LoggerFactory.getLogger(SaslPolicy.class);
     private static final String GSSAPI = KerberosAcceptor.MECHANISM;
+    private static final String FILE_USERS = "sasl.jaas.file.users.enable";
     private static final String PLAIN = "PLAIN";
     private static final String TOKEN = "OAUTHBEARER";
     private static final List<String> PASSWORD_MECHANISMS = List.of("SCRAM-SHA-512", "SCRAM-SHA-256", PLAIN);
@@ -51,6 +52,7 @@ public final class SaslPolicy {
     private final List<String> mechanisms;
     private final Optional<IdentityProvider> identityProvider;
     private final Optional<KerberosAcceptor> kerberos;
+    private final boolean hasFileUsers;
     private final TokenDirectory tokens;
     /** The passwords in the listener's JAAS configuration, by mechanism and user. */
     private final Map<String, Map<String, Secret>> jaasUsers = new HashMap<>();
@@ -88,7 +90,7 @@ public final class SaslPolicy {
         this.tokens = tokens;
         List<String> enabled = port.texts("sasl.enabled.mechanisms");
         this.kerberos = enabled.isEmpty() || enabled.contains(GSSAPI)
-                ? KerberosAcceptor.of(port, listener.name(), jaasFile)
+                ? kerberos(port, listener, jaasFile, identityProvider.isPresent())
                 : Optional.empty();
         this.supportedMechanisms = Stream.of(
                         PASSWORD_MECHANISMS.stream(),
@@ -101,20 +103,14 @@ public final class SaslPolicy {
             throw new IllegalArgumentException("None of the mechanisms in " + port.nameOf("sasl.enabled.mechanisms")
                     + " is supported, so no client could authenticate on listener " + listener.name()
                     + ". The supported mechanisms are " + String.join(", ", PASSWORD_MECHANISMS) + ", " + TOKEN
-                    + " if sasl.oauthbearer.jwks.endpoint.url is set, and " + GSSAPI + " if " + kerberosSources()
+                    + " if sasl.oauthbearer.jwks.endpoint.url is set, and " + GSSAPI + " if " + kerberosSources(port)
                     + ".");
         }
-        if (kerberos.isEmpty() && enabled.contains(GSSAPI)) {
-            log.warn(
-                    "GSSAPI authentication is unavailable on listener {} unless {}",
-                    listener.name(),
-                    kerberosSources());
-        }
+        Map<String, Secret> fileUsers = fileUsers(port, listener, jaasFile);
+        this.hasFileUsers = !fileUsers.isEmpty();
         for (String mechanism : PASSWORD_MECHANISMS) {
-            Map<String, Secret> defined = mechanism.equals(PLAIN)
-                            && port.secret("plain.sasl.jaas.config").isEmpty()
-                    ? jaasFile.plainUsers(listener.name())
-                    : jaasUsers(port, mechanism);
+            Map<String, Secret> defined =
+                    mechanism.equals(PLAIN) && hasFileUsers ? fileUsers : jaasUsers(port, mechanism);
             jaasUsers.put(mechanism, defined);
             users.put(mechanism, new ListenerUserDirectory(clusterUsers, defined));
         }
@@ -122,7 +118,55 @@ public final class SaslPolicy {
         this.failures = new FailedLogins(clock, port.integer("connection.failed.authentication.delay.ms"));
     }
 
-    private String kerberosSources() {
+    /** Returns whether GSSAPI is the only mechanism with which a client could authenticate on a listener. */
+    public static boolean dependsOnKerberos(PortConfig port, boolean hasIdentityProvider) {
+        List<String> enabled = port.texts("sasl.enabled.mechanisms");
+        return enabled.contains(GSSAPI)
+                && enabled.stream().noneMatch(PASSWORD_MECHANISMS::contains)
+                && !(hasIdentityProvider && enabled.contains(TOKEN));
+    }
+
+    /** An unusable Kerberos config prevents startup only if the listener has no other mechanism. */
+    private static Optional<KerberosAcceptor> kerberos(
+            PortConfig port, Listener listener, JaasFile jaasFile, boolean hasIdentityProvider) {
+        if (dependsOnKerberos(port, hasIdentityProvider)) {
+            return KerberosAcceptor.of(port, listener.name(), jaasFile);
+        }
+        try {
+            Optional<KerberosAcceptor> acceptor = KerberosAcceptor.of(port, listener.name(), jaasFile);
+            if (acceptor.isEmpty() && port.texts("sasl.enabled.mechanisms").contains(GSSAPI)) {
+                log.warn(
+                        "GSSAPI authentication is unavailable on listener {} unless {}",
+                        listener.name(),
+                        kerberosSources(port));
+            }
+            return acceptor;
+        } catch (IllegalArgumentException unusable) {
+            log.error(
+                    "{} Listener {} does not offer GSSAPI until you correct this and restart the broker.",
+                    unusable.getMessage(),
+                    listener.name());
+            return Optional.empty();
+        }
+    }
+
+    private static Map<String, Secret> fileUsers(PortConfig port, Listener listener, JaasFile jaasFile) {
+        Map<String, Secret> defined = jaasFile.plainUsers(listener.name());
+        if (defined.isEmpty() || !port.secret("plain.sasl.jaas.config").isEmpty()) {
+            return Map.of();
+        }
+        if (!new PortConfig(port.node(), "").flag(FILE_USERS)) {
+            log.warn(
+                    "Listener {} ignores the users in the JAAS file {}. To accept them, set {}=true.",
+                    listener.name(),
+                    jaasFile.location(),
+                    FILE_USERS);
+            return Map.of();
+        }
+        return defined;
+    }
+
+    private static String kerberosSources(PortConfig port) {
         return port.prefix() + "gssapi.sasl.jaas.config or the KafkaServer section of the file in -D"
                 + JaasFile.PROPERTY + " contains a Krb5LoginModule";
     }
@@ -150,6 +194,11 @@ public final class SaslPolicy {
     /** Returns the passwords in the listener's config, by user. Empty if password authentication is not enabled. */
     public Map<String, Secret> passwords() {
         return mechanisms.isEmpty() || mechanisms.contains(PLAIN) ? jaasUsers.getOrDefault(PLAIN, Map.of()) : Map.of();
+    }
+
+    /** Returns whether the {@link #passwords} are from the static JAAS file. */
+    public boolean hasFileUsers() {
+        return hasFileUsers;
     }
 
     private UserDirectory directory(String mechanism) {

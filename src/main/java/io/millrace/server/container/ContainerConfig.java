@@ -103,6 +103,10 @@ public final class ContainerConfig {
         KraftQuorum quorum = new KraftQuorum(settings, container);
         quorum.apply();
         BrokerConfig config = settings.sources().load();
+        Optional<String> pluginError = config.listenerPluginError();
+        if (pluginError.isPresent()) {
+            throw new ConfigException(pluginError.get());
+        }
         KafkaSecurity security = new KafkaSecurity(settings, config);
         security.useJaasFile(container.systemProperties());
         security.protectHttp();

@@ -18,7 +18,6 @@ import io.millrace.security.delegation.DelegationTokens;
 import io.millrace.security.issuer.IdentityProvider;
 import io.millrace.security.issuer.IdentityProviders;
 import io.millrace.security.issuer.OidcLoginFlow;
-import io.millrace.security.kerberos.KerberosAcceptor;
 import io.millrace.security.keys.UnusableKeysException;
 import io.millrace.security.login.JaasFile;
 import io.millrace.security.login.TokenDirectory;
@@ -31,12 +30,14 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -113,18 +114,19 @@ public final class PortSecurity {
             }
             TokenDirectory ofCluster =
                     ClusterTokenDirectory.of(config.delegationTokens().secretKey(), () -> tokens, clock);
-            return new SaslPolicy(port, listener, () -> users, ofCluster, issuer, jaasFile(port, listener), clock);
+            JaasFile file = jaasFile(port, listener, issuer.isPresent());
+            return new SaslPolicy(port, listener, () -> users, ofCluster, issuer, file, clock);
         } catch (IllegalArgumentException unusable) {
             throw new IOException(unusable.getMessage(), unusable);
         }
     }
 
     /** An unusable file prevents startup only if the listener depends on it for Kerberos. */
-    private static JaasFile jaasFile(PortConfig port, Listener listener) {
+    private static JaasFile jaasFile(PortConfig port, Listener listener, boolean hasIdentityProvider) {
         try {
             return JaasFile.of(System.getProperties());
         } catch (IllegalArgumentException unusable) {
-            if (port.texts("sasl.enabled.mechanisms").contains(KerberosAcceptor.MECHANISM)
+            if (SaslPolicy.dependsOnKerberos(port, hasIdentityProvider)
                     && port.secret("gssapi.sasl.jaas.config").isEmpty()) {
                 throw unusable;
             }
@@ -240,16 +242,14 @@ public final class PortSecurity {
 
     /**
      * Returns the passwords of users defined in listener configs, which also apply to HTTP. The first listener that
-     * defines a user wins.
+     * defines a user wins, but the static JAAS file never overrides a config.
      */
     public Map<String, Secret> passwords(BrokerConfig config) {
         Map<String, Secret> passwords = new HashMap<>();
-        for (Listener listener : config.listeners()) {
-            SaslPolicy policy = policies.get(listener.name());
-            if (policy != null) {
-                policy.passwords().forEach(passwords::putIfAbsent);
-            }
-        }
+        config.listeners().stream()
+                .flatMap(listener -> Stream.ofNullable(policies.get(listener.name())))
+                .sorted(Comparator.comparing(SaslPolicy::hasFileUsers))
+                .forEachOrdered(policy -> policy.passwords().forEach(passwords::putIfAbsent));
         return passwords;
     }
 

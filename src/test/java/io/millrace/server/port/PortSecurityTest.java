@@ -1,9 +1,19 @@
 package io.millrace.server.port;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.millrace.common.Secret;
 import io.millrace.common.SystemClock;
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.security.login.JaasFile;
+import io.millrace.security.login.JaasModule;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,5 +35,44 @@ class PortSecurityTest {
 
         assertThat(new PortSecurity(config, SystemClock.INSTANCE).warning().isPresent())
                 .isEqualTo(warns);
+    }
+
+    @Test
+    void anUnusableKeytabPreventsStartupOnlyWithoutAnotherMechanism(@TempDir Path dir) throws Exception {
+        BrokerConfig config = BrokerConfig.defaults()
+                .with("listeners", "SASL_PLAINTEXT://127.0.0.1:9092")
+                .with("listener.name.sasl_plaintext.plain.sasl.jaas.config", JAAS)
+                .with(
+                        "listener.name.sasl_plaintext.gssapi.sasl.jaas.config",
+                        JaasModule.KERBEROS + " required keyTab=\"" + dir + "/none\" principal=\"kafka/host\";");
+
+        assertThat(passwords(config)).containsKey("admin");
+        assertThat(passwords(config.with("sasl.enabled.mechanisms", "GSSAPI,PLAIN")))
+                .containsKey("admin");
+        assertThatThrownBy(() -> passwords(config.with("sasl.enabled.mechanisms", "GSSAPI")))
+                .hasMessageContaining("none does not exist");
+    }
+
+    @Test
+    void usersOfTheJaasFileAreOptionalAndNeverOverrideAConfig(@TempDir Path dir) throws Exception {
+        Path file = Files.writeString(
+                dir.resolve("jaas.conf"),
+                "KafkaServer { x.PlainLoginModule required user_admin=other user_ann=other; };");
+        BrokerConfig config = BrokerConfig.defaults()
+                .with("listener.security.protocol.map", "FIRST:SASL_PLAINTEXT,SECOND:SASL_PLAINTEXT")
+                .with("listeners", "FIRST://127.0.0.1:9092,SECOND://127.0.0.1:9093")
+                .with("listener.name.second.plain.sasl.jaas.config", JAAS);
+        System.setProperty(JaasFile.PROPERTY, file.toString());
+        try {
+            assertThat(passwords(config)).isEqualTo(Map.of("admin", Secret.of("secret")));
+            assertThat(passwords(config.with("sasl.jaas.file.users.enable", "true")))
+                    .isEqualTo(Map.of("admin", Secret.of("secret"), "ann", Secret.of("other")));
+        } finally {
+            System.clearProperty(JaasFile.PROPERTY);
+        }
+    }
+
+    private static Map<String, Secret> passwords(BrokerConfig config) throws IOException {
+        return new PortSecurity(config, SystemClock.INSTANCE).passwords(config);
     }
 }

@@ -41,6 +41,13 @@ final class AuthenticationKeys {
                         .withoutDefault()
                         .asSensitive(),
                 broker(
+                        "sasl.jaas.file.users.enable",
+                        BOOLEAN,
+                        "false",
+                        any(),
+                        "Whether the users of a PlainLoginModule in the static JAAS file (java.security.auth.login.config) can"
+                                + " authenticate, on listeners that have no sasl.jaas.config for PLAIN and over HTTP."),
+                broker(
                                 "sasl.kerberos.service.name",
                                 STRING,
                                 "",

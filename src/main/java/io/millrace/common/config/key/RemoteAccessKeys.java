@@ -16,13 +16,15 @@ final class RemoteAccessKeys {
     static List<ConfigKey> all() {
         return List.of(
                 broker(
-                        "remote.store.credentials.provider",
-                        STRING,
-                        "auto",
-                        oneOf("auto", "static", "web-identity", "container", "instance", "gcp"),
-                        "The source of the credentials for the object store. With auto, it is the first of static keys,"
-                                + " web identity and container credentials that is configured. The metadata services of"
-                                + " EC2 (instance) and Google Cloud (gcp) are used only if they are selected here."),
+                                "remote.store.credentials.provider",
+                                STRING,
+                                "",
+                                oneOf("auto", "static", "web-identity", "container", "instance", "gcp"),
+                                "The source of the credentials for the object store. If not set, requests use static keys or"
+                                        + " remote.store.role.arn, or else are anonymous. With auto, the broker also detects web"
+                                        + " identity and container credentials in its environment. The metadata services of"
+                                        + " EC2 (instance) and Google Cloud (gcp) are used only if they are selected here.")
+                        .withoutDefault(),
                 text(
                         "remote.store.credentials.endpoint",
                         "The URL of STS, the container credentials endpoint or the metadata service, depending on"

@@ -43,6 +43,9 @@ final class MockCloud implements AutoCloseable {
 
     /** Sets what the platform would set for a provider, with the mock in place of the real service. */
     void use(String provider) {
+        if (provider.equals("web-identity") || provider.equals("container")) {
+            configs.put("remote.store.credentials.provider", "auto");
+        }
         switch (provider) {
             case "web-identity" ->
                 environment.putAll(Map.of(

@@ -13,9 +13,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The choice of a provider and its endpoint. These tests only compute URLs, and have no client that could use them. */
 class StoreIdentityTest {
-    private static final String WEB = "AWS_ROLE_ARN=r AWS_WEB_IDENTITY_TOKEN_FILE=f ";
-    private static final String FULL_URI = "AWS_CONTAINER_CREDENTIALS_FULL_URI=";
-    private static final String RELATIVE_URI = "AWS_CONTAINER_CREDENTIALS_RELATIVE_URI=";
+    private static final String AUTO = "credentials.provider=auto ";
+    private static final String WEB_VARIABLES = "AWS_ROLE_ARN=r AWS_WEB_IDENTITY_TOKEN_FILE=f ";
+    private static final String WEB = AUTO + WEB_VARIABLES;
+    private static final String FULL_URI = AUTO + "AWS_CONTAINER_CREDENTIALS_FULL_URI=";
+    private static final String RELATIVE_URI = AUTO + "AWS_CONTAINER_CREDENTIALS_RELATIVE_URI=";
 
     /** Splits pairs at spaces. Lower-case names are configs without their prefix, and the others are variables. */
     private static Map<String, String> pairs(String text, boolean configs) {
@@ -37,7 +39,8 @@ class StoreIdentityTest {
     @ParameterizedTest
     @CsvSource({
         "'', STATIC",
-        "AWS_EC2_METADATA_SERVICE_ENDPOINT=http://127.0.0.1 GCE_METADATA_HOST=127.0.0.1, STATIC",
+        WEB_VARIABLES + "AWS_CONTAINER_CREDENTIALS_RELATIVE_URI=/a, STATIC",
+        AUTO + "AWS_EC2_METADATA_SERVICE_ENDPOINT=http://127.0.0.1 GCE_METADATA_HOST=127.0.0.1, STATIC",
         WEB + "AWS_ACCESS_KEY_ID=k, STATIC",
         WEB + "credentials.file=f, STATIC",
         WEB + "credentials.provider=static, STATIC",
