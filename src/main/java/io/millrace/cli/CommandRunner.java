@@ -160,7 +160,12 @@ public final class CommandRunner {
             printError(unusable.message());
             return unusable.exitCode();
         }
-        return new CommandLine.RunLast().execute(parsed);
+        try {
+            return new CommandLine.RunLast().execute(parsed);
+        } catch (LinkageError unusable) { // Picocli passes only exceptions to its handler.
+            String message = ClientConfigErrors.explainPluginError(unusable).orElseThrow(() -> unusable);
+            return handleFailure(CommandFailure.failed(message, unusable), parsed.commandSpec());
+        }
     }
 
     private Optional<LogLevel> logLevelFromEnv() {

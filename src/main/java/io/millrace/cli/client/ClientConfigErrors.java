@@ -100,6 +100,11 @@ public final class ClientConfigErrors {
                 : general;
     }
 
+    /** Returns the message for an error that a SASL plugin caused, or empty if no plugins are loaded. */
+    public static Optional<String> explainPluginError(LinkageError thrown) {
+        return ClientPlugins.LOADED.explain(thrown);
+    }
+
     private static Optional<String> missingDependency(List<Throwable> causes) {
         if (has(causes, LinkageError.class)) {
             return ClientPlugins.LOADED.explain(causes.get(0));

@@ -49,7 +49,8 @@ public final class TicketProbe {
         }
     }
 
-    private static Subject login(AppConfigurationEntry module) throws LoginException {
+    /** Logs in without prompting for a password. Blocks. */
+    public static Subject login(AppConfigurationEntry module) throws LoginException {
         LoginContext context = new LoginContext(
                 "KafkaClient",
                 null,

@@ -247,13 +247,17 @@ public final class MirrorResource {
         return new NameFilter(wanted.isEmpty() ? List.of("*") : wanted, body.texts("without_" + what));
     }
 
-    /** Reports an error from the source cluster as an error of the request. */
+    /** Reports an error from the source cluster or in the link's config as an error of the request. */
     static <T> Future<T> mapSourceErrors(Supplier<Future<T>> question) {
         return Future.succeededFuture()
                 .compose(begin -> question.get())
                 .recover(failed -> Future.failedFuture(
                         failed instanceof MirrorSourceException trouble
-                                ? new RequestRejectedException(ProblemCode.SOURCE_TROUBLE, trouble.errorMessage())
+                                ? new RequestRejectedException(
+                                        trouble.isInvalidConfig()
+                                                ? ProblemCode.BAD_REQUEST
+                                                : ProblemCode.SOURCE_TROUBLE,
+                                        trouble.errorMessage())
                                 : failed));
     }
 

@@ -36,9 +36,10 @@ final class KafkaSource implements MirrorSource {
     private final AtomicBoolean started = new AtomicBoolean();
 
     KafkaSource(Vertx vertx, SourceSettings settings, Consumer<SourceLeaderEpoch> terms) {
-        this.admin = new SourceAdmin(vertx, settings);
+        SourceLogin login = new SourceLogin(vertx, settings);
+        this.admin = new SourceAdmin(vertx, settings, login);
         this.groups = new SourceGroups(admin, settings.link().address());
-        this.stream = new SourceStream(settings, terms);
+        this.stream = new SourceStream(settings, login, terms);
         this.name = settings.link().name();
     }
 

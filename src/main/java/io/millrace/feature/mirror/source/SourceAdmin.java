@@ -26,7 +26,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -52,8 +51,10 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.SaslConfigs;
+import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
@@ -74,6 +75,7 @@ final class SourceAdmin {
     private final Vertx vertx;
     private final MirrorLink link;
     private final SourceSettings settings;
+    private final SourceLogin login;
     private final AtomicReference<@Nullable Admin> client = new AtomicReference<>();
     private volatile boolean closed;
     /**
@@ -82,10 +84,13 @@ final class SourceAdmin {
      */
     private volatile boolean hasResponded;
 
-    SourceAdmin(Vertx vertx, SourceSettings settings) {
+    private volatile boolean usesPlugin;
+
+    SourceAdmin(Vertx vertx, SourceSettings settings, SourceLogin login) {
         this.vertx = vertx;
         this.link = settings.link();
         this.settings = settings;
+        this.login = login;
     }
 
     <T> Future<T> call(Function<Admin, KafkaFuture<T>> question) {
@@ -115,10 +120,14 @@ final class SourceAdmin {
     }
 
     private MirrorSourceException failure(Throwable thrown, String right) {
+        Throwable cause = SourceErrors.cause(thrown);
+        if (!closed && (cause instanceof TimeoutException || cause instanceof AuthenticationException)) {
+            login.onConnectionFailure();
+        }
         return settings.plugins()
                 .missingDependency()
-                .filter(missing -> !hasResponded && SourceErrors.isClientThreadDead(thrown))
-                .map(missing -> new MirrorSourceException(missing, thrown))
+                .filter(missing -> usesPlugin && !hasResponded && cause instanceof TimeoutException)
+                .map(missing -> new MirrorSourceException(missing, thrown, true))
                 .orElseGet(() -> SourceErrors.toException(link.address(), thrown, right, hasResponded));
     }
 
@@ -149,7 +158,8 @@ final class SourceAdmin {
         Admin made = settings.withClientConfig(config -> {
             requireReachable(config);
             requireTicket(config);
-            return Admin.create(config);
+            usesPlugin = SourceLogin.usesPlugin(config, settings.plugins());
+            return create(config);
         });
         if (closed || !client.compareAndSet(null, made)) {
             made.close(Duration.ZERO);
@@ -159,6 +169,17 @@ final class SourceAdmin {
             throw new KafkaException("the link is being closed");
         }
         return first;
+    }
+
+    private static Admin create(Map<String, Object> config) {
+        Admin made = Admin.create(config);
+        try {
+            SourceLogin.requireMechanism(new AdminClientConfig(config));
+            return made;
+        } catch (ConfigException unknown) {
+            made.close(Duration.ZERO);
+            throw unknown;
+        }
     }
 
     /** Fails fast if nothing is listening. The client would otherwise retry until the request times out. */
@@ -178,10 +199,7 @@ final class SourceAdmin {
     /** Fails fast if the link uses Kerberos and gets no service ticket. */
     private void requireTicket(Map<String, Object> settings) {
         AdminClientConfig config = new AdminClientConfig(settings);
-        if (config.getString(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG)
-                        .toUpperCase(Locale.ROOT)
-                        .startsWith("SASL_")
-                && config.getString(SaslConfigs.SASL_MECHANISM).equals(SaslConfigs.GSSAPI_MECHANISM)) {
+        if (SourceLogin.usesKerberos(config)) {
             Optional<String> failure = TicketProbe.failure(
                     JaasContext.loadClientContext(config.values())
                             .configurationEntries()

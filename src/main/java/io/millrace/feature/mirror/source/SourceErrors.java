@@ -1,13 +1,20 @@
 package io.millrace.feature.mirror.source;
 
 import io.millrace.common.EmbeddedMessage;
+import io.millrace.common.FileErrorMessages;
 import io.millrace.feature.mirror.runtime.MirrorSourceException;
 import io.millrace.security.kerberos.KerberosClientErrors;
+import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
@@ -25,6 +32,13 @@ final class SourceErrors {
      * password.
      */
     private static final String JAAS_PARSE_ERROR = "JAAS config";
+
+    /** The errors in a config for which Kafka's client throws no {@link ConfigException}. */
+    private static final Pattern CONFIG_ERROR =
+            Pattern.compile(JAAS_PARSE_ERROR + "|No serviceName defined|Conflicting serviceName");
+
+    private static final Pattern KEYSTORE_ERROR =
+            Pattern.compile("Failed to load (?:PEM )?SSL keystore (.+?)(?: of type \\S+)?");
 
     private SourceErrors() {}
 
@@ -55,15 +69,40 @@ final class SourceErrors {
         return cause;
     }
 
-    /** Returns whether a request failed because an error ended the thread of the admin client. */
-    static boolean isClientThreadDead(Throwable thrown) {
-        return String.valueOf(cause(thrown).getMessage()).contains("AdminClient thread");
+    static MirrorSourceException toException(String address, Throwable thrown) {
+        if (thrown instanceof MirrorSourceException explained) {
+            return explained;
+        }
+        Throwable cause = cause(thrown);
+        return new MirrorSourceException(message(address, cause), thrown, isInvalidConfig(cause));
     }
 
-    static MirrorSourceException toException(String address, Throwable thrown) {
-        return thrown instanceof MirrorSourceException explained
-                ? explained
-                : new MirrorSourceException(message(address, cause(thrown)), thrown);
+    /** Kafka's client also reports a host name that does not resolve as an invalid config, but that can be temporary. */
+    private static boolean isInvalidConfig(Throwable cause) {
+        String message = String.valueOf(cause.getMessage());
+        return cause instanceof ConfigException
+                ? !message.contains("No resolvable bootstrap urls")
+                : CONFIG_ERROR.matcher(message).find();
+    }
+
+    /** Explains the failure of a client if it could not load its keystore or truststore. Kafka calls both a keystore. */
+    static Optional<String> ofKeystore(Throwable thrown, Supplier<Map<String, Object>> config) {
+        for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
+            Matcher failed = KEYSTORE_ERROR.matcher(String.valueOf(cause.getMessage()));
+            if (failed.matches()) {
+                String path = failed.group(1);
+                Object truststore = config.get().get(SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG);
+                String store = path.equals(String.valueOf(truststore).trim()) ? "truststore" : "keystore";
+                String reason = cause.getCause() instanceof IOException unreadable
+                        ? FileErrorMessages.describe(unreadable)
+                        : "its content is invalid";
+                return Optional.of(
+                        ("this broker cannot load the %s %s (ssl.%s.location): %s. The file must exist on every"
+                                        + " broker and match the link's other ssl.%s.* configs.")
+                                .formatted(store, path, store, reason, store));
+            }
+        }
+        return Optional.empty();
     }
 
     static String ofKerberos(String address, String explanation) {

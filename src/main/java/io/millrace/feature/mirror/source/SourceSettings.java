@@ -30,13 +30,14 @@ record SourceSettings(MirrorLink link, Optional<Path> directory, SaslPlugins plu
     /**
      * Runs an action that creates a client from the config, with the SASL plugins available. Blocks.
      *
-     * @throws ConfigException if the config is not allowed, or if a plugin that it needs is unusable
+     * @throws ConfigException if the config is not allowed, or if a plugin or a keystore that it needs is unusable
      */
     <T> T withClientConfig(Function<Map<String, Object>, T> action) {
         try {
             return plugins.call(() -> action.apply(read()));
         } catch (RuntimeException | LinkageError failure) {
-            Optional<String> explained = plugins.explain(failure);
+            Optional<String> explained =
+                    plugins.explain(failure).or(() -> SourceErrors.ofKeystore(failure, this::read));
             if (explained.isPresent()) {
                 throw (ConfigException) new ConfigException(explained.get()).initCause(failure);
             }
@@ -49,10 +50,8 @@ record SourceSettings(MirrorLink link, Optional<Path> directory, SaslPlugins plu
         Map<String, Object> local = directory
                 .map(where -> file(where.resolve(link.name() + ".properties")))
                 .orElse(Map.of());
-        Map<String, String> remote = new HashMap<>(link.source());
-        remote.keySet().removeAll(local.keySet());
         Map<String, Object> settings = defaults();
-        settings.putAll(LinkRestrictions.apply(remote, plugins));
+        settings.putAll(LinkRestrictions.apply(link.source(), local, plugins));
         settings.putAll(local);
         return safe(settings);
     }

@@ -60,6 +60,7 @@ final class SourceStream implements Runnable {
 
     private final MirrorLink link;
     private final SourceSettings settings;
+    private final SourceLogin login;
     private final Consumer<SourceLeaderEpoch> epochListener;
     private final Time time = Time.SYSTEM;
     private final Queue<Runnable> events = new ConcurrentLinkedQueue<>();
@@ -81,9 +82,10 @@ final class SourceStream implements Runnable {
 
     private record Limit(boolean paused, long maxBytesPerSecond) {}
 
-    SourceStream(SourceSettings settings, Consumer<SourceLeaderEpoch> epochListener) {
+    SourceStream(SourceSettings settings, SourceLogin login, Consumer<SourceLeaderEpoch> epochListener) {
         this.link = settings.link();
         this.settings = settings;
+        this.login = login;
         this.epochListener = epochListener;
         this.leaders = new SourceLeaders(link, this::onLeaders, this::onUnreachable);
         this.responseHandler = new SourceResponseHandler(link, leaders, time, this::execute);
@@ -374,6 +376,7 @@ final class SourceStream implements Runnable {
     }
 
     private void onUnreachable(String why, List<MirrorFetchState> mirrors) {
+        login.onConnectionFailure();
         mirrors.forEach(mirror -> mirror.partition().markStalled(why));
     }
 }

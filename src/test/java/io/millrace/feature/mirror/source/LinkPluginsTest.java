@@ -2,7 +2,9 @@ package io.millrace.feature.mirror.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.millrace.feature.mirror.runtime.MirrorSourceException;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.NameFilter;
 import io.millrace.security.plugin.SaslPlugins;
@@ -59,6 +61,8 @@ class LinkPluginsTest {
         }
     }
 
+    public static final class LdapModule extends PlainLoginModule {}
+
     public static final class TinyHandler extends SaslClientCallbackHandler {}
 
     public static final class TinyProvider extends Provider {
@@ -94,8 +98,8 @@ class LinkPluginsTest {
 
     private SourceSettings settings(Map<String, String> configs) {
         Map<String, String> source = new HashMap<>(configs);
-        source.putAll(Map.of(
-                "bootstrap.servers", "127.0.0.1:9", "security.protocol", "SASL_PLAINTEXT", "sasl.mechanism", "PLAIN"));
+        Map.of("bootstrap.servers", "127.0.0.1:9", "security.protocol", "SASL_SSL", "sasl.mechanism", "PLAIN")
+                .forEach(source::putIfAbsent);
         return new SourceSettings(
                 new MirrorLink("east", source, NameFilter.ALL, NameFilter.ALL, 0),
                 Optional.of(dir),
@@ -144,7 +148,8 @@ class LinkPluginsTest {
         for (byte[] corrupt : List.of(new byte[0], Arrays.copyOf(whole, whole.length / 2), flipped)) {
             Files.write(jar, corrupt);
 
-            assertThatThrownBy(() -> logIn(OF_PLUGIN)).hasMessageContaining(jar + " is not a readable jar");
+            assertThatThrownBy(() -> logIn(Map.of(JAAS, "a.Module required;")))
+                    .hasMessageContaining(jar + " is not a readable jar");
         }
     }
 
@@ -155,14 +160,54 @@ class LinkPluginsTest {
         List.of(
                         Map.of(JAAS, "com.sun.security.auth.module.JndiLoginModule required;"),
                         Map.of(JAAS, "com.sun.security.auth.module.KeyStoreLoginModule required;"),
-                        Map.of(JAAS, TinyModule.class.getName() + " required;"),
+                        Map.of(JAAS, "com.sun.security.auth.module.LdapLoginModule required;"),
+                        Map.of(JAAS, LdapModule.class.getName() + " required;"),
+                        Map.of(JAAS, "a.Module required;"),
                         Map.of(HANDLER, Library.class.getName()),
                         Map.of("sasl.login.class", "java.lang.Thread"),
-                        Map.of("ssl.engine.factory.class", PlainLoginModule.class.getName()),
-                        Map.of("sasl.kerberos.kinit.cmd", "/bin/true"))
+                        Map.of("ssl.engine.factory.class", PlainLoginModule.class.getName()))
                 .forEach(configs -> assertThatThrownBy(() -> settings(configs).read())
                         .isInstanceOf(ConfigException.class)
                         .hasMessageContaining(configs.keySet().iterator().next()));
+    }
+
+    @Test
+    void neverPassesOnAProgram() {
+        String kinit = "sasl.kerberos.kinit.cmd";
+        String module = "com.sun.security.auth.module.Krb5LoginModule required ";
+
+        assertThat(settings(Map.of(kinit, "/bin/true", JAAS, module + "useKeyTab=true;"))
+                        .read())
+                .doesNotContainKey(kinit);
+        assertThatThrownBy(() -> settings(Map.of(kinit, "/bin/true", JAAS, module + "useTicketCache=true;"))
+                        .read())
+                .hasMessageContaining(kinit);
+    }
+
+    @Test
+    void allowsClassesOnTheClassPath() {
+        assertThat(settings(OF_PLUGIN).read()).containsAllEntriesOf(OF_PLUGIN);
+    }
+
+    @Test
+    void ignoresALoginThatTheProtocolDoesNotUse() {
+        assertThat(settings(Map.of("security.protocol", "SSL", JAAS, "garbage")).read())
+                .doesNotContainKey(JAAS);
+    }
+
+    @Test
+    void reportsAMissingTruststoreAndAnUnknownMechanismAsInvalidConfigs() {
+        Map<String, String> noTruststore = Map.of("security.protocol", "SSL", "ssl.truststore.location", dir + "/none");
+        MirrorSourceException failure =
+                SourceErrors.toException("kafka:9092", catchThrowable(() -> logIn(noTruststore)));
+        AdminClientConfig unknown =
+                new AdminClientConfig(settings(Map.of("sasl.mechanism", "NOPE")).read());
+
+        assertThat(failure.isInvalidConfig()).isTrue();
+        assertThat(failure).hasMessageContainingAll("ssl.truststore.location", "none does not exist");
+        assertThatThrownBy(() -> SourceLogin.requireMechanism(unknown))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining("NOPE");
     }
 
     @Test
