@@ -43,6 +43,7 @@ record KafkaSecurity(Settings settings, BrokerConfig config) {
             JaasFile file = listeners.isEmpty() ? JaasFile.NONE : JaasFile.of(system);
             if (!file.equals(JaasFile.NONE)) {
                 listeners.forEach(listener -> useJaasFile(file, listener));
+                settings.setIfAbsent("sasl.jaas.file.users.enable", "true", "file " + file.location());
             }
         } catch (IllegalArgumentException unusable) {
             throw new ConfigException(String.valueOf(unusable.getMessage()), unusable);
