@@ -19,6 +19,7 @@ final class DeliveryHealth {
     private long backoffMs;
     private long backoffEndMs;
     private OptionalLong unavailableSinceMs = OptionalLong.empty();
+    private long expiredByMs = Long.MIN_VALUE;
     private Optional<String> error = Optional.empty();
     private Optional<String> postponement = Optional.empty();
     private long postponementEndMs;
@@ -45,13 +46,24 @@ final class DeliveryHealth {
         return backoffEndMs - clock.monotonicMs();
     }
 
-    /** Returns whether due records have been waiting for their target for this long. */
-    boolean isUnavailableFor(long timeoutMs) {
-        return unavailableSinceMs.isPresent() && clock.monotonicMs() - unavailableSinceMs.getAsLong() >= timeoutMs;
+    /**
+     * Returns whether a round gives up on unavailable partitions. A timeout applies to all records that were due when it
+     * expired. Otherwise, each round with only available partitions would make the rest of a backlog wait again.
+     */
+    boolean givesUp(long firstDueMs, long dueByMs, long timeoutMs) {
+        if (unavailableSinceMs.isPresent() && clock.monotonicMs() - unavailableSinceMs.getAsLong() >= timeoutMs) {
+            expiredByMs = dueByMs;
+        }
+        return firstDueMs <= expiredByMs;
     }
 
     /** Called when no due record is waiting. */
-    void onHealthy() {
+    void onIdle() {
+        expiredByMs = Long.MIN_VALUE;
+        onHealthy();
+    }
+
+    private void onHealthy() {
         unavailableSinceMs = OptionalLong.empty();
         error = Optional.empty();
         backoffMs = 0;

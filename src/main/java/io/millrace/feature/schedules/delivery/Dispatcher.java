@@ -120,7 +120,7 @@ public final class Dispatcher {
         ProducerIdentity current = producer;
         if (current == null) {
             if (index.pending().count() == 0 && cancels.isEmpty()) {
-                health.onHealthy();
+                health.onIdle();
                 return NO_TIMER;
             }
             return waitMs > 0 ? waitMs : start(this::initialize);
@@ -141,7 +141,7 @@ public final class Dispatcher {
         }
         cancelsGoFirst = true;
         if (firstDueMs > dueByMs) {
-            health.onHealthy();
+            health.onIdle();
             return firstDueMs == NO_TIMER ? NO_TIMER : Math.max(0, firstDueMs - nowMs);
         }
         if (waitMs > 0 || !totals.hasMemory()) {
@@ -209,7 +209,10 @@ public final class Dispatcher {
             health.onError("Failed to read a due record: " + unreadable.getMessage());
             return Future.succeededFuture();
         }
-        boolean givesUp = health.isUnavailableFor(partition.deliveryTimeoutMs().getAsLong());
+        boolean givesUp = health.givesUp(
+                records.get(0).due().dueMs(),
+                dueByMs,
+                partition.deliveryTimeoutMs().getAsLong());
         DeliveryRound round = new DeliveryRound(partition.name(), cluster, records, dueByMs, givesUp);
         if (round.isEmpty()) {
             health.onEnded(round);
