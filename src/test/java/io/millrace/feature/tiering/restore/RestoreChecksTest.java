@@ -59,6 +59,12 @@ class RestoreChecksTest {
         settings.put("remote.backup.interval.ms", "50");
         try (HttpNode node = start()) {
             fill(node);
+            try (Admin admin = Clients.admin(node.bootstrap())) {
+                admin.createTopics(List.of(
+                                new NewTopic("reminders", 1, (short) 1).configs(Map.of("schedule.target", "orders"))))
+                        .all()
+                        .get();
+            }
             node.http().createTopic("last", 1);
             Await.until(
                     "the backups have everything",
@@ -82,6 +88,16 @@ class RestoreChecksTest {
     void saysWhatItHasVerified() {
         assertThat(restore(newDirectory())).as(console.err()).isZero();
         assertThat(output()).contains("Verified", "1 partition on the disk", "1 partition in tiered storage");
+    }
+
+    @Test
+    void warnsAboutScheduledRecordsInThePlanAndInTheResult() {
+        String warning = "Any pending or repeating records of reminders are lost.";
+
+        assertThat(restore(newDirectory())).as(console.err()).isZero();
+
+        assertThat(console.err()).as("the plan").contains(warning);
+        assertThat(console.out()).as("the result").contains(warning);
     }
 
     @ParameterizedTest
