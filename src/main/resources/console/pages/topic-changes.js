@@ -8,6 +8,7 @@ import { Field } from '../components/Field.js';
 import { PlanDialog } from '../components/PlanDialog.js';
 import { Table } from '../components/Table.js';
 import { Placement } from './placement.js';
+import { ScheduleLosses } from './schedule-losses.js';
 
 export function AddPartitionsDialog({ topic, now, onDone, onClose }) {
   const [total, setTotal] = useState(String(now + 1));
@@ -69,5 +70,5 @@ export function DeleteTopicDialog({ topic, viewOf, onDone, onClose }) {
       done="Deleted topic ${topic}." onDone=${onDone} onClose=${onClose}
       plan=${(plan) => viewOf ? html`<p>The view and its committed offsets will be permanently deleted. The records stay in ${viewOf}.</p><${Use} use=${plan.use} />` : html`<p>The topic, ${plural(plan.partitions, 'partition')} and <strong>${plan.use.records === null ? 'an unknown number of records' : plural(plan.use.records, 'record')}</strong> (${plan.use.bytes === null ? 'size unknown' : bytes(plan.use.bytes)}) will be permanently
         deleted from all brokers. Committed offsets for the topic will no longer be valid.</p>
-        ${plan.views && html`<p>Its views will also be deleted: ${plan.views.join(', ')}.</p>`}<${Use} use=${plan.use} />`} />`;
+        ${plan.views && html`<p>Its views will also be deleted: ${plan.views.join(', ')}.</p>`}<${ScheduleLosses} plans=${[plan]} /><${Use} use=${plan.use} />`} />`;
 }

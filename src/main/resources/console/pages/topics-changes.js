@@ -8,6 +8,7 @@ import { Losses } from '../components/Consequences.js';
 import { Field } from '../components/Field.js';
 import { PlanDialog } from '../components/PlanDialog.js';
 import { Table } from '../components/Table.js';
+import { ScheduleLosses } from './schedule-losses.js';
 
 const AT_ONCE = 8;
 
@@ -43,7 +44,8 @@ function Gone({ answers, children }) {
 export function DeleteTopicsDialog({ topics, onDone, onClose }) {
   return html`<${PlanDialog} wide title="Delete ${plural(topics.length, 'topic')}" action="Delete topics" confirm=${plural(topics.length, 'topic')} onDone=${onDone} onClose=${onClose}
     run=${(dryRun) => each(topics, (topic) => remove(path`/admin/topics/${topic}`, { dry_run: dryRun }))}
-    done=${(answers) => `Deleted ${plural(done(answers), 'topic')}.`} plan=${(answers) => html`<${Gone} answers=${answers}>The topics will be deleted too.<//>`} />`;
+    done=${(answers) => `Deleted ${plural(done(answers), 'topic')}.`} plan=${(answers) => html`<${Gone} answers=${answers}>The topics will be deleted too.<//>
+      <${ScheduleLosses} plans=${answers.flatMap(({ plan }) => plan ?? [])} />`} />`;
 }
 
 export function EmptyTopicsDialog({ topics, onDone, onClose }) {

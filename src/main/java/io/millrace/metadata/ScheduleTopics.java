@@ -1,6 +1,7 @@
 package io.millrace.metadata;
 
 import io.millrace.common.config.topic.ScheduleSettings;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -14,10 +15,24 @@ public final class ScheduleTopics {
         return topic == null ? "" : ScheduleSettings.targetOf(topic.overrides());
     }
 
+    /** Returns the sorted names of the schedule topics that deliver to a topic. Scans all topics. */
+    public static List<String> withTarget(ClusterImage image, String target) {
+        return image.topicsByName().values().stream()
+                .filter(topic -> ScheduleSettings.targetOf(topic.overrides()).equals(target))
+                .map(TopicRegistration::name)
+                .sorted()
+                .toList();
+    }
+
     /** Returns why a topic with these overrides cannot be created; empty for an ordinary topic. */
     public static Optional<String> creationError(ClusterImage image, String name, Map<String, String> overrides) {
         if (!ScheduleSettings.isEnabled(overrides)) {
-            return Optional.empty();
+            // An unset variable in a script would otherwise yield a topic that accepts records and never delivers them.
+            return overrides.containsKey(ScheduleSettings.TARGET_KEY)
+                    ? Optional.of(
+                            "schedule.target of topic '" + name
+                                    + "' is empty. Set it to the topic that receives the records, or omit it to create an ordinary topic.")
+                    : Optional.empty();
         }
         if (InternalTopics.contains(name)) {
             return Optional.of(name + " is an internal topic and cannot be a schedule topic.");
@@ -47,7 +62,9 @@ public final class ScheduleTopics {
 
     /** The target is fixed, because the producers of the existing records were authorized for that target only. */
     public static Optional<String> alterationError(TopicRegistration topic, Map<String, String> overrides) {
-        return ScheduleSettings.targetOf(topic.overrides()).equals(ScheduleSettings.targetOf(overrides))
+        boolean isAdded = overrides.containsKey(ScheduleSettings.TARGET_KEY)
+                && !topic.overrides().containsKey(ScheduleSettings.TARGET_KEY);
+        return !isAdded && ScheduleSettings.targetOf(topic.overrides()).equals(ScheduleSettings.targetOf(overrides))
                 ? Optional.empty()
                 : Optional.of("schedule.target of topic '" + topic.name() + "' cannot be set, changed or removed after"
                         + " the topic has been created. Create another topic with the target that you need.");

@@ -51,12 +51,13 @@ final class TopicDeleteCommand implements Callable<Integer> {
                     stored.add(name);
                 }
             }
-            Map<String, String> views = ViewPlans.topicsByView(topics.admin());
+            DependentTopics dependents = DependentTopics.find(topics.admin());
             List<TopicDescription> withLogs = described.values().stream()
-                    .filter(topic -> !views.containsKey(topic.name()))
+                    .filter(topic -> !dependents.isView(topic.name()))
                     .toList();
             List<String> plan = new ArrayList<>(withLogs.isEmpty() ? List.of() : plan(withLogs, counts, stored));
-            plan.addAll(ViewPlans.deletion(described.keySet(), views));
+            plan.addAll(dependents.viewPlan(described.keySet()));
+            plan.addAll(dependents.schedulePlan(described.keySet()));
             Confirmation.require(console, plan, yes);
             topics.admin().deleteTopics(described.keySet()).all().get();
             described.keySet().forEach(name -> console.printlnAndFlush("Deleted topic " + name + "."));

@@ -28,6 +28,7 @@ import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.ScheduleTopics;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.ViewRegistration;
 import io.millrace.metadata.controller.AddPartitions;
@@ -259,6 +260,9 @@ public final class AdminTopicResource {
                 .filter(request.permissions()::canSeeTopic)
                 .sorted()
                 .toList();
+        List<String> itsSchedules = ScheduleTopics.withTarget(cluster.image(), topic.name()).stream()
+                .filter(request.permissions()::canSeeTopic)
+                .toList();
         return (dryRun ? dryRunTopics : topics)
                 .delete(List.of(new TopicSelector.ById(topic.id())))
                 .compose(outcomes -> {
@@ -269,6 +273,9 @@ public final class AdminTopicResource {
                             .put("partitions", deleted.partitions().size());
                     if (!itsViews.isEmpty()) {
                         plan.put("views", new JsonArray(itsViews));
+                    }
+                    if (!itsSchedules.isEmpty()) {
+                        plan.put("schedule_topics", new JsonArray(itsSchedules));
                     }
                     return (dryRun ? withUsage(request, topic, plan) : Future.succeededFuture(plan))
                             .map(ApiReply::json);

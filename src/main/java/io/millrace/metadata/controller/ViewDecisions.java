@@ -10,6 +10,7 @@ import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.common.config.key.ConfigTable;
+import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.common.text.Amounts;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.InternalTopics;
@@ -122,6 +123,11 @@ final class ViewDecisions {
             return Optional.of(
                     "Cannot create view %s: %s is itself a view. Create a view of topic %s, and combine the filters with &&."
                             .formatted(view, topic.name(), topic.overrides().get(OF)));
+        }
+        if (ScheduleSettings.isEnabled(topic.overrides())) {
+            return Optional.of(
+                    "Cannot create view %s: %s is a schedule topic, so the view would return records before they are due. Create a view of its target."
+                            .formatted(view, topic.name()));
         }
         return Stream.of(view, topic.name())
                 .filter(name -> InternalTopics.contains(name) || InternalTopics.isReplayed(name))

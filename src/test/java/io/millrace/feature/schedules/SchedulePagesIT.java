@@ -23,6 +23,10 @@ class SchedulePagesIT {
         http.postKafka("/topics/reminders", "json", """
                 {"records": [{"value": 1, "deliver_every": "2h", "schedule_id": "<i>water</i>"}]}""");
 
+        browser.open("/console/topics/reminders");
+        browser.press("Delete");
+        browser.await("dialog .loss", "reminders-later has 1 pending record for reminders");
+
         browser.open("/console/schedules");
         browser.click("td a", "reminders-later");
         browser.await("td", "<i>water</i>");

@@ -92,13 +92,14 @@ class SchedulesTest {
         send("order", "", "schedule-cancel=" + canceled);
         long dueMs = System.currentTimeMillis() + 300;
 
-        send("order", "past", "deliver-at=2020-01-01T00:00:00Z", "trace=7");
+        send("order", "past", "deliver-at=2020-01-01T00:00:00Z", "delivery-note=7");
         send("order", "replacement", "deliver-at=" + dueMs, "schedule-id=b");
 
         List<ConsumerRecord<String, String>> records = read("order", 2);
         assertThat(records).extracting(ConsumerRecord::value).containsExactly("past", "replacement");
         assertThat(records.get(1).timestamp()).isGreaterThanOrEqualTo(dueMs);
-        assertThat(Delivered.headers(records.get(0))).containsOnlyKeys("trace", "scheduled-for", "scheduled-from");
+        assertThat(Delivered.headers(records.get(0)))
+                .containsOnlyKeys("delivery-note", "scheduled-for", "scheduled-from");
         awaitPending("order", 0);
     }
 
@@ -175,6 +176,11 @@ class SchedulesTest {
                 .isInstanceOf(InvalidRecordException.class)
                 .hasMessageContaining("schedule.max.delay.ms=60000");
         assertThat(rejection("strict", "k", "deliver-at=1900000000")).hasMessageContaining("seconds");
+        for (String name : List.of("deliver-in", "Deliver_In", " deliver.on")) {
+            assertThat(rejection("strict", "k", name + "=1h"))
+                    .isInstanceOf(InvalidRecordException.class)
+                    .hasMessageContainingAll("'" + name + "' is not recognized", "deliver-after");
+        }
         assertThat(rejection("strict", null)).hasMessageContaining("needs a key");
     }
 
@@ -304,9 +310,32 @@ class SchedulesTest {
                 .contains("itself a schedule topic");
         assertThat(String.valueOf(Await.completed(createTopic("typo", Map.of("schedule.target", "fixd")))))
                 .contains("does not exist");
+        assertThat(String.valueOf(Await.completed(createTopic("blank", Map.of("schedule.target", " ")))))
+                .contains("is empty");
+        assertThat(String.valueOf(alter("fixed", "schedule.target", ""))).contains("cannot be set");
         assertThat(Await.completed(admin.createPartitions(Map.of("fixed-later", NewPartitions.increaseTo(2)))
                         .all()))
                 .isInstanceOf(PolicyViolationException.class);
+    }
+
+    @Test
+    @RequiresFeature("views")
+    void rejectsAViewOfAScheduleTopic() throws Exception {
+        create("viewed", Map.of(), Map.of());
+
+        assertThat(String.valueOf(Await.completed(createTopic("early", Map.of("view.of", "viewed-later")))))
+                .contains("InvalidConfigurationException", "viewed-later is a schedule topic");
+    }
+
+    @Test
+    void namesScheduleTopicsInDeletionPlans() throws Exception {
+        create("planned", Map.of(), Map.of());
+
+        Answer plan = broker.http().delete("/admin/topics/planned?dry_run=true");
+
+        assertThat(plan.json().getJsonArray("schedule_topics")).containsExactly("planned-later");
+        assertThat(deleteOnCommandLine("planned")).contains("planned-later: rejects new records", "planned-later.dlq");
+        assertThat(deleteOnCommandLine("planned-later")).contains("planned-later: its pending records are deleted");
     }
 
     /** Creates a target, and a schedule topic whose name has the suffix "-later". */
@@ -358,9 +387,17 @@ class SchedulesTest {
                         List.of(arguments),
                         List.of("--http", broker.http().uri().toString()))
                 .flatMap(List::stream);
-        try (ChildProcess process = InProcessCommand.run(all.toArray(String[]::new))) {
+        return outputOf(all.toArray(String[]::new));
+    }
+
+    private String deleteOnCommandLine(String topic) throws Exception {
+        return outputOf("topic", "delete", topic, "--yes", "--bootstrap-server", broker.bootstrap());
+    }
+
+    private static String outputOf(String... arguments) throws Exception {
+        try (ChildProcess process = InProcessCommand.run(arguments)) {
             assertThat(process.awaitExit(Await.PATIENCE)).as(process.story()).isZero();
-            return process.stdout();
+            return process.stdout() + process.stderr();
         }
     }
 }

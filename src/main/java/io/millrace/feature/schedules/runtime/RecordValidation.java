@@ -13,6 +13,7 @@ import io.millrace.feature.schedules.timing.Repetition;
 import io.millrace.feature.schedules.timing.ScheduleHeaders;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;
+import io.millrace.log.record.RecordHeader;
 import io.millrace.log.record.RecordReader;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
@@ -120,9 +121,14 @@ public final class RecordValidation implements ScheduleValidator {
     }
 
     private static Optional<String> error(RecordReader record, Rules rules) throws CorruptRecordException {
-        Outcome<Instruction> parsed = ScheduleHeaders.parse(record.headers(), record.value() != null, rules.nowMs());
+        List<RecordHeader> headers = record.headers();
+        Outcome<Instruction> parsed = ScheduleHeaders.parse(headers, record.value() != null, rules.nowMs());
         if (parsed instanceof Outcome.Refused<Instruction> invalid) {
             return Optional.of(invalid.error().message());
+        }
+        Optional<String> unknown = ScheduleHeaders.unknownHeaderError(headers);
+        if (unknown.isPresent()) {
+            return unknown;
         }
         Instruction instruction = ((Outcome.Done<Instruction>) parsed).value();
         boolean hasId = instruction instanceof Instruction.CancelId

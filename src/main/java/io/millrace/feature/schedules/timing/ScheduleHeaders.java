@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /** Reads the scheduling headers of a record. Their values are UTF-8 text. Stateless. */
 public final class ScheduleHeaders {
@@ -28,6 +29,7 @@ public final class ScheduleHeaders {
     static final String CANCEL = "schedule-cancel";
 
     private static final Set<String> NAMES = Set.of(AT, AFTER, EVERY, CRON, ZONE, ID, CANCEL);
+    private static final Pattern RESERVED = Pattern.compile("\\s*deliver[-_.]", Pattern.CASE_INSENSITIVE);
     private static final long MIN_INTERVAL_MS = 100;
     private static final int MAX_VALUE_BYTES = 1_024;
 
@@ -45,6 +47,20 @@ public final class ScheduleHeaders {
         } catch (InvalidHeaderException invalid) {
             return Outcome.refused(Reason.INVALID_RECORD, String.valueOf(invalid.getMessage()));
         }
+    }
+
+    /**
+     * Returns why a new record is rejected if it has an unknown {@code deliver-} header. This is not part of {@link
+     * #parse}, because a stored record must keep its due time.
+     */
+    public static Optional<String> unknownHeaderError(List<RecordHeader> headers) {
+        return headers.stream()
+                .map(RecordHeader::key)
+                .filter(name -> !NAMES.contains(name) && RESERVED.matcher(name).lookingAt())
+                .findFirst()
+                .map(name -> "The header '" + name
+                        + "' is not recognized, and names that start with deliver- are reserved. Use "
+                        + String.join(", ", AT, AFTER, EVERY, CRON) + " or " + ZONE + ", or rename it.");
     }
 
     /** Parses a time in the format of {@code deliver-at}. {@code name} is used in the error message. */
