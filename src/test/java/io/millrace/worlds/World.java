@@ -51,6 +51,8 @@ public final class World implements AutoCloseable {
                 "0",
                 "group.streams.initial.rebalance.delay.ms",
                 "0",
+                "group.streams.rejoin.delay.ms", // Otherwise a response depends on when the last member joined.
+                "0",
                 // Whoever falls silent stays: one world may take longer than the other.
                 "group.share.max.session.timeout.ms",
                 "3600000",
