@@ -13,10 +13,11 @@ import java.util.regex.Pattern;
  */
 public final class JaasParser {
     private static final Pattern BLANK = Pattern.compile("(?:\\s++|//[^\\r\\n]*+|/\\*.*?\\*/)*+", Pattern.DOTALL);
-    private static final Pattern NAME = Pattern.compile("[\\w.$-]++");
+    private static final Pattern NAME = Pattern.compile("[\\w.$*\\x{a1}-\\x{10ffff}-]++");
     private static final Pattern FLAG = Pattern.compile("(?i:required|requisite|sufficient|optional)\\b");
     private static final Pattern QUOTED =
             Pattern.compile("\"(?:\\\\.|[^\"\\\\]++)*+\"|'(?:\\\\.|[^'\\\\]++)*+'(?=[\\s;])", Pattern.DOTALL);
+    private static final Pattern ESCAPE = Pattern.compile("\\\\([0-3][0-7]{0,2}|[4-7][0-7]?|.)", Pattern.DOTALL);
     private static final Pattern UNQUOTED = Pattern.compile("[^\\s;\"]++");
 
     private final String text;
@@ -80,7 +81,18 @@ public final class JaasParser {
             return next(unquoted, what);
         }
         String quoted = next(QUOTED, what);
-        return quoted.substring(1, quoted.length() - 1).replaceAll("\\\\(.)", "$1");
+        return ESCAPE.matcher(quoted.substring(1, quoted.length() - 1))
+                .replaceAll(escape -> Matcher.quoteReplacement(unescape(escape.group(1))));
+    }
+
+    /** Follows {@link java.io.StreamTokenizer}, with which Kafka's brokers and clients read the same password. */
+    private static String unescape(String sequence) {
+        char first = sequence.charAt(0);
+        if (first >= '0' && first <= '7') {
+            return Character.toString(Integer.parseInt(sequence, 8));
+        }
+        int control = "abtnvfr".indexOf(first); // ASCII 7 to 13
+        return control < 0 ? sequence : Character.toString(7 + control);
     }
 
     private String next(Pattern token, String what) {
