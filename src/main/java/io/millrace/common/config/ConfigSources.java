@@ -9,6 +9,7 @@ import io.millrace.common.text.PropertiesFile;
 import io.millrace.common.text.TextFile;
 import io.millrace.common.text.Whitespace;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -199,9 +200,7 @@ public final class ConfigSources {
         throw new ConfigException(String.join("\n", complaints));
     }
 
-    /**
-     * Reads a password from a file, such as a secret mounted by an orchestrator. Trailing line breaks are not part of it.
-     */
+    /** Reads a password from a file, such as a secret mounted by an orchestrator. */
     private boolean tryPutFromFile(String name, String file, String origin) {
         String secret = name.substring(0, name.length() - IN_FILE.length());
         if (ConfigTable.BROKER
@@ -211,13 +210,20 @@ public final class ConfigSources {
             return false;
         }
         try {
-            String text = TextFile.read(Path.of(Whitespace.strip(file))).replaceFirst("[\\r\\n]+\\z", "");
+            String text = readSecret(secret, Path.of(Whitespace.strip(file)));
             assignments.put(secret, new Assignment(text, origin + ", as " + name));
         } catch (IOException unreadable) {
             readErrors.add("Cannot read the file specified by " + name + ": " + FileErrorMessages.describe(unreadable)
                     + ". (" + origin + ")");
         }
         return true;
+    }
+
+    private static String readSecret(String key, Path file) throws IOException {
+        // Any text is a valid HMAC key. Removing more from it would invalidate the tokens that were issued with it.
+        return key.equals("delegation.token.secret.key")
+                ? Files.readString(file).replaceFirst("\\r?\\n\\z", "")
+                : TextFile.read(file).replaceFirst("[\\r\\n]+\\z", "");
     }
 
     /** Stores the value of a Millrace key or of a Kafka synonym. Returns false if the name is neither. */

@@ -151,6 +151,17 @@ class PortKeysTest {
     }
 
     @Test
+    void keepsTheTokenKeyThatEarlierVersionsRead(@TempDir Path directory) throws Exception {
+        Path file = Files.writeString(directory.resolve("key"), "\uFEFFkey\n\n");
+
+        BrokerConfig config = new ConfigSources()
+                .set("delegation.token.secret.key.file=" + file)
+                .load();
+
+        assertThat(config.values().secret("delegation.token.secret.key")).isEqualTo(Secret.of("\uFEFFkey\n"));
+    }
+
+    @Test
     void passwordsAreShownNowhere() throws Exception {
         BrokerConfig config = new ConfigSources()
                 .set("ssl.key.password=marked")
