@@ -28,6 +28,8 @@ func main() {
 	config := sarama.NewConfig()
 	config.Version = sarama.V2_1_0_0
 	config.Consumer.Offsets.Initial = sarama.OffsetOldest
+	// Without a retention, old versions of sarama send OffsetCommit v1, which neither Millrace nor Kafka 4 supports.
+	config.Consumer.Offsets.Retention = 24 * time.Hour
 	group, err := sarama.NewConsumerGroup(os.Args[1:2], os.Args[2], config)
 	if err != nil {
 		log.Fatal(err)
