@@ -32,6 +32,9 @@ public interface ClusterStore extends AutoCloseable {
      */
     CommitOutcome commit(List<MetadataChange> changes, long expectedVersion) throws IOException;
 
+    /** From now on, a commit fails instead of waiting for a quorum that is unavailable. Callable from any thread. */
+    default void stopWaitingForQuorum() {}
+
     @Override
     void close() throws IOException;
 }

@@ -44,6 +44,11 @@ public final class TimedClusterStore implements ClusterStore {
     }
 
     @Override
+    public void stopWaitingForQuorum() {
+        store.stopWaitingForQuorum();
+    }
+
+    @Override
     public void close() throws IOException {
         store.close();
     }

@@ -37,6 +37,7 @@ public final class HazelcastClusterStore implements ClusterStore {
     private static final Logger LOG = LoggerFactory.getLogger(HazelcastClusterStore.class);
     private static final long COMMIT_DEADLINE_MS = 15_000;
     private static final long RESPONSE_GRACE_MS = 5_000;
+    private static final long STOP_CHECK_MS = 100;
     private static final long LOG_WAITING_SECONDS = 5;
 
     /** After this many checks, two separate clusters would have merged if they were able to. */
@@ -50,6 +51,7 @@ public final class HazelcastClusterStore implements ClusterStore {
     private final QuorumVerticle quorum;
     private final AtomicBoolean closed = new AtomicBoolean();
     private String deploymentId = "";
+    private volatile boolean stopping;
     private volatile ClusterState state = MetadataLogState.EMPTY.state();
 
     private HazelcastClusterStore(
@@ -142,7 +144,7 @@ public final class HazelcastClusterStore implements ClusterStore {
         quorum.propose(new Proposal(changes, expectedVersion, deadlineMs, answer::add));
         Proposal.Result result;
         try {
-            result = answer.poll(COMMIT_DEADLINE_MS + RESPONSE_GRACE_MS, TimeUnit.MILLISECONDS);
+            result = await(answer, deadlineMs + RESPONSE_GRACE_MS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new IOException(
@@ -155,8 +157,28 @@ public final class HazelcastClusterStore implements ClusterStore {
             throw new IOException("The metadata change was rejected: " + refused.reason());
         }
         throw new CommitUnknownException(
-                result instanceof Proposal.Undecided undecided ? undecided.reason() : "the request timed out",
-                node.restartRequested().isComplete());
+                ((Proposal.Undecided) result).reason(), node.restartRequested().isComplete());
+    }
+
+    private Proposal.Result await(BlockingQueue<Proposal.Result> answer, long deadlineMs) throws InterruptedException {
+        while (true) {
+            Proposal.Result result = answer.poll(STOP_CHECK_MS, TimeUnit.MILLISECONDS);
+            if (result != null) {
+                return result;
+            }
+            String unavailable = quorum.waitReason();
+            if (stopping && !unavailable.isEmpty()) {
+                return new Proposal.Undecided("the broker is shutting down, and " + unavailable);
+            }
+            if (TimeUnit.NANOSECONDS.toMillis(clock.nowNanos()) >= deadlineMs) {
+                return new Proposal.Undecided("the request timed out");
+            }
+        }
+    }
+
+    @Override
+    public void stopWaitingForQuorum() {
+        stopping = true;
     }
 
     private void onCommitted(ClusterState next) {

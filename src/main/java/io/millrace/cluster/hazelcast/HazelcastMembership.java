@@ -100,6 +100,10 @@ final class HazelcastMembership implements Membership, MembershipListener {
         listeners.add(listener);
     }
 
+    void removeListeners() {
+        listeners.clear();
+    }
+
     @Override
     public Set<Integer> stopped() {
         Set<Integer> members = members().keySet();

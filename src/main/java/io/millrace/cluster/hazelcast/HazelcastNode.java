@@ -316,6 +316,11 @@ public final class HazelcastNode implements AutoCloseable {
         return instance;
     }
 
+    /** Call this before closing the event loops, on which the listeners run. */
+    public void removeMembershipListeners() {
+        membership.removeListeners();
+    }
+
     @Override
     public void close() {
         closing = true;

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * The metadata event loop of this broker, running on a worker context. It dequeues pending commands, evaluates them
@@ -101,6 +102,7 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
      */
     public void rejectCommands() {
         stopped = true;
+        store.stopWaitingForQuorum();
     }
 
     /**
@@ -223,10 +225,11 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
         try {
             commit(batch);
         } catch (IOException failed) {
-            LOG.error("Failed to commit a metadata change: {}", failed.getMessage());
+            LOG.atLevel(stopped ? Level.INFO : Level.ERROR)
+                    .log("Failed to commit a metadata change: {}", failed.getMessage());
             OperationError operationError = toError(failed);
             batch.forEach(command -> command.reject(operationError.reason(), operationError.message()));
-            context.runOnContext(next -> processQueue());
+            onWorker(this::processQueue);
         }
     }
 

@@ -130,6 +130,7 @@ public final class HazelcastLink {
 
     /** A broker that was dropped from its cluster cannot leave gracefully, but everything it runs must still stop. */
     private static void close(Vertx vertx, HazelcastNode node) {
+        node.removeMembershipListeners();
         Future<Void> closed = vertx.close();
         (node.restartRequested().isComplete() ? closed.otherwiseEmpty() : closed).await();
     }

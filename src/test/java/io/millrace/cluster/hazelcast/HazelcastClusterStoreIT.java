@@ -1,8 +1,10 @@
 package io.millrace.cluster.hazelcast;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.CommitUnknownException;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
 import io.millrace.metadata.MetadataChange.ClusterIdSet;
 import io.millrace.metadata.MetadataChange.ProducerIdsAllocated;
@@ -102,6 +104,25 @@ class HazelcastClusterStoreIT {
         timed("return of the third", () -> start(Set.of(1)));
 
         commitOn(1);
+    }
+
+    @Test
+    void aStoppingBrokerWaitsForACommitOnlyWhileItHasAQuorum() throws Exception {
+        start(Set.of(1, 2, 3));
+        for (ClusterProcess process : processes.values()) {
+            process.register();
+        }
+        HazelcastClusterStore store = process(3).store();
+        store.stopWaitingForQuorum();
+        commitOn(3);
+
+        kill(Set.of(1, 2));
+
+        assertThatThrownBy(() -> store.commit(
+                        List.of(new ProducerIdsAllocated(claimed + 1)),
+                        store.state().image().version()))
+                .isInstanceOf(CommitUnknownException.class)
+                .hasMessageContaining("the broker is shutting down");
     }
 
     @Test
