@@ -41,6 +41,7 @@ final class CodingRules {
             "feature.schedules.delivery.Dispatcher",
             "feature.schedules.http.LeaderRequests",
             "feature.schedules.runtime.RecordValidation",
+            "feature.schedules.runtime.Schedules",
             "feature.schedules.runtime.ScheduleMonitor",
             "feature.tiering.runtime.RemoteRetentionEstimator",
             "feature.tiering.runtime.SegmentUploadTask",

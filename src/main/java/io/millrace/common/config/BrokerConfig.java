@@ -367,6 +367,11 @@ public final class BrokerConfig {
         return AuditConfig.of(values, logDirs());
     }
 
+    /** The rate at which this broker delivers the repeating records of schedule topics. */
+    public long scheduleRepeatMaxBytesPerSecond() {
+        return values.number("schedule.repeat.max.bytes.per.second");
+    }
+
     /** The directory of mirror link configs that are local to this broker. */
     public Optional<Path> mirrorSettingsDirectory() {
         return values.text("mirror.settings.dir")

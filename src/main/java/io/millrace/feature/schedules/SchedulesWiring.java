@@ -33,7 +33,7 @@ final class SchedulesWiring implements BrokerFeature {
 
     SchedulesWiring(FeatureContext context) {
         this.context = context;
-        this.schedules = new Schedules(context.broker(), context.partitions());
+        this.schedules = new Schedules(context.broker(), context.controller(), context.partitions());
         this.monitor = new ScheduleMonitor(schedules, context.broker().clock());
         context.extensions().provide(PartitionHold.Factory.class, schedules);
     }

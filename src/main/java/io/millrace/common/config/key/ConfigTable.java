@@ -46,7 +46,8 @@ public final class ConfigTable {
             ClusterKeys.all(),
             ClusterTlsKeys.all(),
             BalanceKeys.all(),
-            MirrorKeys.all());
+            MirrorKeys.all(),
+            ScheduleKeys.all());
 
     /** Kafka broker keys that are accepted and listed, but ignored. */
     public static final ConfigTable KAFKA = new ConfigTable(KafkaKeys.all());

@@ -15,8 +15,11 @@ import org.jspecify.annotations.Nullable;
  * thread, within a timeout. A request that returned an error may have been executed anyway, or may still be executed.
  */
 public interface DeliveryCluster {
-    /** Initializes the partition's transactional producer. It completes once any earlier transaction has ended. */
-    Future<Outcome<ProducerIdentity>> initProducer();
+    /**
+     * Initializes a producer with one of the partition's transactional IDs, which the later requests use. It completes
+     * once any earlier transaction with that ID has ended.
+     */
+    Future<Outcome<ProducerIdentity>> initProducer(int slot);
 
     /** Adds partitions to the producer's transaction. */
     Future<Optional<OperationError>> addPartitions(ProducerIdentity producer, List<TopicPartition> partitions);

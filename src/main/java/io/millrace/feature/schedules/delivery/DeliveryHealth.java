@@ -2,6 +2,7 @@ package io.millrace.feature.schedules.delivery;
 
 import io.millrace.common.Clock;
 import io.millrace.common.TopicPartition;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
@@ -16,6 +17,7 @@ final class DeliveryHealth {
     private final TopicPartition partition;
     private final Clock clock;
     private final DeliveryTotals totals;
+    private final FailedAppends failedAppends = new FailedAppends();
     private long backoffMs;
     private long backoffEndMs;
     private OptionalLong unavailableSinceMs = OptionalLong.empty();
@@ -57,9 +59,27 @@ final class DeliveryHealth {
         return firstDueMs <= expiredByMs;
     }
 
+    FailedAppends failedAppends() {
+        return failedAppends;
+    }
+
+    /** Called when a round has failed. A partition that keeps failing appends times out like an offline one. */
+    void onFailed(DeliveryRound round, Map<TopicPartition, String> appendErrors, long dueByMs) {
+        if (round.givesUp()) {
+            appendErrors.forEach((target, cause) -> failedAppends.add(target, cause, dueByMs));
+        } else if (!appendErrors.isEmpty()) {
+            onUnavailable();
+        }
+    }
+
+    private void onUnavailable() {
+        unavailableSinceMs = OptionalLong.of(unavailableSinceMs.orElse(clock.monotonicMs()));
+    }
+
     /** Called when no due record is waiting. */
     void onIdle() {
         expiredByMs = Long.MIN_VALUE;
+        failedAppends.clear();
         onHealthy();
     }
 
@@ -82,7 +102,7 @@ final class DeliveryHealth {
         if (unavailable.isEmpty()) {
             onHealthy();
         } else if (!round.givesUp()) {
-            unavailableSinceMs = OptionalLong.of(unavailableSinceMs.orElse(clock.monotonicMs()));
+            onUnavailable();
             onError(unavailable.get());
         }
     }

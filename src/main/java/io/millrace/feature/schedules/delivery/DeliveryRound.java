@@ -2,6 +2,7 @@ package io.millrace.feature.schedules.delivery;
 
 import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.transaction.ProducerIdentity;
@@ -33,15 +34,20 @@ final class DeliveryRound {
     /** A record that even the DLQ rejects is due again after this time, so that it does not block the others. */
     static final long POSTPONE_MS = 60_000;
 
+    /** About what a delivery adds to a record: its framing, two headers and a progress entry. */
+    private static final int DELIVERY_BYTES = 100;
+
     private final TopicPartition source;
     private final DeliveryCluster cluster;
     private final long nowMs;
     private final boolean givesUp;
+    private final FailedAppends failedAppends;
     private final Map<TopicPartition, List<ScheduledRecord>> byTarget = new LinkedHashMap<>();
     private final Set<TopicPartition> fullTargets = new HashSet<>();
     private final List<Rejected> rejected = new ArrayList<>();
     private final Map<Long, Repetition> repetitions = new HashMap<>();
     private final List<Progress.Entry> progress = new ArrayList<>();
+    private long repeatingBytes;
     private int delivered;
     private int deadLettered;
     private Optional<String> unavailable = Optional.empty();
@@ -58,11 +64,13 @@ final class DeliveryRound {
             DeliveryCluster cluster,
             List<ScheduledRecord> records,
             long nowMs,
-            boolean givesUp) {
+            boolean givesUp,
+            FailedAppends failedAppends) {
         this.source = source;
         this.cluster = cluster;
         this.nowMs = nowMs;
         this.givesUp = givesUp;
+        this.failedAppends = failedAppends;
         for (ScheduledRecord record : records) {
             if (!route(record)) {
                 break; // The metadata can change at any time, so a later record could overtake this one.
@@ -76,10 +84,11 @@ final class DeliveryRound {
             rejected.add(new Rejected(record, invalid.error().message()));
             return true;
         }
-        DeliveryException.valueOf(instruction)
-                .repetition()
-                .ifPresent(repetition -> repetitions.put(record.due().offset(), repetition));
-        Outcome<TopicPartition> target = cluster.targetOf(record.key());
+        DeliveryException.valueOf(instruction).repetition().ifPresent(repetition -> {
+            repetitions.put(record.due().offset(), repetition);
+            repeatingBytes += DELIVERY_BYTES + record.payloadBytes();
+        });
+        Outcome<TopicPartition> target = unlessFailed(cluster.targetOf(record.key()), record);
         if (target instanceof Outcome.Refused<TopicPartition> refused) {
             onUnavailable(List.of(record), refused.error().message());
             return givesUp;
@@ -87,6 +96,14 @@ final class DeliveryRound {
         byTarget.computeIfAbsent(DeliveryException.valueOf(target), partition -> new ArrayList<>())
                 .add(record);
         return true;
+    }
+
+    private Outcome<TopicPartition> unlessFailed(Outcome<TopicPartition> found, ScheduledRecord record) {
+        return found.flatMap(partition -> failedAppends
+                .errorFor(partition, record.due().dueMs())
+                .filter(error -> givesUp)
+                .map(error -> Outcome.<TopicPartition>refused(Reason.TIMED_OUT, error))
+                .orElse(found));
     }
 
     private void onUnavailable(List<ScheduledRecord> records, String error) {
@@ -112,6 +129,11 @@ final class DeliveryRound {
     /** Returns why records were postponed. */
     Optional<String> deadLetterError() {
         return deadLetterError;
+    }
+
+    /** Returns about how many bytes the round writes for records that repeat. */
+    long repeatingBytes() {
+        return repeatingBytes;
     }
 
     int delivered() {
@@ -161,7 +183,9 @@ final class DeliveryRound {
     }
 
     private Future<Void> sendRejected(DeliveryTransaction transaction) {
-        return cluster.deadLetterPartition().compose(found -> {
+        return cluster.deadLetterPartition().compose(existing -> {
+            Outcome<TopicPartition> found =
+                    unlessFailed(existing, rejected.get(0).record());
             if (found instanceof Outcome.Refused<TopicPartition> refused) {
                 postpone(rejected, refused.error());
                 return Future.succeededFuture();

@@ -2,7 +2,7 @@ package io.millrace.feature.schedules.delivery;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/** What the dispatchers of one broker share: the memory for records in flight, and the counters. */
+/** What the dispatchers of one broker share: the memory for records in flight, the rate of repeats, and the counters. */
 public final class DeliveryTotals {
     private static final long MAX_BYTES_IN_FLIGHT = 8 << 20;
 
@@ -12,6 +12,16 @@ public final class DeliveryTotals {
 
     /** Confined to the dispatchers' thread. */
     private long bytesInFlight;
+
+    private final RepeatRateLimiter repeats;
+
+    public DeliveryTotals(RepeatRateLimiter repeats) {
+        this.repeats = repeats;
+    }
+
+    RepeatRateLimiter repeats() {
+        return repeats;
+    }
 
     /** Any thread. */
     public long delivered() {

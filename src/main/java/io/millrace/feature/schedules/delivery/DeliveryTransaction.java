@@ -56,6 +56,7 @@ final class DeliveryTransaction {
     private final Clock clock;
     private final ProducerIdentity producer;
     private final Map<TopicPartition, Integer> nextSequences = new HashMap<>();
+    private final Map<TopicPartition, String> failedAppends = new HashMap<>();
 
     DeliveryTransaction(DeliveryCluster cluster, Clock clock, ProducerIdentity producer) {
         this.cluster = cluster;
@@ -98,8 +99,17 @@ final class DeliveryTransaction {
                             outcomeOf(error),
                             () -> attempt.get().map(DeliveryTransaction::outcomeOf),
                             clock.monotonicMs() + RETRY_TIMEOUT_MS)
+                    .recover(failure -> {
+                        failedAppends.put(partition, String.valueOf(failure.getMessage()));
+                        return Future.failedFuture(failure);
+                    })
                     .map(appended -> Optional.empty());
         });
+    }
+
+    /** Returns the errors of the appends that made this transaction fail. */
+    Map<TopicPartition, String> failedAppends() {
+        return failedAppends;
     }
 
     /** Appends the progress record and returns its offset. */

@@ -34,8 +34,8 @@ import org.slf4j.LoggerFactory;
  * only when the index has applied the progress record of the last. The log thus remains the only state.
  *
  * <p>After any failure it starts over. Initializing the producer fences earlier leaders and ends their transactions. An
- * empty progress record then proves that this broker still leads, and marks how far the index must read to see them.
- * Confined to the index's thread.
+ * empty progress record then proves that this broker still leads, and marks how far the index must read to see them:
+ * a new leader's high watermark can be below progress and cancellations that were acknowledged. Confined to the index's thread.
  */
 public final class Dispatcher {
     /** The result of {@link #poll} when there is nothing to do until a step completes or the index advances. */
@@ -52,10 +52,12 @@ public final class Dispatcher {
     private final DeliveryTotals totals;
     private final Runnable wake;
     private final DeliveryHealth health;
+    private final ProducerSlots slots;
     private final List<Cancel> cancels = new ArrayList<>();
     private Future<?> step = Future.succeededFuture();
     private @Nullable ProducerIdentity producer;
     private @Nullable Horizon horizon;
+    private RepeatRateLimiter.Pause pause = RepeatRateLimiter.Pause.NONE;
     private long progressProducerId = RecordBatch.NO_PRODUCER_ID;
     private long progressOffset = -1;
     private boolean cancelsGoFirst = true;
@@ -78,6 +80,7 @@ public final class Dispatcher {
         this.totals = totals;
         this.wake = wake;
         this.health = new DeliveryHealth(partition.name(), clock, totals);
+        this.slots = new ProducerSlots(clock);
     }
 
     /** Returns why due records are waiting. */
@@ -128,13 +131,16 @@ public final class Dispatcher {
         if (horizon == null) {
             horizon = new Horizon(clock.nowMs(), partition.log().highWatermark());
         }
-        if (!index.hasApplied(progressProducerId, progressOffset) || index.position() < horizon.offset()) {
+        if (!index.hasApplied(progressProducerId, progressOffset)
+                || index.hasUndecidedProgress(current.producerId())
+                || index.position() < horizon.offset()) {
             return NO_TIMER;
         }
         long nowMs = clock.nowMs();
         long dueByMs = Math.min(horizon.timeMs(), nowMs); // The clock may have been set back.
         horizon = null;
         long firstDueMs = index.pending().first().map(DueRecord::dueMs).orElse(NO_TIMER);
+        waitMs = Math.max(waitMs, totals.repeats().waitMs(pause));
         if (!cancels.isEmpty() && (cancelsGoFirst || waitMs > 0 || firstDueMs > dueByMs)) {
             cancelsGoFirst = false;
             return start(this::writeCancels);
@@ -145,7 +151,7 @@ public final class Dispatcher {
             return firstDueMs == NO_TIMER ? NO_TIMER : Math.max(0, firstDueMs - nowMs);
         }
         if (waitMs > 0 || !totals.hasMemory()) {
-            return Math.max(waitMs, MEMORY_WAIT_MS);
+            return waitMs > 0 ? waitMs : MEMORY_WAIT_MS;
         }
         return start(() -> deliver(current, dueByMs));
     }
@@ -161,8 +167,11 @@ public final class Dispatcher {
     }
 
     private Future<?> initialize() {
-        return cluster.initProducer()
-                .map(DeliveryException::valueOf)
+        return cluster.initProducer(slots.current())
+                .map(result -> {
+                    slots.onInitialized(result);
+                    return DeliveryException.valueOf(result);
+                })
                 .compose(identity -> appendProgress(List.of()).map(identity))
                 .map(identity -> producer = identity);
     }
@@ -213,17 +222,23 @@ public final class Dispatcher {
                 records.get(0).due().dueMs(),
                 dueByMs,
                 partition.deliveryTimeoutMs().getAsLong());
-        DeliveryRound round = new DeliveryRound(partition.name(), cluster, records, dueByMs, givesUp);
+        DeliveryRound round =
+                new DeliveryRound(partition.name(), cluster, records, dueByMs, givesUp, health.failedAppends());
         if (round.isEmpty()) {
             health.onEnded(round);
             return Future.succeededFuture();
         }
         long sizeBytes = records.stream().mapToLong(ScheduledRecord::sizeBytes).sum();
-        Future<DeliveryRound.Committed> run = round.run(new DeliveryTransaction(cluster, clock, identity));
+        pause = totals.repeats().charge(round.repeatingBytes());
+        DeliveryTransaction transaction = new DeliveryTransaction(cluster, clock, identity);
+        Future<DeliveryRound.Committed> run = round.run(transaction);
         totals.addBytesInFlight(sizeBytes);
         return run.andThen(ended -> totals.addBytesInFlight(-sizeBytes))
-                // The next initialization would abort it too, but the topic may have been deleted.
-                .recover(failure -> cluster.end(identity, false).transform(aborted -> Future.failedFuture(failure)))
+                .recover(failure -> {
+                    health.onFailed(round, transaction.failedAppends(), dueByMs);
+                    // The next initialization would abort it too, but the topic may have been deleted.
+                    return cluster.end(identity, false).transform(aborted -> Future.failedFuture(failure));
+                })
                 .map(committed -> {
                     producer = committed.next();
                     progressProducerId = identity.producerId();

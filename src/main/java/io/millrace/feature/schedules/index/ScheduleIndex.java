@@ -11,12 +11,9 @@ import io.millrace.log.record.RecordHeader;
 import io.millrace.log.record.RecordReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -32,9 +29,7 @@ public final class ScheduleIndex implements LiveRecords {
     private final ScheduleLog log;
     private final PendingRecords pending;
     private final ReentrantLock lock = new ReentrantLock();
-
-    /** The base offsets of the batches of each open transaction, by producer ID. */
-    private final Map<Long, Deque<Long>> openTransactions = new HashMap<>();
+    private final OpenTransactions openTransactions;
 
     private long position;
     private int lastEpoch = RecordBatch.NO_LEADER_EPOCH;
@@ -44,6 +39,7 @@ public final class ScheduleIndex implements LiveRecords {
     public ScheduleIndex(ScheduleLog log, Pages pages) {
         this.log = log;
         this.pending = new PendingRecords(pages);
+        this.openTransactions = new OpenTransactions(pages);
     }
 
     public PendingRecords pending() {
@@ -57,7 +53,12 @@ public final class ScheduleIndex implements LiveRecords {
 
     /** Returns whether the batch at an offset has been read, and its transaction, if it has one, has ended. */
     public boolean hasApplied(long producerId, long offset) {
-        return offset < position && !openTransactions.containsKey(producerId);
+        return offset < position && !openTransactions.contains(producerId);
+    }
+
+    /** Returns whether another producer's transaction has written a progress record, and has not ended. */
+    public boolean hasUndecidedProgress(long ownProducerId) {
+        return openTransactions.hasDeliveryOfOtherThan(ownProducerId);
     }
 
     /** Returns the offset below which retention may delete the log. Any thread. */
@@ -118,10 +119,7 @@ public final class ScheduleIndex implements LiveRecords {
         lock.lock();
         try {
             applyAll(batches, maxBytes);
-            decidedOffset = openTransactions.values().stream()
-                    .mapToLong(Deque::getFirst)
-                    .min()
-                    .orElse(position);
+            decidedOffset = openTransactions.firstOffset().orElse(position);
             firstNeededOffset = Math.min(decidedOffset, pending.firstOffset());
         } finally {
             lock.unlock();
@@ -131,31 +129,50 @@ public final class ScheduleIndex implements LiveRecords {
 
     private void applyAll(ByteBuffer batches, int maxBytes) throws IOException, CorruptRecordException {
         RecordBatch batch = new RecordBatch();
-        int rereadBytes = 0;
+        long budgetBytes = maxBytes;
         for (int at = batches.position(); isWhole(batch, batches, at); at += batch.sizeBytes()) {
             if (batch.isControl()) {
-                Deque<Long> offsets = openTransactions.get(batch.producerId());
-                if (offsets != null && isCommit(batch)) {
-                    while (!offsets.isEmpty()) {
-                        if (rereadBytes >= maxBytes) {
-                            return; // The next call continues at this marker.
-                        }
-                        long offset = offsets.removeFirst();
-                        RecordBatch committed = new RecordBatch().wrap(log.read(offset, 1), 0);
-                        apply(committed, offset);
-                        rereadBytes += committed.sizeBytes();
-                    }
+                budgetBytes = endTransaction(batch, budgetBytes);
+                if (openTransactions.contains(batch.producerId())) {
+                    return; // The next call continues at this marker.
                 }
-                openTransactions.remove(batch.producerId());
             } else if (!batch.isTransactional()) {
                 apply(batch, position);
             } else if (batch.recordCount() > 0) {
-                openTransactions
-                        .computeIfAbsent(batch.producerId(), id -> new ArrayDeque<>())
-                        .add(Math.max(position, batch.baseOffset()));
+                openTransactions.add(batch.producerId(), Math.max(position, batch.baseOffset()), isProgress(batch));
             }
             position = batch.nextOffset();
             lastEpoch = batch.leaderEpoch();
+        }
+    }
+
+    /** Applies or drops the batches of a marker's transaction until the budget is spent, and returns the rest of it. */
+    private long endTransaction(RecordBatch marker, long budgetBytes) throws IOException, CorruptRecordException {
+        boolean commits = isCommit(marker);
+        long leftBytes = budgetBytes;
+        while (leftBytes > 0) {
+            OptionalLong offset = openTransactions.removeFirst(marker.producerId());
+            if (offset.isEmpty()) {
+                break;
+            }
+            if (commits) {
+                RecordBatch committed = new RecordBatch().wrap(log.read(offset.getAsLong(), 1), 0);
+                apply(committed, offset.getAsLong());
+                leftBytes -= committed.sizeBytes();
+            } else {
+                leftBytes -= RecordBatch.HEADER_BYTES;
+            }
+        }
+        return leftBytes;
+    }
+
+    /** Clients number their batches, so theirs need not be opened. */
+    private static boolean isProgress(RecordBatch batch) throws CorruptRecordException {
+        if (batch.baseSequence() != RecordBatch.NO_SEQUENCE) {
+            return false;
+        }
+        try (RecordReader record = RecordReader.open(batch)) {
+            return record.next() && Progress.read(record, record.headers()).isPresent();
         }
     }
 

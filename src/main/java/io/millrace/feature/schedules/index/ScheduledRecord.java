@@ -50,6 +50,11 @@ public record ScheduledRecord(
         return bytes;
     }
 
+    /** Returns the uncompressed size of the key, the value and the headers. */
+    public long payloadBytes() {
+        return sizeBytes() - (headers.size() + 1L) * OVERHEAD_BYTES;
+    }
+
     private static long size(@Nullable ByteBuffer bytes) {
         return bytes == null ? 0 : bytes.remaining();
     }

@@ -41,18 +41,23 @@ final class RoutedDelivery implements DeliveryCluster {
     private final BrokerServices services;
     private final HostedPartition hosted;
     private final int leaderEpoch;
-    private final String transactionalId;
+    private String transactionalId;
 
     RoutedDelivery(ScheduleContext shared, HostedPartition hosted, int leaderEpoch) {
         this.shared = shared;
         this.services = shared.services();
         this.hosted = hosted;
         this.leaderEpoch = leaderEpoch;
-        this.transactionalId = "__schedule." + hosted.topicPartition();
+        this.transactionalId = transactionalId(hosted, 0);
+    }
+
+    private static String transactionalId(HostedPartition hosted, int slot) {
+        return "__schedule." + hosted.topicPartition() + (slot == 0 ? "" : "#" + slot);
     }
 
     @Override
-    public Future<Outcome<ProducerIdentity>> initProducer() {
+    public Future<Outcome<ProducerIdentity>> initProducer(int slot) {
+        transactionalId = transactionalId(hosted, slot);
         return callCoordinator(DeliveryRpc.INIT, transactionalId);
     }
 

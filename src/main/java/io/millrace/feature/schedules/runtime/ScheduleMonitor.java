@@ -75,7 +75,7 @@ public final class ScheduleMonitor implements MetricsSource, AlertSource {
                     "Scheduled records of " + status.partition() + " are " + overdueMs / 1_000 + " s overdue. "
                             + status.error()
                                     .orElse(
-                                            "Records are becoming due faster than they are delivered, or a transaction cannot complete."));
+                                            "Records are becoming due faster than they are delivered, repeating records exceed schedule.repeat.max.bytes.per.second, or a transaction cannot complete."));
         }
         if (status.isLoading() && clock.monotonicMs() - status.loadingSinceMs() >= LATE_MS) {
             return Optional.of(status.partition() + " delivers nothing until it has loaded its pending records. "

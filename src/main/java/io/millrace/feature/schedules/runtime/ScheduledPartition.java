@@ -34,8 +34,8 @@ final class ScheduledPartition implements FetchWaiter {
     /** The share of the log that is indexed before other partitions get the thread. */
     private static final int SLICE_BYTES = 128 << 10;
 
-    /** Timers are monotonic, so this is how late a record can be after the wall clock has been set forward. */
-    private static final long MAX_TIMER_MS = 1_000;
+    /** Ends a reported postponement, and covers a clock change too brief for {@link Schedules} to notice. */
+    private static final long MAX_TIMER_MS = 60_000;
 
     private static final long RELOAD_BACKOFF_MS = 10_000;
 

@@ -7,8 +7,10 @@ import io.millrace.common.file.ScratchPages;
 import io.millrace.feature.BrokerContext;
 import io.millrace.feature.BrokerServices;
 import io.millrace.feature.schedules.delivery.DeliveryTotals;
+import io.millrace.feature.schedules.delivery.RepeatRateLimiter;
 import io.millrace.feature.schedules.index.Pages;
 import io.millrace.log.PartitionLog;
+import io.millrace.metadata.ClusterView;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.retention.PartitionHold;
@@ -40,15 +42,17 @@ public final class Schedules implements PartitionHold.Factory {
     private static final String INDEX_FILE = "millrace.schedules";
     private static final int PAGE_LONGS = 1_024;
 
-    /** Finds the replicas that were reopened without a change of the metadata. */
+    /** Finds the replicas that were reopened without a change of the metadata, and notices clock changes. */
     private static final long CHECK_INTERVAL_MS = 1_000;
 
+    private static final long CLOCK_TOLERANCE_MS = 10;
     private static final long STOP_TIMEOUT_MS = 5_000;
 
     private final BrokerContext broker;
     private final HostedPartitions hosted;
     private final ScratchPages pages;
-    private final DeliveryTotals totals = new DeliveryTotals();
+    private final DeliveryTotals totals;
+    private final TopicConfigs configs;
     private final Map<PartitionId, ScheduledPartition> partitions = new ConcurrentHashMap<>();
 
     /** Until a schedule partition has been opened, there is no timer and no work for a metadata change. */
@@ -57,11 +61,16 @@ public final class Schedules implements PartitionHold.Factory {
     private volatile @Nullable ScheduleContext shared;
     private long seenVersion = -1;
     private long timerId = -1;
+    private long lowestClockOffsetMs;
     private boolean stopped;
 
-    public Schedules(BrokerContext broker, HostedPartitions hosted) {
+    public Schedules(BrokerContext broker, ClusterView cluster, HostedPartitions hosted) {
         this.broker = broker;
         this.hosted = hosted;
+        this.configs = new TopicConfigs(broker.config());
+        this.totals = new DeliveryTotals(new RepeatRateLimiter(
+                broker.clock(), () -> configs.ofBroker(cluster.image()).scheduleRepeatMaxBytesPerSecond()));
+        this.lowestClockOffsetMs = clockOffsetMs();
         this.pages = new ScratchPages(
                 broker.resources().logs().configuredDirectories().get(0).resolve(INDEX_FILE), PAGE_LONGS);
     }
@@ -137,6 +146,7 @@ public final class Schedules implements PartitionHold.Factory {
         if (timerId < 0) {
             timerId = broker.vertx().setTimer(CHECK_INTERVAL_MS, ignored -> {
                 timerId = -1;
+                followWallClock();
                 reconcile(started);
             });
         }
@@ -163,6 +173,20 @@ public final class Schedules implements PartitionHold.Factory {
         }
     }
 
+    /** The partitions' timers are monotonic, so they are late once the wall clock has been set forward. */
+    private void followWallClock() {
+        long offsetMs = clockOffsetMs();
+        if (offsetMs - lowestClockOffsetMs > CLOCK_TOLERANCE_MS) {
+            lowestClockOffsetMs = offsetMs;
+            partitions.values().forEach(ScheduledPartition::wake);
+        }
+        lowestClockOffsetMs = Math.min(lowestClockOffsetMs, offsetMs);
+    }
+
+    private long clockOffsetMs() {
+        return broker.clock().nowMs() - broker.clock().monotonicMs();
+    }
+
     /** Provides the thread, and the pages that belong to it. */
     private final class Worker extends VerticleBase implements Pages {
         private final BrokerServices services;
@@ -173,8 +197,7 @@ public final class Schedules implements PartitionHold.Factory {
 
         @Override
         public Future<?> start() {
-            shared = new ScheduleContext(
-                    context, broker.clock(), services, new TopicConfigs(broker.config()), this, totals);
+            shared = new ScheduleContext(context, broker.clock(), services, configs, this, totals);
             refresh();
             return Future.succeededFuture();
         }

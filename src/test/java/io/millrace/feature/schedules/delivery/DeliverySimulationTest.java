@@ -7,7 +7,6 @@ import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
 import io.millrace.feature.schedules.index.DueRecord;
-import io.millrace.feature.schedules.index.HeapPages;
 import io.millrace.feature.schedules.index.ScheduleIndex;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordBatchBuilder;
@@ -27,7 +26,8 @@ import java.util.stream.IntStream;
 
 /**
  * Runs the real index and dispatcher under random due times, cancellations, transactions, cleaning and clock jumps.
- * Leaders die, or are deposed without knowing it, between any two events.
+ * Leaders die, or are deposed without knowing it, between any two events. A new leader starts with a high
+ * watermark that lags.
  */
 @SuppressWarnings("NullAway.Init") // The fields depend on the seed.
 class DeliverySimulationTest {
@@ -38,7 +38,7 @@ class DeliverySimulationTest {
     private final List<Expected> records = new ArrayList<>();
     private final Map<String, Expected> byId = new HashMap<>();
     private final List<Expected> uncommitted = new ArrayList<>();
-    private final List<ScheduleIndex> replicas = new ArrayList<>();
+    private final List<SimulatedReplica> replicas = new ArrayList<>();
     private final List<Dispatcher> dispatchers = new ArrayList<>();
     private final List<String> early = new ArrayList<>();
     private long wallMs = 1_900_000_000_000L;
@@ -82,7 +82,7 @@ class DeliverySimulationTest {
         random = Seeds.random("DeliverySimulationTest", repetition);
         cluster = new SimulatedCluster(random);
         log = cluster.log(SOURCE);
-        IntStream.range(0, 3).forEach(replica -> replicas.add(new ScheduleIndex(log, new HeapPages())));
+        IntStream.range(0, 3).forEach(replica -> replicas.add(new SimulatedReplica(log)));
         elect();
 
         for (int step = 0; step < STEPS; step++) {
@@ -118,10 +118,20 @@ class DeliverySimulationTest {
         int choice = random.nextInt(1_000);
         if (choice < 400) {
             cluster.runEvent();
+        } else if (choice < 600) {
+            advance(index(random.nextInt(3) == 0 ? random.nextInt(3) : leaderReplica));
         } else if (choice < 620) {
-            advance(replicas.get(random.nextInt(3) == 0 ? random.nextInt(3) : leaderReplica));
+            replicas.get(random.nextInt(3)).learnHighWatermark();
         } else if (choice < 800) {
             dispatchers.get(random.nextInt(dispatchers.size())).poll();
+        } else if (choice < 803) {
+            cluster.fail(random.nextBoolean() ? SOURCE : SimulatedCluster.TARGETS.get(random.nextInt(2)));
+        } else if (choice < 807) {
+            cluster.repair();
+        } else if (choice < 822) {
+            monotonicMs += ProducerSlots.BLOCKED_MS;
+        } else if (choice < 830) {
+            runLeader();
         } else if (choice < 900) {
             long passedMs = random.nextInt(100);
             monotonicMs += passedMs;
@@ -141,19 +151,25 @@ class DeliverySimulationTest {
         } else if (choice < 990) {
             cluster.toggleTarget();
         } else if (choice < 994) {
-            log.deleteBefore(replicas.get(leaderReplica).firstNeededOffset());
+            log.deleteBefore(index(leaderReplica).firstNeededOffset());
         } else {
-            long end =
-                    replicas.stream().mapToLong(ScheduleIndex::endOffset).min().orElseThrow();
-            log.clean(replicas.get(random.nextInt(3)), random.nextLong(end + 1));
+            long end = replicas.stream()
+                    .mapToLong(replica -> replica.index().endOffset())
+                    .min()
+                    .orElseThrow();
+            log.clean(index(random.nextInt(3)), random.nextLong(end + 1));
         }
+    }
+
+    private ScheduleIndex index(int replica) {
+        return replicas.get(replica).index();
     }
 
     private void advance(ScheduleIndex index) throws Exception {
         if (index.isStale()) {
             assertThat(index)
                     .as("only followers fall behind the log start offset")
-                    .isNotSameAs(replicas.get(leaderReplica));
+                    .isNotSameAs(index(leaderReplica));
             index.clear();
         }
         index.advance(1 + random.nextInt(2_000));
@@ -164,21 +180,37 @@ class DeliverySimulationTest {
         records.forEach(record -> record.wasDue |= record.dueMs <= nowMs);
     }
 
-    private void failOver() {
+    /** Lets the leader take several steps before a client or a follower does anything. */
+    private void runLeader() throws Exception {
+        for (int steps = random.nextInt(40); steps > 0; steps--) {
+            advance(index(leaderReplica));
+            dispatchers.get(dispatchers.size() - 1).poll();
+            cluster.runEvent();
+        }
+    }
+
+    private void failOver() throws Exception {
+        runLeader();
         if (dispatchers.size() > 1) {
             dispatchers.remove(0); // The earlier deposed leader notices. Its step in flight continues.
         }
         if (random.nextBoolean()) {
             leader.kill();
             dispatchers.clear();
-            replicas.set(leaderReplica, new ScheduleIndex(log, new HeapPages()));
+            replicas.set(leaderReplica, new SimulatedReplica(log));
         }
         leaderReplica = random.nextInt(3);
         elect();
+        if (random.nextBoolean()) {
+            runLeader();
+        }
     }
 
     private void elect() {
-        ScheduleIndex index = replicas.get(leaderReplica);
+        SimulatedReplica replica = replicas.get(leaderReplica);
+        ScheduleIndex index = replica.index();
+        log.ledBy(replica);
+        long timeoutMs = random.nextBoolean() ? 3_000 : 300_000;
         if (index.isStale()) {
             index.clear();
         }
@@ -188,10 +220,10 @@ class DeliverySimulationTest {
             }
         });
         dispatchers.add(new Dispatcher(
-                new Dispatcher.Partition(SOURCE, log, index, () -> 3_000),
+                new Dispatcher.Partition(SOURCE, replica, index, () -> timeoutMs),
                 leader,
                 clock,
-                new DeliveryTotals(),
+                new DeliveryTotals(new RepeatRateLimiter(clock, () -> 1 << 20)),
                 () -> {}));
     }
 
@@ -303,10 +335,13 @@ class DeliverySimulationTest {
         cluster.heal();
         endClientTransaction(true);
         Dispatcher dispatcher = dispatchers.get(dispatchers.size() - 1);
-        ScheduleIndex index = replicas.get(leaderReplica);
+        ScheduleIndex index = index(leaderReplica);
         for (int round = 0; round < 200; round++) {
             if (round == 100) {
                 byId.forEach((id, record) -> appendCancel(id));
+            }
+            if (round % 50 == 0) {
+                cluster.timeOutTransaction(); // A dead leader may have used a transactional ID that nothing fences.
             }
             monotonicMs += 1_000;
             setClock(wallMs + 2_000);

@@ -27,7 +27,7 @@ class DeliveryTimeoutTest {
             new Dispatcher.Partition(SOURCE, log, index, () -> TIMEOUT_MS),
             cluster.elect(clock, (record, plannedAtMs) -> {}),
             clock,
-            new DeliveryTotals(),
+            new DeliveryTotals(new RepeatRateLimiter(clock, () -> 1)),
             () -> {});
 
     @Test
@@ -46,6 +46,46 @@ class DeliveryTimeoutTest {
         produce(true);
         runAfter(0);
         assertThat(index.pending().count()).isOne();
+    }
+
+    @Test
+    void givesUpOnAPartitionThatFailsAfterItsTransactionHasBegun() throws Exception {
+        cluster.heal();
+        cluster.fail(SimulatedCluster.TARGETS.get(1));
+        List.of(true, false, true).forEach(this::produce);
+        runFor(TIMEOUT_MS);
+        assertThat(index.pending().count()).isEqualTo(3);
+
+        runFor(180_000);
+
+        assertThat(index.pending().count()).isZero();
+        assertThat(cluster.log(SimulatedCluster.DLQ).committedRecords()).hasSize(2);
+        assertThat(cluster.log(SimulatedCluster.TARGETS.get(0)).committedRecords())
+                .hasSize(1);
+    }
+
+    @Test
+    void postponesRecordsIfTheDlqFailsToo() throws Exception {
+        cluster.heal();
+        cluster.toggleTarget();
+        cluster.fail(SimulatedCluster.DLQ);
+        List.of(true, false).forEach(this::produce);
+
+        runFor(TIMEOUT_MS + 120_000);
+
+        assertThat(index.pending().count()).isOne();
+        assertThat(cluster.log(SimulatedCluster.TARGETS.get(0)).committedRecords())
+                .hasSize(1);
+    }
+
+    /** Lets time pass during requests too. */
+    private void runFor(long durationMs) throws Exception {
+        for (long passedMs = 0; passedMs < durationMs; passedMs += 500) {
+            clock.advanceMs(500);
+            index.advance(VALUE_BYTES);
+            dispatcher.poll();
+            cluster.runEvent();
+        }
     }
 
     private void produce(boolean hasKey) {

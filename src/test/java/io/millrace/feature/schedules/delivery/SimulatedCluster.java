@@ -13,12 +13,14 @@ import io.vertx.core.Promise;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -36,15 +38,14 @@ final class SimulatedCluster {
     /** The target rejects a batch that has a value with this prefix. */
     static final String INVALID = "invalid";
 
-    private static final long PRODUCER_ID = 1;
+    private static final long FIRST_PRODUCER_ID = 10;
 
     private final Random random;
     private final Map<TopicPartition, SimulatedLog> logs = new HashMap<>();
     private final List<Runnable> events = new ArrayList<>();
-    private final Set<TopicPartition> inTransaction = new LinkedHashSet<>();
-    private short epoch;
-    private int markersInFlight;
-    private int committedEpoch = -1;
+    private final Map<Integer, TransactionalId> ids = new TreeMap<>();
+    private final Set<TopicPartition> failing = new HashSet<>();
+    private final List<Runnable> blockedMarkers = new ArrayList<>();
     private int leaderEpoch;
     private boolean faulty = true;
     private boolean targetOffline;
@@ -69,15 +70,25 @@ final class SimulatedCluster {
         targetOffline = !targetOffline;
     }
 
+    /** Makes a partition reject markers and delivered records, although the metadata shows it as available. */
+    void fail(TopicPartition partition) {
+        failing.add(partition);
+    }
+
+    void repair() {
+        failing.clear();
+        events.addAll(blockedMarkers);
+        blockedMarkers.clear();
+    }
+
     void heal() {
+        repair();
         faulty = false;
         targetOffline = false;
     }
 
     void timeOutTransaction() {
-        if (!inTransaction.isEmpty()) {
-            endTransaction(false);
-        }
+        ids.values().forEach(TransactionalId::abortIfOpen);
     }
 
     /** Starts a leader epoch. {@code neverEarly} checks each record against the wall-clock time at which it was planned. */
@@ -88,17 +99,37 @@ final class SimulatedCluster {
         return new Leader(++leaderEpoch, clock, neverEarly);
     }
 
-    private void endTransaction(boolean commit) {
-        committedEpoch = commit ? epoch : -1;
-        short markerEpoch = ++epoch;
-        for (TopicPartition partition : inTransaction) {
-            markersInFlight++;
-            events.add(() -> {
-                log(partition).end(PRODUCER_ID, markerEpoch, commit);
-                markersInFlight--;
-            });
+    /** The coordinator's state of one transactional ID. */
+    private final class TransactionalId {
+        private final long producerId;
+        private final Set<TopicPartition> partitions = new LinkedHashSet<>();
+        private short epoch;
+        private int markersInFlight;
+        private int committedEpoch = -1;
+
+        TransactionalId(int slot) {
+            this.producerId = FIRST_PRODUCER_ID + slot;
         }
-        inTransaction.clear();
+
+        void abortIfOpen() {
+            if (!partitions.isEmpty()) {
+                end(false);
+            }
+        }
+
+        void end(boolean commit) {
+            committedEpoch = commit ? epoch : -1;
+            short markerEpoch = ++epoch;
+            for (TopicPartition partition : partitions) {
+                markersInFlight++;
+                Runnable marker = () -> {
+                    log(partition).end(producerId, markerEpoch, commit);
+                    markersInFlight--;
+                };
+                (failing.contains(partition) ? blockedMarkers : events).add(marker);
+            }
+            partitions.clear();
+        }
     }
 
     private static <T> Outcome<T> error(Reason reason) {
@@ -114,6 +145,7 @@ final class SimulatedCluster {
         private final int ownEpoch;
         private final Clock clock;
         private final ObjLongConsumer<Map<String, String>> neverEarly;
+        private TransactionalId id = new TransactionalId(0);
         private long plannedAtMs;
         private boolean dead;
 
@@ -128,23 +160,26 @@ final class SimulatedCluster {
         }
 
         @Override
-        public Future<Outcome<ProducerIdentity>> initProducer() {
+        public Future<Outcome<ProducerIdentity>> initProducer(int slot) {
+            TransactionalId used = ids.computeIfAbsent(slot, TransactionalId::new);
+            id = used;
             return request(() -> {
-                timeOutTransaction();
-                return markersInFlight > 0
+                used.abortIfOpen();
+                return used.markersInFlight > 0
                         ? error(Reason.CONCURRENT_TRANSACTIONS)
-                        : Outcome.done(new ProducerIdentity(PRODUCER_ID, ++epoch));
+                        : Outcome.done(new ProducerIdentity(used.producerId, ++used.epoch));
             });
         }
 
         @Override
         public Future<Optional<OperationError>> addPartitions(
                 ProducerIdentity producer, List<TopicPartition> partitions) {
-            return this.<Boolean>request(() -> producer.epoch() != epoch
+            TransactionalId used = id;
+            return this.<Boolean>request(() -> producer.epoch() != used.epoch
                             ? error(Reason.PRODUCER_FENCED)
-                            : markersInFlight > 0
+                            : used.markersInFlight > 0
                                     ? error(Reason.CONCURRENT_TRANSACTIONS)
-                                    : Outcome.done(inTransaction.addAll(partitions)))
+                                    : Outcome.done(used.partitions.addAll(partitions)))
                     .map(SimulatedCluster::errorOf);
         }
 
@@ -153,6 +188,9 @@ final class SimulatedCluster {
             List<Map<String, String>> records = assertDoesNotThrow(() -> SimulatedLog.recordsOf(batch));
             records.forEach(record -> neverEarly.accept(record, plannedAtMs));
             return this.<Long>request(() -> {
+                        if (failing.contains(partition)) {
+                            return error(Reason.STORAGE_ERROR);
+                        }
                         if (!partition.equals(DLQ)
                                 && records.stream()
                                         .anyMatch(record ->
@@ -185,13 +223,16 @@ final class SimulatedCluster {
 
         @Override
         public Future<Outcome<ProducerIdentity>> end(ProducerIdentity producer, boolean commit) {
+            TransactionalId used = id;
             return request(() -> {
-                if (producer.epoch() == epoch && !inTransaction.isEmpty()) {
-                    endTransaction(commit);
-                } else if (!commit || producer.epoch() != committedEpoch || epoch != committedEpoch + 1) {
+                if (producer.epoch() == used.epoch && !used.partitions.isEmpty()) {
+                    used.end(commit);
+                } else if (!commit
+                        || producer.epoch() != used.committedEpoch
+                        || used.epoch != used.committedEpoch + 1) {
                     return error(Reason.PRODUCER_FENCED);
                 }
-                return Outcome.done(new ProducerIdentity(PRODUCER_ID, epoch));
+                return Outcome.done(new ProducerIdentity(used.producerId, used.epoch));
             });
         }
 
@@ -214,7 +255,7 @@ final class SimulatedCluster {
             return request(() -> Outcome.done(true)).mapEmpty();
         }
 
-        /** Runs a request in a later event, and again while markers are in flight. It can time out before or after it runs. */
+        /** Runs a request in a later event, and again while markers are in flight and none is blocked. It can time out before or after it runs. */
         private <T> Future<Outcome<T>> request(Supplier<Outcome<T>> work) {
             Promise<Outcome<T>> response = Promise.promise();
             if (faulty && random.nextInt(20) == 0) {
@@ -227,9 +268,10 @@ final class SimulatedCluster {
         private <T> void execute(Supplier<Outcome<T>> work, Promise<Outcome<T>> response) {
             events.add(() -> {
                 Outcome<T> outcome = work.get();
-                if (errorOf(outcome)
-                        .filter(error -> error.reason() == Reason.CONCURRENT_TRANSACTIONS)
-                        .isPresent()) {
+                if (blockedMarkers.isEmpty()
+                        && errorOf(outcome)
+                                .filter(error -> error.reason() == Reason.CONCURRENT_TRANSACTIONS)
+                                .isPresent()) {
                     execute(work, response);
                 } else {
                     respond(response, outcome);

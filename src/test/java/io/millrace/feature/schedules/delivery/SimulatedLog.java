@@ -33,6 +33,7 @@ final class SimulatedLog implements ScheduleLog {
     private long startOffset;
     private long endOffset;
     private long highWatermark;
+    private Runnable onCommit = () -> {};
 
     /** Returns the base offset, or an error if the batch's producer epoch is fenced. A duplicate is dropped. */
     Outcome<Long> append(ByteBuffer source) {
@@ -76,6 +77,12 @@ final class SimulatedLog implements ScheduleLog {
 
     void commit() {
         highWatermark = endOffset;
+        onCommit.run();
+    }
+
+    /** Makes a replica the leader, whose high watermark is current from the next commit on. */
+    void ledBy(SimulatedReplica leader) {
+        onCommit = leader::learnHighWatermark;
     }
 
     /** Drops what was not replicated, as a new leader may. */
@@ -156,13 +163,17 @@ final class SimulatedLog implements ScheduleLog {
 
     @Override
     public ByteBuffer read(long offset, int maxBytes) throws IOException {
-        if (offset < startOffset || offset >= highWatermark) {
+        return read(offset, maxBytes, highWatermark);
+    }
+
+    ByteBuffer read(long offset, int maxBytes, long beforeOffset) throws IOException {
+        if (offset < startOffset || offset >= beforeOffset) {
             throw new IOException("offset " + offset + " is out of range");
         }
         ByteBuffer first = Objects.requireNonNull(batches.floorEntry(offset)).getValue();
         ByteBuffer read = ByteBuffer.allocate(Math.max(first.limit(), maxBytes));
         for (ByteBuffer batch :
-                batches.subMap(batches.floorKey(offset), highWatermark).values()) {
+                batches.subMap(batches.floorKey(offset), beforeOffset).values()) {
             if (read.put(batch.slice(0, Math.min(batch.limit(), read.remaining())))
                             .remaining()
                     == 0) {
