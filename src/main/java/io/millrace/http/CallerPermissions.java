@@ -68,6 +68,10 @@ public final class CallerPermissions {
         return has(RoutePermission.onTopic(Operation.READ, topic));
     }
 
+    public boolean mayWrite(String topic) {
+        return has(RoutePermission.onTopic(Operation.WRITE, topic));
+    }
+
     /** Rejects a caller who may read none of these topics, which a principal named in an earlier request. */
     public void requireAnyToRead(Collection<String> topics, String namedBy) {
         if (topics.stream().noneMatch(this::mayRead)) {

@@ -106,19 +106,22 @@ public final class ProduceResource {
                         .compose(encoded -> produce(topic, encoded, request.errorFormat(), async)));
     }
 
-    /** Returns the request's topic if it is a schedule topic, and otherwise the one schedule topic that delivers to it. */
+    /** Returns the request's topic if it is a schedule topic, and otherwise its one schedule topic that the caller may write to. */
     private String scheduleTopic(ApiRequest request) {
         String name = request.pathParameter("topic");
         ClusterImage image = cluster.image();
         if (!ScheduleTopics.targetOf(image, name).isEmpty()) {
             return name;
         }
-        List<String> found = image.topicsByName().values().stream()
+        List<String> visible = image.topicsByName().values().stream()
                 .filter(topic -> ScheduleSettings.targetOf(topic.overrides()).equals(name)
                         && request.permissions().canSeeTopic(topic.name()))
                 .map(TopicRegistration::name)
                 .sorted()
                 .toList();
+        List<String> writable =
+                visible.stream().filter(request.permissions()::mayWrite).toList();
+        List<String> found = writable.isEmpty() ? visible : writable;
         if (found.size() != 1) {
             throw new RequestRejectedException(
                     ProblemCode.UNPROCESSABLE,

@@ -153,7 +153,8 @@ public final class TopicResource {
         body.rejectUnknownFields();
         boolean dryRun = request.queryFlag("dry_run");
         CreateTopic command = new CreateTopic(name, (int) partitions, (int) replicas, Map.of(), settings)
-                .byReaderOf(request.permissions()::mayRead);
+                .byReaderOf(request.permissions()::mayRead)
+                .byWriterOf(request.permissions()::mayWrite);
         return topics.create(List.of(command), dryRun).map(outcomes -> {
             TopicRegistration created = Problems.valueOf(outcomes.get(0));
             JsonObject plan = new JsonObject()

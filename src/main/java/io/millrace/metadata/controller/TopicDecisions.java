@@ -53,6 +53,15 @@ final class TopicDecisions {
         if (command.isView()) {
             return ViewDecisions.create(image, command, overrides, TopicId.random(random));
         }
+        String target = ScheduleSettings.targetOf(overrides);
+        // HTTP routes other clients' records for the target to its schedule topic, where the creator could read them.
+        if (!target.isEmpty()
+                && !(command.mayWrite().test(target) && command.mayRead().test(target))) {
+            return Outcome.refused(
+                    Reason.TOPIC_NOT_ALLOWED,
+                    "Not authorized to create schedule topic %s: this requires the READ and WRITE permissions on topic '%s'."
+                            .formatted(command.name(), target));
+        }
         Optional<String> misplaced = tieringError(command.name(), overrides)
                 .or(() -> ViewDecisions.viewConfigError(command.name(), overrides))
                 .or(() -> ScheduleTopics.creationError(image, command.name(), overrides));

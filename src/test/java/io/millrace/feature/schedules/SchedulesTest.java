@@ -44,6 +44,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Schedule topics on a whole broker, through Kafka clients, HTTP and the command line. */
 @TestInstance(Lifecycle.PER_CLASS)
@@ -198,16 +200,41 @@ class SchedulesTest {
     void requiresPermissionToWriteToTheTarget() throws Exception {
         create("secret", Map.of(), Map.of());
 
-        admin.createAcls(List.of(new AclBinding(
-                        new ResourcePattern(ResourceType.TOPIC, "secret", PatternType.LITERAL),
-                        new AccessControlEntry("User:ann", "*", AclOperation.ALL, AclPermissionType.ALLOW))))
-                .all()
-                .get();
+        allow("secret", "User:ann", AclOperation.ALL);
 
         assertThat(rejection("secret", null)).isInstanceOf(TopicAuthorizationException.class);
         Answer denied = broker.http().postKafka("/topics/secret-later", "json", "{\"records\":[{\"value\":0}]}");
         assertThat(denied.status()).isEqualTo(403);
         assertThat(denied.body()).contains("write topic secret\"");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"READ", "WRITE"})
+    void requiresAccessToTheTargetToCreateAScheduleTopic(AclOperation only) throws Exception {
+        String target = "only-" + only;
+        createTopic(target, Map.of()).get();
+
+        allow(target, "User:*", only);
+
+        assertThat(String.valueOf(Await.completed(createTopic("capture", Map.of("schedule.target", target)))))
+                .contains("TopicAuthorizationException", "READ and WRITE", target);
+        Answer denied = broker.http()
+                .post(
+                        "/admin/topics",
+                        "{\"topic_name\":\"capture\",\"configs\":{\"schedule.target\":\"" + target + "\"}}");
+        assertThat(denied.status()).as(denied.body()).isEqualTo(403);
+    }
+
+    @Test
+    void routesHttpRecordsOnlyToAScheduleTopicThatTheCallerMayWriteTo() throws Exception {
+        create("shared", Map.of(), Map.of());
+        createTopic("shared-other", Map.of("schedule.target", "shared")).get();
+        allow("shared-other", "User:*", AclOperation.DESCRIBE);
+
+        Answer produced = broker.http()
+                .postKafka("/topics/shared", "json", "{\"records\":[{\"value\":0,\"deliver_after\":\"1h\"}]}");
+
+        assertThat(produced.json().getString("schedule_topic")).isEqualTo("shared-later");
     }
 
     @Test
@@ -345,6 +372,14 @@ class SchedulesTest {
         configs.put("schedule.target", target);
         createTopic(target, targetConfigs).get();
         createTopic(target + "-later", configs).get();
+    }
+
+    private void allow(String topic, String principal, AclOperation operation) throws Exception {
+        admin.createAcls(List.of(new AclBinding(
+                        new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL),
+                        new AccessControlEntry(principal, "*", operation, AclPermissionType.ALLOW))))
+                .all()
+                .get();
     }
 
     private KafkaFuture<Void> createTopic(String name, Map<String, String> configs) {

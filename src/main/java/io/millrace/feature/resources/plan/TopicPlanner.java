@@ -10,6 +10,7 @@ import io.millrace.metadata.controller.AddPartitions;
 import io.millrace.metadata.controller.ConfigOperation;
 import io.millrace.metadata.controller.CreateTopic;
 import io.millrace.security.access.Operation;
+import io.millrace.security.access.ResourceKind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -72,7 +73,8 @@ final class TopicPlanner {
                 topic.replicationFactor().orElse(CreateTopic.DEFAULT),
                 Map.of(),
                 configs,
-                draft.readableTopics());
+                draft.readableTopics(),
+                name -> draft.request().access().allows(Operation.WRITE, ResourceKind.TOPIC, name));
         draft.add(new Change(
                 target(topic.name()),
                 topic.line(),

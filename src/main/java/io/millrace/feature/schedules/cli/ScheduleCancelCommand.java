@@ -47,7 +47,9 @@ final class ScheduleCancelCommand implements Callable<Integer> {
         }
         String selector = id.map(name -> "?id=" + BrokerHttpClient.urlEncode(name))
                 .orElseGet(() -> "/" + partition.orElseThrow() + "/" + offset.orElseThrow());
-        JsonObject response = options.httpClient().delete(ScheduleCommand.path(topic) + selector);
+        JsonObject response = options.httpClient()
+                .withTimeout(ScheduleCommand.TIMEOUT)
+                .delete(ScheduleCommand.path(topic) + selector);
         for (JsonObject record : ScheduleCommand.objects(response, "canceled")) {
             console.println("Canceled offset " + record.getLong("offset") + " of " + topic + "-"
                     + record.getInteger("partition") + ", which was due at "

@@ -3,6 +3,7 @@ package io.millrace.feature.schedules.cli;
 import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.terminal.Console;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,9 @@ import picocli.CommandLine.Spec;
             "To create a schedule topic, run: millrace topic create NAME -c schedule.target=TOPIC"
         })
 public final class ScheduleCommand implements Runnable {
+    /** Longer than a broker waits for the partition leaders, so that the user sees its error. */
+    static final Duration TIMEOUT = Duration.ofSeconds(60);
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 

@@ -63,6 +63,7 @@ final class ScheduleDescribeCommand implements Callable<Integer> {
         int listed = 0;
         do {
             JsonObject page = options.httpClient()
+                    .withTimeout(ScheduleCommand.TIMEOUT)
                     .get(ScheduleCommand.path(topic) + "?limit=" + Math.min(PAGE_RECORDS, limit - listed) + filter
                             + parameter("cursor", cursor));
             for (JsonObject record : ScheduleCommand.objects(page, "records")) {

@@ -26,7 +26,8 @@ final class ScheduleListCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        List<JsonObject> topics = ScheduleCommand.objects(options.httpClient().get("/admin/schedules"), "schedules");
+        List<JsonObject> topics = ScheduleCommand.objects(
+                options.httpClient().withTimeout(ScheduleCommand.TIMEOUT).get("/admin/schedules"), "schedules");
         Table table = new Table("topic", "target", "pending", "next due", "overdue");
         for (JsonObject topic : topics) {
             long overdueSeconds = topic.getLong("overdue_ms") / 1_000;

@@ -3,6 +3,7 @@ package io.millrace.kafka.api.topic;
 import static io.millrace.security.access.Operation.CREATE;
 import static io.millrace.security.access.Operation.DESCRIBE_CONFIGS;
 import static io.millrace.security.access.Operation.READ;
+import static io.millrace.security.access.Operation.WRITE;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
 import io.millrace.common.OperationError;
@@ -73,8 +74,9 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
                         .or(() -> overQuota(context, topic, request.validateOnly()))
                         .ifPresentOrElse(
                                 failed -> response.topics().add(failed),
-                                () -> commands.add(
-                                        command(topic).byReaderOf(name -> context.isAuthorized(READ, TOPIC, name))));
+                                () -> commands.add(command(topic)
+                                        .byReaderOf(name -> context.isAuthorized(READ, TOPIC, name))
+                                        .byWriterOf(name -> context.isAuthorized(WRITE, TOPIC, name))));
             }
         }
         return topics.create(commands, request.validateOnly()).map(outcomes -> {
