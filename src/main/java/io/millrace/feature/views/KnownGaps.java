@@ -8,11 +8,15 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * Remembers, for each partition of a view, the last range of offsets in which the filter matched nothing. Readers skip
  * it, and it does not count as lag. A range is valid for one definition and one leader epoch, because a new leader can
- * have other records at the same offsets. Thread-safe.
+ * have other records at the same offsets. If the filter decodes payloads, it is also valid for only one revision of the
+ * schemas, because a record can match once its schema is registered. Thread-safe.
  */
 final class KnownGaps {
     /** Entries take about 150 bytes each, so this is 2% of the heap. */
     private static final int HEAP_BYTES_PER_ENTRY = 7_500;
+
+    /** The schema revision of a gap that does not depend on schemas. */
+    static final long ANY_SCHEMAS = Long.MIN_VALUE;
 
     private final Map<Key, Gap> gaps = new ConcurrentHashMap<>();
     private final long maxEntries;
@@ -25,16 +29,18 @@ final class KnownGaps {
      *
      * @param leaderEpoch the partition's leader epoch when the range was read
      * @param lastBatchEpoch the leader epoch of the last batch in the range
+     * @param schemaRevision the revision of the schemas before the range was read, or {@link #ANY_SCHEMAS}
      */
-    record Gap(long start, long endExclusive, int leaderEpoch, int lastBatchEpoch) {}
+    record Gap(long start, long endExclusive, int leaderEpoch, int lastBatchEpoch, long schemaRevision) {}
 
     KnownGaps(long maxHeapBytes) {
         this.maxEntries = maxHeapBytes / HEAP_BYTES_PER_ENTRY;
     }
 
     /** Returns the known gap that contains an offset. */
-    Optional<Gap> at(Key key, long offset, int leaderEpoch) {
+    Optional<Gap> at(Key key, long offset, int leaderEpoch, long schemaRevision) {
         return Optional.ofNullable(gaps.get(key))
+                .filter(gap -> gap.schemaRevision() == ANY_SCHEMAS || gap.schemaRevision() == schemaRevision)
                 .filter(gap ->
                         gap.leaderEpoch() == leaderEpoch && gap.start() <= offset && offset < gap.endExclusive());
     }
@@ -48,7 +54,7 @@ final class KnownGaps {
 
     /** Joins two gaps that touch, and otherwise keeps the later one. */
     private static Gap merge(Gap known, Gap added) {
-        if (known.leaderEpoch() != added.leaderEpoch()) {
+        if (known.leaderEpoch() != added.leaderEpoch() || known.schemaRevision() != added.schemaRevision()) {
             return added;
         }
         Gap later = added.endExclusive() > known.endExclusive() ? added : known;
@@ -58,7 +64,8 @@ final class KnownGaps {
                         Math.min(known.start(), added.start()),
                         later.endExclusive(),
                         later.leaderEpoch(),
-                        later.lastBatchEpoch())
+                        later.lastBatchEpoch(),
+                        later.schemaRevision())
                 : later;
     }
 }

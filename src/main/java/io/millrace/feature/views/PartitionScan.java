@@ -15,6 +15,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -48,8 +49,9 @@ final class PartitionScan {
     private boolean blocked;
     private ViewProgram program;
     private int leaderEpoch = NO_EPOCH;
+    private long schemaRevision;
 
-    /** The offset from which the log was read with the current program and leader epoch. */
+    /** The offset from which the log was read with the current program, leader epoch and schema revision. */
     private long readSince;
 
     PartitionScan(ViewFetch.Request request, PartitionRead read, ServedView view, ViewRuntime runtime) {
@@ -90,16 +92,19 @@ final class PartitionScan {
         }
         FetchedPartition fetched = done.value();
         latest = fetched;
-        if (view.program() != program) {
+        long revision = runtime.schemaRevision();
+        if (view.program() != program || revision != schemaRevision) {
             program = view.program();
+            schemaRevision = revision;
             readSince = output.cursor();
         }
         if (fetched.records().sizeBytes() == 0 || skipKnownGap()) {
             fetched.records().close();
             return Future.succeededFuture();
         }
-        return decoder()
-                .compose(decoder -> filter(fetched, decoder, round), unavailable -> onSchemasUnavailable())
+        return compile()
+                .compose(compiled -> decoder()
+                        .compose(decoder -> filter(fetched, decoder, round), unavailable -> onSchemasUnavailable()))
                 .transform(ended -> {
                     fetched.records().close();
                     error = ended.failed() ? toError(ended.cause()) : null;
@@ -108,9 +113,18 @@ final class PartitionScan {
                 });
     }
 
+    private Future<?> compile() {
+        return program.isCompiled()
+                ? Future.succeededFuture()
+                : runtime.scheduler().run(view.queue(), program::filtersPayloads);
+    }
+
+    /** A view that decodes nothing does not look up the topic's schemas, so that it never waits for the registry. */
     private Future<PayloadDecoder> decoder() {
-        return runtime.onCallerContext(runtime.codec()
-                .compose(codec -> codec.displayDecoder(program.definition().topicConfigs())));
+        Map<String, String> configs = program.filtersPayloads() || program.masksPayloads()
+                ? program.definition().topicConfigs()
+                : Map.of();
+        return runtime.onCallerContext(runtime.codec().compose(codec -> codec.displayDecoder(configs)));
     }
 
     private Future<Void> filter(FetchedPartition fetched, PayloadDecoder decoder, FilterRound round) {
@@ -174,7 +188,7 @@ final class PartitionScan {
     }
 
     private boolean skipKnownGap() {
-        Optional<KnownGaps.Gap> known = request.gaps().at(gapKey(), output.cursor(), leaderEpoch);
+        Optional<KnownGaps.Gap> known = request.gaps().at(gapKey(), output.cursor(), leaderEpoch, schemaRevision);
         known.ifPresent(gap -> {
             output.skipTo(gap.endExclusive(), gap.lastBatchEpoch());
             rememberGap();
@@ -185,8 +199,11 @@ final class PartitionScan {
     private void rememberGap() {
         long start = Math.max(readSince, output.collectedEnd());
         if (start < output.cursor()) {
+            long revision = program.filtersPayloads() ? schemaRevision : KnownGaps.ANY_SCHEMAS;
             request.gaps()
-                    .add(gapKey(), new KnownGaps.Gap(start, output.cursor(), leaderEpoch, output.lastBatchEpoch()));
+                    .add(
+                            gapKey(),
+                            new KnownGaps.Gap(start, output.cursor(), leaderEpoch, output.lastBatchEpoch(), revision));
         }
     }
 

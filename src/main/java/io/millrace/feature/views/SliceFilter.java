@@ -146,7 +146,7 @@ final class SliceFilter {
         DecodedRecord decoded = new DecodedRecord(record, input.decoder());
         RecordFilter.Verdict verdict = program.test(program.filtersPayloads() ? decoded : record.withoutPayloads());
         if (verdict == RecordFilter.Verdict.ACCEPTED) {
-            if (!(mask.key().isEmpty() && mask.value().isEmpty()) && lacksSchema(record)) {
+            if (program.masksPayloads() && lacksSchema(record)) {
                 return Stop.SCHEMA_MISSING;
             }
             if (!canAppend(reader.offset()) && !flush()) {

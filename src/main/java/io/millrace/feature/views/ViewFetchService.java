@@ -75,7 +75,7 @@ final class ViewFetchService implements ViewReader {
         long from = Math.max(offset, hosted.get().firstOffset());
         long next = Stream.of(FetchIsolation.HIGH_WATERMARK, FetchIsolation.LAST_STABLE_OFFSET)
                 .map(isolation -> new KnownGaps.Key(view.program().version(), partition, isolation))
-                .flatMap(key -> views.gaps().at(key, from, snapshot.leaderEpoch()).stream())
+                .flatMap(key -> views.gaps().at(key, from, snapshot.leaderEpoch(), runtime.schemaRevision()).stream())
                 .mapToLong(KnownGaps.Gap::endExclusive)
                 .max()
                 .orElse(from);

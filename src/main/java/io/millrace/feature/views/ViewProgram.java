@@ -20,7 +20,7 @@ final class ViewProgram {
 
     private final ViewDefinition definition;
     private final long version = VERSIONS.incrementAndGet();
-    private @Nullable RecordFilter filter;
+    private volatile @Nullable RecordFilter filter;
     private long failures;
     private boolean hasResult;
     private volatile @Nullable String failure;
@@ -44,9 +44,19 @@ final class ViewProgram {
         return Optional.ofNullable(failure);
     }
 
-    /** Returns whether the filter needs the decoded key or value. */
+    /** Returns whether nothing is left to compile. May be called from any thread. */
+    boolean isCompiled() {
+        return filter != null || definition.filter().isEmpty();
+    }
+
+    /** Returns whether the filter needs the decoded key or value. May be called from any thread once it is compiled. */
     boolean filtersPayloads() {
         return !definition.filter().isEmpty() && filter().readsPayloads();
+    }
+
+    /** Returns whether the masks need the decoded key or value. May be called from any thread. */
+    boolean masksPayloads() {
+        return !definition.mask().key().isEmpty() || !definition.mask().value().isEmpty();
     }
 
     RecordFilter.Verdict test(CandidateRecord record) {

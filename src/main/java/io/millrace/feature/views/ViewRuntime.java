@@ -17,6 +17,11 @@ record ViewRuntime(
         Future<PayloadCodec> codec,
         ResponseBudget.Shared memory) {
 
+    /** Returns the {@link PayloadCodec#revision}. Nothing is filtered before the codec is available. */
+    long schemaRevision() {
+        return codec.succeeded() ? codec.result().revision() : 0;
+    }
+
     /** Returns a future that completes like the given one, but on the caller's context. */
     <T> Future<T> onCallerContext(Future<T> future) {
         Promise<T> result = ((ContextInternal) vertx.getOrCreateContext()).promise();

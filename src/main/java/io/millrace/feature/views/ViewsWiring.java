@@ -66,7 +66,10 @@ final class ViewsWiring implements BrokerFeature {
 
     @Override
     public void addRoutes(RouteTable.Builder routes, HttpContext http) {
-        codec.complete(context.extensions().find(PayloadCodec.class).orElse(PayloadCodec.plain()));
+        codec.complete(context.extensions()
+                .find(PayloadCodec.class)
+                .orElse(PayloadCodec.plain())
+                .strict());
         sampler.complete(new TopicSampler(http.reads(), http.offsets()));
     }
 

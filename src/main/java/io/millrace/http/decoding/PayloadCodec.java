@@ -25,6 +25,16 @@ public interface PayloadCodec {
         return caller.access() == Access.ALLOW_ALL ? this : restrictedTo(caller::canSeeTopic);
     }
 
+    /** Returns a codec that reports a failure while schemas cannot be looked up, instead of treating them as missing. */
+    default PayloadCodec strict() {
+        return this;
+    }
+
+    /** Returns a number that changes when the schemas do, and with them possibly what a payload decodes to. */
+    default long revision() {
+        return 0;
+    }
+
     /** Creates a decoder whose JSON is meant for display and filters. Each reader needs its own. */
     PayloadDecoder displayDecoder();
 

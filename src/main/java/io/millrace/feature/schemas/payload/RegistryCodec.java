@@ -40,6 +40,16 @@ public final class RegistryCodec implements PayloadCodec {
     }
 
     @Override
+    public PayloadCodec strict() {
+        return new RegistryCodec(schemas.strict(), registrar, encoders);
+    }
+
+    @Override
+    public long revision() {
+        return schemas.revision();
+    }
+
+    @Override
     public PayloadDecoder displayDecoder() {
         return new RegistryDecoder(schemas, JsonForm.PLAIN, TopicSchemas.NONE);
     }

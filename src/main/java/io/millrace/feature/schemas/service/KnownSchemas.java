@@ -20,12 +20,15 @@ final class KnownSchemas implements SchemaLookup {
     private final SchemaRegistryReplica replica;
     private final ParsedSchemas parsed;
     private final Predicate<SubjectName> subjects;
+    private final boolean strict;
 
     KnownSchemas(SchemaRegistryReplica replica, ParsedSchemas parsed) {
-        this(replica, parsed, subject -> true);
+        this(replica, parsed, subject -> true, false);
     }
 
-    private KnownSchemas(SchemaRegistryReplica replica, ParsedSchemas parsed, Predicate<SubjectName> subjects) {
+    private KnownSchemas(
+            SchemaRegistryReplica replica, ParsedSchemas parsed, Predicate<SubjectName> subjects, boolean strict) {
+        this.strict = strict;
         this.subjects = subjects;
         this.replica = replica;
         this.parsed = parsed;
@@ -33,7 +36,24 @@ final class KnownSchemas implements SchemaLookup {
 
     @Override
     public SchemaLookup restrictedTo(Predicate<SubjectName> some) {
-        return new KnownSchemas(replica, parsed, subjects.and(some));
+        return new KnownSchemas(replica, parsed, subjects.and(some), strict);
+    }
+
+    @Override
+    public SchemaLookup strict() {
+        return new KnownSchemas(replica, parsed, subjects, true);
+    }
+
+    @Override
+    public long revision() {
+        return replica.revision();
+    }
+
+    private Future<Void> catchUp() {
+        return replica.catchUp()
+                .compose(caughtUp -> caughtUp || !strict
+                        ? Future.succeededFuture()
+                        : Future.failedFuture("the schema registry is unavailable"));
     }
 
     private Optional<SchemaVersion> first(List<SchemaVersion> versions) {
@@ -67,7 +87,7 @@ final class KnownSchemas implements SchemaLookup {
     private Future<Optional<ParsedSchema>> find(Supplier<Optional<SchemaVersion>> version) {
         return version.get()
                 .map(Future::succeededFuture)
-                .orElseGet(() -> replica.catchUp().map(caughtUp -> version.get().orElse(null)))
+                .orElseGet(() -> catchUp().map(caughtUp -> version.get().orElse(null)))
                 .compose(found -> found == null ? Future.succeededFuture(Optional.empty()) : parse(found));
     }
 
@@ -76,15 +96,15 @@ final class KnownSchemas implements SchemaLookup {
                 .map(outcome -> outcome instanceof Outcome.Done<ParsedSchema> done
                         ? Optional.of(done.value())
                         : Optional.<ParsedSchema>empty())
-                .otherwise(failure -> {
+                .recover(failure -> {
                     log.warn("Failed to read schema {}", version, failure);
-                    return Optional.empty();
+                    return strict ? Future.failedFuture(failure) : Future.succeededFuture(Optional.empty());
                 });
     }
 
     @Override
     public Future<Optional<Latest>> latest(String subject) {
-        return replica.catchUp()
+        return catchUp()
                 .map(caughtUp -> Optional.of(SubjectName.of(subject))
                         .filter(subjects)
                         .flatMap(name -> replica.catalog().versions(name).latest()))

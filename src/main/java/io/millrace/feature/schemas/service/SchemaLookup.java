@@ -27,6 +27,12 @@ public interface SchemaLookup {
     /** Returns a lookup restricted to the given subjects. An ID that belongs only to other subjects is not found. */
     SchemaLookup restrictedTo(Predicate<SubjectName> subjects);
 
+    /** Returns a lookup that fails while the registry cannot be read, instead of reporting a schema as missing. */
+    SchemaLookup strict();
+
+    /** Returns a number that changes shortly after any change to the registry. Does not wait. */
+    long revision();
+
     /** The newest version of a subject. Immutable. */
     record Latest(int id, int version, ParsedSchema schema) {}
 }

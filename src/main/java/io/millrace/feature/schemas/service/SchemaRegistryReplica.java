@@ -15,6 +15,7 @@ import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +33,7 @@ final class SchemaRegistryReplica {
     private static final int FETCH_MAX_WAIT_MS = 10_000;
     private static final long RETRY_MS = 100;
     private static final long TIMEOUT_MS = 5_000;
+    private static final long NOT_FOLLOWING = -1;
 
     private final Vertx vertx;
     private final Context context;
@@ -43,6 +45,9 @@ final class SchemaRegistryReplica {
 
     /** Read by any thread, written on the context. */
     private volatile @Nullable TopicId followedTopicId;
+
+    /** Read by any thread, written on the context after the catalog has changed. */
+    private final AtomicLong revision = new AtomicLong();
 
     private long nextOffset;
     /** Incremented for each log that is followed, to detect responses for an earlier one. */
@@ -74,10 +79,16 @@ final class SchemaRegistryReplica {
         return catalog;
     }
 
+    /** Returns a number that changes with the catalog, and when a topic appears that is not followed yet. */
+    long revision() {
+        return followedTopicId == null && topic() != null ? NOT_FOLLOWING : revision.get();
+    }
+
     /** Starts following the current topic, unless it is already followed. */
     private void follow() {
         TopicId topic = topic();
         if (!Objects.equals(topic, followedTopicId)) {
+            revision.incrementAndGet();
             followedTopicId = topic;
             begin();
         }
@@ -150,6 +161,9 @@ final class SchemaRegistryReplica {
     }
 
     private void advance(int ofTurn, long offset) {
+        if (offset != nextOffset) {
+            revision.incrementAndGet();
+        }
         nextOffset = offset;
         updateHeapUsage();
         completeWaiters();
