@@ -66,10 +66,12 @@ final class ViewClient implements AutoCloseable {
     }
 
     void alter(String topic, String key, String value) throws Exception {
+        alter(new ConfigResource(ConfigResource.Type.TOPIC, topic), key, value);
+    }
+
+    void alter(ConfigResource resource, String key, String value) throws Exception {
         AlterConfigOp set = new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
-        admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic), List.of(set)))
-                .all()
-                .get();
+        admin.incrementalAlterConfigs(Map.of(resource, List.of(set))).all().get();
     }
 
     static ProducerRecord<String, String> record(String topic, int partition, String region, String value) {

@@ -12,6 +12,7 @@ import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.RegistryProbe;
 import io.millrace.testkit.RequiresFeature;
 import io.millrace.testkit.Seeds;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewPartitions;
@@ -28,6 +30,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -50,6 +53,8 @@ class ViewsTest {
                 "offsets.topic.num.partitions",
                 "1",
                 "transaction.state.log.num.partitions",
+                "1",
+                "share.coordinator.state.topic.num.partitions",
                 "1",
                 "auto.create.topics.enable",
                 "false");
@@ -183,6 +188,57 @@ class ViewsTest {
                 .containsExactly(client.values("avro").get(1));
         assertThat(client.values("avro-masked"))
                 .containsExactly("{\"total\":1,\"card\":\"***\"}", "{\"total\":9,\"card\":\"***\"}");
+    }
+
+    @Test
+    @RequiresFeature("schemas")
+    void aSchemaThatIsRegisteredLaterAppliesToRecordsThatWereSkippedBefore() throws Exception {
+        String totalOfNine = "\22"; // In Avro.
+        client.createWithView("late", "view.filter", "value.total > 5");
+        client.alter("late", "value.schema.subject", "late");
+        client.produce(List.of(record("late", 0, "eu", totalOfNine)), Map.of());
+        assertThat(client.values("late-view")).isEmpty();
+
+        RegistryProbe registry = new RegistryProbe(http);
+        int id = registry.register("late", RegistryProbe.record("total", "\"int\""));
+        assertThat(registry.get("/schemas/ids/" + id).status()).isEqualTo(200);
+
+        assertThat(client.values("late-view")).containsExactly(totalOfNine);
+    }
+
+    @Test
+    @RequiresFeature("queues")
+    void aRejectedRecordThatNoLongerMatchesStaysInTheDlqWithoutItsContent() throws Exception {
+        client.createWithView("jobs", "view.filter", EU);
+        client.create(
+                new NewTopic("dlq.jobs", 1, (short) 1).configs(Map.of("errors.deadletterqueue.group.enable", "true")));
+        ConfigResource group = new ConfigResource(ConfigResource.Type.GROUP, "jobs");
+        client.alter(group, "share.auto.offset.reset", "earliest");
+        client.alter(group, "errors.deadletterqueue.topic.name", "dlq.jobs");
+        client.produce(
+                Stream.of("a", "b", "c")
+                        .map(value -> record("jobs", 0, "eu", value))
+                        .toList(),
+                Map.of());
+        String consumer = "/consumers/jobs/instances/one";
+        http.post("/consumers/jobs", "{\"type\":\"share\",\"name\":\"one\"}");
+        http.post(consumer + "/subscription", "{\"topics\":[\"jobs-view\"]}");
+        Await.until(
+                "the records are delivered",
+                () -> http.get(consumer + "/records?timeout=500").body().contains("\"offset\":2"));
+
+        client.alter("jobs-view", "view.filter", "value == 'b'");
+        http.post(consumer + "/acknowledgements", """
+                {"acknowledgements":[{"topic":"jobs-view","partition":0,"offset":0,"last_offset":2,"type":"reject"}]}""");
+
+        Await.untilAsserted(
+                "each record is in the DLQ",
+                () -> assertThat(client.values("dlq.jobs")).containsExactly(null, "b", null));
+        JsonObject redrive =
+                http.post("/admin/dead-letters/dlq.jobs/redrive", """
+                {"records":[{"partition":0,"offset":0},{"partition":0,"offset":1}]}""").json();
+        assertThat(redrive.getInteger("redriven")).isOne();
+        assertThat(redrive.getJsonArray("failures").encode()).contains("no longer returns offset 0");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.millrace.feature.queues.dlq;
 
 import io.millrace.log.record.Compression;
 import io.millrace.log.record.CorruptRecordException;
+import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.log.record.RecordHeader;
 import io.millrace.log.record.RecordReader;
@@ -59,6 +60,20 @@ final class DeadLetterBatchBuilder {
         } else {
             append(compression, bytes, record.key(), record.value(), headers(own, record, deadLetterMetadata));
         }
+    }
+
+    /** Adds a DLQ record that only points to a record which its view no longer returns. */
+    void addLeftOut(long offset) {
+        count++;
+        String error = "The view no longer returns this record. Look up its offset in the view's topic. "
+                + deadLetterMetadata.error();
+        append(
+                Compression.NONE,
+                error.length(),
+                null,
+                null,
+                DeadLetterHeaders.write(
+                        List.of(), deadLetterMetadata.withError(error.strip()), offset, RecordBatch.NO_TIMESTAMP));
     }
 
     /**

@@ -15,6 +15,7 @@ import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
 
 /** Writes DLQ records in the order of their source records. Thread-safe because only its metrics are mutable. */
 public final class DeadLetterWriter {
@@ -31,6 +32,14 @@ public final class DeadLetterWriter {
     public interface Appends {
         /** Returns one outcome per command, in the same order. */
         Future<List<Outcome<AppendReply>>> append(List<AppendCommand> commands, short acks, int timeoutMs);
+    }
+
+    private interface Content {
+        void addTo(DeadLetterBatchBuilder letters) throws CorruptRecordException;
+    }
+
+    private interface RecordVisitor {
+        void visit(RecordReader record, Compression compression) throws CorruptRecordException;
     }
 
     public DeadLetterWriter(DeadLetterTopics topics, Appends appends, Clock clock, DeadLetterMetrics meters) {
@@ -50,22 +59,49 @@ public final class DeadLetterWriter {
      */
     public Future<Outcome<Integer>> write(
             DeadLetterMetadata deadLetterMetadata, DeadLetterConfig config, ByteBuffer batches, LongPredicate which) {
+        return write(
+                deadLetterMetadata,
+                config,
+                letters -> forEachRecord(batches, (record, compression) -> {
+                    if (which.test(record.offset())) {
+                        letters.add(record, compression);
+                    }
+                }));
+    }
+
+    /**
+     * Like {@link #write}, for a range of records that a view has delivered. If the view has changed and leaves one of
+     * them out, its DLQ record only points to it: the current masks were not chosen for that record.
+     */
+    public Future<Outcome<Integer>> writeFromView(
+            DeadLetterMetadata deadLetterMetadata, DeadLetterConfig config, ByteBuffer batches, long first, long last) {
+        return write(deadLetterMetadata, config, letters -> {
+            long[] next = {first};
+            forEachRecord(batches, (record, compression) -> {
+                if (record.offset() >= first && record.offset() <= last) {
+                    LongStream.range(next[0], record.offset()).forEach(letters::addLeftOut);
+                    letters.add(record, compression);
+                    next[0] = record.offset() + 1;
+                }
+            });
+            LongStream.rangeClosed(next[0], last).forEach(letters::addLeftOut);
+        });
+    }
+
+    private Future<Outcome<Integer>> write(
+            DeadLetterMetadata deadLetterMetadata, DeadLetterConfig config, Content content) {
         return topics.find(deadLetterMetadata.groupId(), config)
                 .compose(found -> found instanceof Outcome.Done<TopicRegistration> topic
-                        ? write(deadLetterMetadata, config, topic.value(), batches, which)
+                        ? write(deadLetterMetadata, config, topic.value(), content)
                         : Future.succeededFuture(found.map(topic -> 0)));
     }
 
     private Future<Outcome<Integer>> write(
-            DeadLetterMetadata deadLetterMetadata,
-            DeadLetterConfig config,
-            TopicRegistration topic,
-            ByteBuffer batches,
-            LongPredicate which) {
+            DeadLetterMetadata deadLetterMetadata, DeadLetterConfig config, TopicRegistration topic, Content content) {
         DeadLetterBatchBuilder letters = new DeadLetterBatchBuilder(
                 deadLetterMetadata, config.copiesRecords(), topics.maxBytes(topic), clock.nowMs());
         try {
-            fill(letters, batches, which);
+            content.addTo(letters);
         } catch (CorruptRecordException corrupt) {
             return Future.succeededFuture(Outcome.refused(
                     Reason.CORRUPT_MESSAGE,
@@ -90,8 +126,7 @@ public final class DeadLetterWriter {
         });
     }
 
-    private static void fill(DeadLetterBatchBuilder letters, ByteBuffer batches, LongPredicate which)
-            throws CorruptRecordException {
+    private static void forEachRecord(ByteBuffer batches, RecordVisitor visitor) throws CorruptRecordException {
         RecordBatch batch = new RecordBatch();
         for (int position = 0; batches.limit() - position >= RecordBatch.HEADER_BYTES; ) {
             batch.wrap(batches, position);
@@ -104,9 +139,7 @@ public final class DeadLetterWriter {
                         Compression.ofId(batch.compressionId()).orElse(Compression.NONE);
                 try (RecordReader record = RecordReader.open(batch)) {
                     while (record.next()) {
-                        if (which.test(record.offset())) {
-                            letters.add(record, compression);
-                        }
+                        visitor.visit(record, compression);
                     }
                 }
             }

@@ -78,6 +78,10 @@ final class HostedSharePartition {
         return new TopicPartition(topic, partitionId.partition());
     }
 
+    boolean isView() {
+        return services.cluster().image().views().byId().containsKey(partitionId.topicId());
+    }
+
     private long nowMs() {
         return services.clock().monotonicMs();
     }
@@ -237,10 +241,9 @@ final class HostedSharePartition {
         RecordSlice records = fetched.records();
         try {
             logStartsAt(fetched.logStartOffset());
-            List<PositionedBatch> batches =
-                    services.cluster().image().views().byId().containsKey(partitionId.topicId())
-                            ? ReadBatches.ofView(records, offset)
-                            : ReadBatches.of(records, offset, fetched.abortedTransactions());
+            List<PositionedBatch> batches = isView()
+                    ? ReadBatches.ofView(records, offset)
+                    : ReadBatches.of(records, offset, fetched.abortedTransactions());
             List<AcquiredRun> acquired = partition.acquire(
                     new AcquireRequest(
                             memberId,

@@ -8,12 +8,14 @@ import io.millrace.feature.queues.coordinator.ArchivingRun;
 import io.millrace.feature.queues.coordinator.SharePartition;
 import io.millrace.feature.queues.dlq.DeadLetterMetadata;
 import io.millrace.feature.queues.dlq.DeadLetterReason;
+import io.millrace.feature.queues.dlq.DeadLetterWriter;
 import io.millrace.log.record.RecordSlice;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchIsolation;
 import io.millrace.partition.service.FetchedPartition;
 import io.vertx.core.Future;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
@@ -121,14 +123,16 @@ final class ShareDeadLetterWriter {
                     .max()
                     .orElse(run.last());
             long last = Math.min(run.last(), through);
-            return host.services()
-                    .deadLetterWriter()
-                    .write(
+            DeadLetterWriter writer = host.services().deadLetterWriter();
+            ByteBuffer batches = RecordSlice.copyOf(records);
+            Future<Outcome<Integer>> written = share.isView()
+                    ? writer.writeFromView(deadLetterMetadata(run), config.deadLetters(), batches, run.first(), last)
+                    : writer.write(
                             deadLetterMetadata(run),
                             config.deadLetters(),
-                            RecordSlice.copyOf(records),
-                            offset -> offset >= run.first() && offset <= last)
-                    .map(outcome -> outcome.map(count -> last));
+                            batches,
+                            offset -> offset >= run.first() && offset <= last);
+            return written.map(outcome -> outcome.map(count -> last));
         } catch (IOException unreadable) {
             return Future.succeededFuture(Outcome.refused(
                     Reason.STORAGE_ERROR,

@@ -2,8 +2,11 @@ package io.millrace.feature.queues.http.dlq;
 
 import io.millrace.common.Clock;
 import io.millrace.feature.queues.dlq.DeadLetterHeaders;
+import io.millrace.http.AsyncLoop;
 import io.millrace.http.CallerPermissions;
+import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.InMemoryFetchResult;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
@@ -21,7 +24,12 @@ import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +45,9 @@ final class DeadLetterReader {
 
     private static final int MAX_GAPS = 10_000;
     private static final long MAX_PAUSE_MS = 20;
+
+    /** Old records may have to be fetched from remote storage. */
+    private static final int REMOTE_WAIT_MS = 2_000;
 
     private final RoutedReads reads;
     private final RoutedOffsets offsets;
@@ -93,6 +104,45 @@ final class DeadLetterReader {
                 0,
                 List.of(new PartitionRead(topic.id(), topic.name(), partition, from, READ_BYTES, -1, -1)));
         return reads.read(command).map(outcomes -> Problems.valueOf(outcomes.get(0)));
+    }
+
+    /** Returns those of the offsets that are in the log, but for which a view returns no record. */
+    Future<Set<Long>> leftOut(TopicRegistration view, int partition, Collection<Long> asked) {
+        return span(view, partition).compose(span -> {
+            TreeSet<Long> unread = new TreeSet<>(new TreeSet<>(asked).subSet(span.first(), span.end()));
+            Set<Long> leftOut = new HashSet<>(unread);
+            return AsyncLoop.whileTrue(() -> unread.isEmpty()
+                            ? Future.succeededFuture(false)
+                            : readNext(view, partition, unread, leftOut).map(true))
+                    .map(leftOut);
+        });
+    }
+
+    /** Reads from the first unread offset, and removes the offsets of the records that it finds from {@code leftOut}. */
+    private Future<Void> readNext(TopicRegistration view, int partition, NavigableSet<Long> unread, Set<Long> leftOut) {
+        long from = unread.first();
+        PartitionRead read = new PartitionRead(view.id(), view.name(), partition, from, READ_BYTES, -1, -1);
+        FetchCommand command =
+                new FetchCommand(FetchIsolation.HIGH_WATERMARK, 1, READ_BYTES, REMOTE_WAIT_MS, List.of(read));
+        return reads.await(command)
+                .compose(available -> reads.read(command))
+                .compose(outcomes -> runThrottled(() -> {
+                    FetchedRecordExtractor records =
+                            new FetchedRecordExtractor(view.name(), partition, from, Problems.valueOf(outcomes.get(0)));
+                    records.forEach(record -> {
+                        leftOut.remove(record.offset());
+                        return true;
+                    });
+                    if (records.nextOffset() <= from) {
+                        throw new RequestRejectedException(
+                                ProblemCode.TIMED_OUT,
+                                "Timed out reading offset " + from + " of " + view.name() + "-" + partition
+                                        + ". Retry later.");
+                    }
+                    unread.headSet(records.nextOffset()).clear();
+                    return from;
+                }))
+                .mapEmpty();
     }
 
     /** Creates a schema decoder for displaying or filtering records. Each reader needs its own. */

@@ -69,7 +69,7 @@ public final class DeadLetterRoutes {
                 new RedriveTaskStore(ports.groups(), ports.cluster()),
                 reads,
                 ledger,
-                new Redrive(ports.cluster(), ports.shares(), ports.producer()));
+                new Redrive(ports.cluster(), ports.shares(), ports.producer(), reads));
         tasks.start();
         this.views = new DeadLetterViews(ports.vertx(), topics, reads, ledger, deadLetterScanRequests);
         this.ofGroups = new GroupDeadLetterResource(

@@ -25,8 +25,10 @@ final class Redrive {
     private final ClusterView cluster;
     private final RoutedShares shares;
     private final RecordProducer producer;
+    private final DeadLetterReader reads;
 
-    Redrive(ClusterView cluster, RoutedShares shares, RecordProducer producer) {
+    Redrive(ClusterView cluster, RoutedShares shares, RecordProducer producer, DeadLetterReader reads) {
+        this.reads = reads;
         this.cluster = cluster;
         this.shares = shares;
         this.producer = producer;
@@ -81,10 +83,46 @@ final class Redrive {
             return Future.succeededFuture();
         }
         PartitionId place = new PartitionId(topic.get().id(), batch.source().partition());
-        List<Long> offsets = letters.stream()
-                .map(deadLetterRecord -> deadLetterRecord.parsedHeaders().offset())
-                .toList();
-        return shares.redeliver(batch.groupId(), place, offsets, batch.redrives() + 1)
+        return deliverable(topic.get(), batch.source(), letters, failures)
+                .compose(some -> some.isEmpty()
+                        ? Future.succeededFuture()
+                        : redeliver(batch, place, some, redriven, failures, copied));
+    }
+
+    /** Leaves out the records that a view no longer returns. They would count as redriven, but never be delivered. */
+    private Future<List<DeadLetterRecord>> deliverable(
+            TopicRegistration topic, TopicPartition source, List<DeadLetterRecord> letters, List<String> failures) {
+        if (!topic.isView()) {
+            return Future.succeededFuture(letters);
+        }
+        return reads.leftOut(topic, source.partition(), offsetsOf(letters))
+                .map(leftOut -> {
+                    leftOut.forEach(offset -> failures.add(
+                            "View " + topic.name() + " no longer returns offset " + offset + " of partition "
+                                    + source.partition() + ". Change its filter, or discard the DLQ record."));
+                    return letters.stream()
+                            .filter(letter ->
+                                    !leftOut.contains(letter.parsedHeaders().offset()))
+                            .toList();
+                })
+                .otherwise(failure -> {
+                    failures.add("Failed to read view " + topic.name() + ": " + failure.getMessage());
+                    return List.of();
+                });
+    }
+
+    private static List<Long> offsetsOf(List<DeadLetterRecord> letters) {
+        return letters.stream().map(letter -> letter.parsedHeaders().offset()).toList();
+    }
+
+    private Future<Void> redeliver(
+            Batch batch,
+            PartitionId place,
+            List<DeadLetterRecord> letters,
+            List<DeadLetterRecord> redriven,
+            List<String> failures,
+            List<DeadLetterRecord> copied) {
+        return shares.redeliver(batch.groupId(), place, offsetsOf(letters), batch.redrives() + 1)
                 .map(outcome -> {
                     if (outcome instanceof Outcome.Done<Long> start) {
                         letters.forEach(deadLetterRecord -> (deadLetterRecord
