@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * @param state the metadata with which all brokers start
  * @param backedUpAt when the metadata was backed up, as reported by the object store
  * @param logs the plans of all replicas on the broker
- * @param ends the restored log end offsets of all partitions in the cluster
+ * @param ends the restored log end offsets of all partitions in the cluster, including those of views
  * @param scarce compacted topics with a partition that has replicas on only a minority of the brokers
  * @param missing a line for each range of records that is missing from the bucket, across all partitions of the cluster
  */

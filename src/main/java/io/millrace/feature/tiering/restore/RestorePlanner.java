@@ -123,11 +123,14 @@ final class RestorePlanner {
                         backup.map(Backup::leaderEpoch).orElse(-1));
                 changes.add(new PartitionChanged(topic.id(), withFullIsr(partition, lastEpoch)));
                 ReplicaPlan replica = replica(name, topic.id(), mark, backup);
-                ends.put(
-                        name,
-                        mark.map(RemoteLogRange::endOffset)
-                                .or(() -> backup.map(Backup::endOffset))
-                                .orElse(0L));
+                long end = mark.map(RemoteLogRange::endOffset)
+                        .or(() -> backup.map(Backup::endOffset))
+                        .orElse(0L);
+                ends.put(name, end);
+                found.image()
+                        .views()
+                        .of(topic.id())
+                        .forEach(view -> ends.put(new TopicPartition(view.name(), name.partition()), end));
                 if (replica.source() == Source.COPY && partition.replicas().size() <= minority) {
                     scarce.add(topic.name());
                 }

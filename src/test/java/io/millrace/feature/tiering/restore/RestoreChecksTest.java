@@ -17,6 +17,7 @@ import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.RequiresFeature;
 import io.millrace.testkit.StoreServer;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
@@ -31,8 +32,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,6 +60,7 @@ class RestoreChecksTest {
         this.home = home;
         settings.put("remote.log.manager.task.interval.ms", "50");
         settings.put("remote.backup.interval.ms", "50");
+        settings.put("offsets.topic.num.partitions", "1");
         try (HttpNode node = start()) {
             fill(node);
             try (Admin admin = Clients.admin(node.bootstrap())) {
@@ -161,6 +165,40 @@ class RestoreChecksTest {
             assertThat(rejected.body()).contains(lost);
             assertThat(allowed.json().getJsonArray("missing")).hasSize(1);
             assertThat(requests.getDouble("cost_per_month")).isPositive();
+        }
+    }
+
+    @Test
+    @RequiresFeature("views")
+    void rewindsTheCommittedOffsetsOfAViewToTheRestoredEndOfItsTopic() throws Exception {
+        store.keys().forEach(store::remove);
+        TopicPartition view = new TopicPartition("lost-view", 0);
+        try (HttpNode node = start();
+                Admin admin = Clients.admin(node.bootstrap())) {
+            node.http().createTopic("lost", 1);
+            admin.createTopics(List.of(new NewTopic(view.topic(), 1, (short) 1).configs(Map.of("view.of", "lost"))))
+                    .all()
+                    .get();
+            admin.alterConsumerGroupOffsets("readers", Map.of(view, new OffsetAndMetadata(5)))
+                    .all()
+                    .get();
+            node.http().createTopic("last", 1);
+            Await.until(
+                    "the backups have everything",
+                    () -> hasObjectWith(".metadata", "last")
+                            && hasObjectWith(".bundle", view.topic())
+                            && indexIsLast());
+        }
+        Path directory = newDirectory();
+
+        assertThat(restore(directory)).as(console.err()).isZero();
+
+        try (HttpNode node = HttpNode.start(directory, "log.dirs", directory.toString());
+                Admin admin = Clients.admin(node.bootstrap())) {
+            assertThat(admin.listConsumerGroupOffsets("readers")
+                            .partitionsToOffsetAndMetadata()
+                            .get())
+                    .containsEntry(view, new OffsetAndMetadata(0));
         }
     }
 
