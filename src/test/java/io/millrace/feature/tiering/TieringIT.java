@@ -31,6 +31,7 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaFuture;
@@ -156,6 +157,23 @@ class TieringIT {
         assertThat(lossesOf("{\"remote.storage.enable\":\"false\",\"remote.log.delete.on.disable\":\"true\"}", "store"))
                 .isBetween(onDisk, (long) RECORDS);
         assertThat(read(partition, "read_uncommitted", RECORDS)).hasSize(RECORDS);
+    }
+
+    @Test
+    void recordsAreLagEvenIfAllOfThemAreInTheStore() throws Exception {
+        TopicPartition partition = topic("lagging", Map.of("local.retention.ms", "1"));
+        write(partition);
+        awaitLocalStart(partition, RECORDS - 1);
+
+        admin.alterConsumerGroupOffsets("lagging", Map.of(partition, new OffsetAndMetadata(1)))
+                .all()
+                .get();
+
+        HttpProbe http = new HttpProbe(node.http());
+        Await.untilAsserted(
+                "the lag is known",
+                () -> assertThat(http.get("/admin/groups/lagging/lag").json().getLong("lag"))
+                        .isEqualTo(RECORDS - 1));
     }
 
     private static long lossesOf(String configs, String how) {

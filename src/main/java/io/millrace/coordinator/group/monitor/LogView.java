@@ -26,5 +26,9 @@ public record LogView(
      * @param spareBytes the bytes that can be appended before its segment becomes eligible; empty without size-based
      *     retention
      */
-    public record FirstUnconsumed(long timestampMs, Optional<Long> expiresMs, Optional<Long> spareBytes) {}
+    public record FirstUnconsumed(long timestampMs, Optional<Long> expiresMs, Optional<Long> spareBytes) {
+        /** All unconsumed records are in remote storage, which is not read for a timestamp. They add no time lag. */
+        public static final FirstUnconsumed REMOTE =
+                new FirstUnconsumed(Long.MAX_VALUE, Optional.empty(), Optional.empty());
+    }
 }

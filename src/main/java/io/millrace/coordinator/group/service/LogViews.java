@@ -181,6 +181,9 @@ public final class LogViews {
             log.warn("{}: failed to read the log from offset {}", hosted.topicPartition(), from, unreadable);
             return Optional.empty();
         }
+        if (unread.isEmpty() && offset >= 0 && Math.max(offset, hosted.firstOffset()) < Math.min(from, stable)) {
+            unread = Optional.of(LogView.FirstUnconsumed.REMOTE);
+        }
         return Optional.of(new LogView(
                 hosted.firstOffset(), stable, snapshot.highWatermark().offset(), unread));
     }
