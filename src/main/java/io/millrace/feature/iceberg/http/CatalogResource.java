@@ -269,7 +269,7 @@ public final class CatalogResource {
         return new Problem(
                 ProblemCode.TABLE_NOT_FOUND,
                 "Table '" + request.pathParameter("table") + "' does not exist."
-                        + (cluster.image().topic(topic).isPresent()
+                        + (cluster.image().topicsByName().containsKey(topic)
                                         && request.permissions().canSeeTopic(topic)
                                 ? " The topic exists. To enable its table, run: millrace topic alter " + topic
                                         + " -c table.enable=true"

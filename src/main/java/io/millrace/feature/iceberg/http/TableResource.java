@@ -130,7 +130,7 @@ public final class TableResource {
         String name = request.pathParameter("topic");
         return new RequestRejectedException(
                 ProblemCode.TABLE_NOT_FOUND,
-                cluster.image().topic(name).isPresent()
+                cluster.image().topicsByName().containsKey(name)
                         ? "Topic " + name + " has no table. To enable it, run: millrace topic alter " + name
                                 + " -c table.enable=true"
                         : "Table '" + name + "' does not exist.");

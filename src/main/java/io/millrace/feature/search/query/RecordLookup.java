@@ -171,7 +171,7 @@ public final class RecordLookup {
                         step.unreadable()
                                 .orElse(
                                         "No record exists at offset " + offset + " of " + where
-                                                + ". It was removed by compaction, is a transaction marker, or has not been written yet."));
+                                                + ". It was removed by compaction or by the filter of a view, is a transaction marker, or has not been written yet."));
             }
             byte[] json = step.matches().get(0).json();
             if (json.length > MAX_REPLY_BYTES) {

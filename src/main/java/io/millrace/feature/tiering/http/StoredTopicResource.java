@@ -8,6 +8,8 @@ import io.millrace.feature.tiering.runtime.UploadStatus;
 import io.millrace.feature.tiering.s3.RequestCounts;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ScatterGather;
@@ -94,6 +96,9 @@ public final class StoredTopicResource {
 
     private Future<ApiReply> stored(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
+        if (topic.isView()) {
+            throw new RequestRejectedException(ProblemCode.NOT_ALLOWED, topic.viewMessage("show the storage of"));
+        }
         boolean toldWhy = request.permissions()
                 .has(RoutePermission.onCluster(DESCRIBE)); // It reveals the storage endpoint and bucket.
         Future<JsonObject> stored =
