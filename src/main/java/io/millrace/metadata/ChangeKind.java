@@ -12,25 +12,25 @@ import java.util.Optional;
 public enum ChangeKind {
     /** The baseline: the highest level supported by every version for which upgrades are guaranteed. */
     FIRST(19, "Topics and configs"),
-    KAFKA_TAKEN_OVER(20, "Metadata imported from Kafka"),
+    KAFKA_IMPORT(20, "Metadata imported from Kafka"),
     USER(21, "Users"),
     SHARED_SECRET(22, "Users and sessions"),
-    ACCESS_RULE(23, "ACLs"),
+    ACL(23, "ACLs"),
     QUOTA(24, "Quotas"),
     CLIENT_METRICS(25, "Client metrics subscriptions"),
     ROLE(26, "Roles"),
     DELEGATION_TOKEN(27, "Delegation tokens"),
     LEVEL(28, "The feature level"),
-    JOURNALS_ELECT(29, "The quorum election mode"),
+    QUORUM_ELECTIONS(29, "The quorum election mode"),
     MIRROR_LINK(30, "Mirror links"),
     MIRROR_LINK_END(31, "Mirror links"),
     MIRROR_TOPIC(32, "Mirror topics"),
     TIER(40, "Tiered storage metadata"),
     /** Has no metadata change. Brokers at this level understand streams group records. */
     STREAMS_GROUPS(45, "Streams groups"),
-    SHELVED_TOPIC(50, "Soft-deleted topics"),
+    SOFT_DELETED_TOPIC(50, "Soft-deleted topics"),
     /** Has no metadata change. Brokers at this level confirm to a leader whether they follow it. */
-    TERM_CHECKS(55, "Leader epoch checks"),
+    LEADER_EPOCH_CHECKS(55, "Leader epoch checks"),
     /** A mirror link together with its {@link MirrorOptions}. */
     MIRROR_LINK_OPTIONS(60, "The pause, throttle and ACL sync of a mirror link"),
     /** Has no metadata change. Brokers at this level can restore from backup bundles. */

@@ -118,7 +118,7 @@ public sealed interface MetadataChange {
 
         @Override
         public ChangeKind kind() {
-            return ChangeKind.ACCESS_RULE;
+            return ChangeKind.ACL;
         }
     }
 
@@ -126,7 +126,7 @@ public sealed interface MetadataChange {
     record KafkaImported(ImportedKafkaMetadata imported) implements MetadataChange {
         @Override
         public ChangeKind kind() {
-            return ChangeKind.KAFKA_TAKEN_OVER;
+            return ChangeKind.KAFKA_IMPORT;
         }
     }
 
@@ -223,7 +223,7 @@ public sealed interface MetadataChange {
     record TopicSoftDeleted(TopicId topicId, Optional<SoftDeletedTopic> softDeleted) implements MetadataChange {
         @Override
         public ChangeKind kind() {
-            return ChangeKind.SHELVED_TOPIC;
+            return ChangeKind.SOFT_DELETED_TOPIC;
         }
     }
 
@@ -251,7 +251,7 @@ public sealed interface MetadataChange {
     record QuorumElectionsEnabled() implements MetadataChange {
         @Override
         public ChangeKind kind() {
-            return ChangeKind.JOURNALS_ELECT;
+            return ChangeKind.QUORUM_ELECTIONS;
         }
     }
 

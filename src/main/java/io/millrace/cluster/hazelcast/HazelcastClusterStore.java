@@ -55,18 +55,23 @@ public final class HazelcastClusterStore implements ClusterStore {
     private volatile ClusterState state = MetadataLogState.EMPTY.state();
 
     private HazelcastClusterStore(
-            Vertx vertx, HazelcastNode node, FileMetadataLog journal, int nodeId, Clock clock, RandomGenerator random) {
+            Vertx vertx,
+            HazelcastNode node,
+            FileMetadataLog metadataLog,
+            int nodeId,
+            Clock clock,
+            RandomGenerator random) {
         this.vertx = vertx;
         this.node = node;
         this.clock = clock;
-        this.quorum = new QuorumVerticle(nodeId, node, journal, clock, random, this::onCommitted, ready::countDown);
+        this.quorum = new QuorumVerticle(nodeId, node, metadataLog, clock, random, this::onCommitted, ready::countDown);
     }
 
     /**
      * Joins the metadata quorum and blocks until the metadata is available locally, logging what it is waiting for.
      *
      * @param vertx a Vert.x instance clustered over the same Hazelcast node
-     * @param journal closed with this store
+     * @param metadataLog closed with this store
      * @param onWaiting receives, before the wait starts, a supplier of the reason for waiting: a sentence fragment, or
      *     empty once there is none
      * @throws IOException with a user-facing message if this broker cannot join its cluster
@@ -74,13 +79,13 @@ public final class HazelcastClusterStore implements ClusterStore {
     public static HazelcastClusterStore open(
             Vertx vertx,
             HazelcastNode node,
-            FileMetadataLog journal,
+            FileMetadataLog metadataLog,
             int nodeId,
             Clock clock,
             RandomGenerator random,
             Consumer<Supplier<String>> onWaiting)
             throws IOException {
-        HazelcastClusterStore store = new HazelcastClusterStore(vertx, node, journal, nodeId, clock, random);
+        HazelcastClusterStore store = new HazelcastClusterStore(vertx, node, metadataLog, nodeId, clock, random);
         DeploymentOptions worker = new DeploymentOptions()
                 .setThreadingModel(ThreadingModel.WORKER)
                 .setWorkerPoolName("millrace-metadata-" + nodeId)

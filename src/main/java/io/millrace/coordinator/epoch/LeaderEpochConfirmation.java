@@ -80,7 +80,7 @@ public final class LeaderEpochConfirmation implements LeadershipCheck {
 
     /** Followers are not queried on a standalone broker, or while some brokers run a version without this RPC. */
     private boolean canQueryFollowers() {
-        return cluster.featureLevel() >= ChangeKind.TERM_CHECKS.number();
+        return cluster.featureLevel() >= ChangeKind.LEADER_EPOCH_CHECKS.number();
     }
 
     private Future<Optional<OperationError>> confirm(

@@ -38,7 +38,7 @@ public final class SoftDeleteDecisions {
                         .filter(mark -> !mark.isEmpty())
                         .isPresent());
         boolean alone = state.controllerEpoch() == 0;
-        return stored && (alone || state.isSupported(ChangeKind.SHELVED_TOPIC))
+        return stored && (alone || state.isSupported(ChangeKind.SOFT_DELETED_TOPIC))
                 ? List.of(new TopicSoftDeleted(topic.id(), Optional.of(new SoftDeletedTopic(topic, 0))))
                 : List.of();
     }

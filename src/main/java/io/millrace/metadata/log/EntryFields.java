@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Serializes entries and their components, in the format shared by the metadata log, the head register and messages.
+ * Serializes entries and their components, in the format shared by the metadata log and the quorum messages.
  * Stateless.
  */
 final class EntryFields {

@@ -82,20 +82,20 @@ final class FeatureChangeCodec {
         ChangeKind kind = ChangeKind.forNumber(number)
                 .orElseThrow(() -> new NewerVersionException("a metadata record of type " + number + " was"));
         return switch (kind) {
-            case FIRST, STREAMS_GROUPS, TERM_CHECKS, BACKUP_BUNDLES, QUORUM_CATCH_UP, SCHEDULE_TOPICS ->
+            case FIRST, STREAMS_GROUPS, LEADER_EPOCH_CHECKS, BACKUP_BUNDLES, QUORUM_CATCH_UP, SCHEDULE_TOPICS ->
                 throw new IOException("unexpected metadata record type " + number);
-            case KAFKA_TAKEN_OVER ->
+            case KAFKA_IMPORT ->
                 new KafkaImported(
                         new ImportedKafkaMetadata(in.readUTF(), Fields.readList(in, Fields::readKafkaRecord)));
             case USER -> new UserChanged(in.readUTF(), Fields.readList(in, CredentialFields::read));
             case SHARED_SECRET -> new SharedSecretSet(Secret.of(in.readUTF()));
-            case ACCESS_RULE -> AclFields.read(in);
+            case ACL -> AclFields.read(in);
             case QUOTA -> QuotaFields.read(in);
             case CLIENT_METRICS -> new ClientMetricsChanged(in.readUTF(), Fields.readConfigs(in));
             case ROLE -> new RoleChanged(in.readUTF(), Set.copyOf(Fields.readList(in, DataInput::readUTF)));
             case DELEGATION_TOKEN -> TokenFields.read(in);
             case LEVEL -> level(in.readInt());
-            case JOURNALS_ELECT -> new QuorumElectionsEnabled();
+            case QUORUM_ELECTIONS -> new QuorumElectionsEnabled();
             case MIRROR_LINK -> new MirrorLinked(MirrorFields.readLink(in));
             case MIRROR_LINK_OPTIONS ->
                 new MirrorLinked(MirrorFields.readLink(in).with(MirrorFields.readOptions(in)));
@@ -103,7 +103,7 @@ final class FeatureChangeCodec {
             case BALANCER_MOVE -> new MoveChanged(MoveFields.read(in));
             case VIEW -> ViewFields.read(in);
             case TIER -> TierFields.read(in);
-            case SHELVED_TOPIC -> TierFields.readSoftDeleted(in);
+            case SOFT_DELETED_TOPIC -> TierFields.readSoftDeleted(in);
             case MIRROR_TOPIC -> new MirrorTopicChanged(Fields.readTopicId(in), MirrorFields.readTopic(in));
         };
     }

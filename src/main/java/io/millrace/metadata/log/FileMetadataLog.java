@@ -154,15 +154,16 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
         }
         OwnerOnlyPermissions.restrict(path);
         FileChannel channel = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
-        FileMetadataLog journal = new FileMetadataLog(path, lock, compactionMinBytes, preallocateBytes, channel, empty);
+        FileMetadataLog metadataLog =
+                new FileMetadataLog(path, lock, compactionMinBytes, preallocateBytes, channel, empty);
         try {
-            journal.replay(Files.readAllBytes(path));
-            journal.preallocate();
+            metadataLog.replay(Files.readAllBytes(path));
+            metadataLog.preallocate();
         } catch (IOException failed) {
             channel.close();
             throw failed;
         }
-        return journal;
+        return metadataLog;
     }
 
     /** Returns the state after the last commit. */
@@ -233,12 +234,12 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
     }
 
     @Override
-    public void installSnapshot(MetadataLogState history) throws IOException {
+    public void installSnapshot(MetadataLogState logState) throws IOException {
         repair();
         retained.clear();
-        rewrite(history);
+        rewrite(logState);
         repair();
-        LOG.info("{}: installed a snapshot of {} bytes that ends at entry {}", path, end, history.last());
+        LOG.info("{}: installed a snapshot of {} bytes that ends at entry {}", path, end, logState.last());
     }
 
     private void write(ByteBuffer bytes) throws IOException {
@@ -348,20 +349,20 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
                     summary.voters(),
                     tail.state().withVersion(summary.last().version()));
             votedTerm = summary.votedTerm();
-        } else if (frame instanceof MetadataLogFrame.Vote promise) {
-            votedTerm = promise.term();
+        } else if (frame instanceof MetadataLogFrame.Vote vote) {
+            votedTerm = vote.term();
         } else if (frame instanceof MetadataLogFrame.Commit commit) {
             if (commit.version() != tail.last().version() + 1) {
                 throw unusable("has version %d out of order after entry %s at byte %d"
                         .formatted(commit.version(), tail.last(), position));
             }
             tail = withCommit(tail, commit.changes());
-        } else if (frame instanceof MetadataLogFrame.Replicated stamped) {
-            if (!stamped.entry().base().equals(tail.last())) {
+        } else if (frame instanceof MetadataLogFrame.Replicated replicated) {
+            if (!replicated.entry().base().equals(tail.last())) {
                 throw unusable("has entry %s out of order after entry %s at byte %d"
-                        .formatted(stamped.entry().id(), tail.last(), position));
+                        .formatted(replicated.entry().id(), tail.last(), position));
             }
-            tail = tail.with(stamped.entry());
+            tail = tail.with(replicated.entry());
         }
     }
 
@@ -413,10 +414,10 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
     }
 
     /** Replaces the file with a snapshot of the given state. {@link #repair} makes the replacement durable. */
-    private void rewrite(MetadataLogState history) throws IOException {
+    private void rewrite(MetadataLogState logState) throws IOException {
         FileChannel replaced = channel;
-        channel = MetadataLogSnapshot.write(path, history, votedTerm);
-        tail = history;
+        channel = MetadataLogSnapshot.write(path, logState, votedTerm);
+        tail = logState;
         renameUnsynced = true;
         tailUnknown = false;
         end = channel.size();

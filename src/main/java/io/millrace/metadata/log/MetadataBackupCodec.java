@@ -58,9 +58,9 @@ public final class MetadataBackupCodec {
      * @param directory the first log directory, which must not have a metadata log yet
      */
     public static void initializeLog(Path directory, ClusterState state) throws IOException {
-        try (FileMetadataLog journal = FileMetadataLog.open(directory)) {
+        try (FileMetadataLog metadataLog = FileMetadataLog.open(directory)) {
             EntryId last = new EntryId(0, state.image().version(), 0, 0);
-            journal.installSnapshot(
+            metadataLog.installSnapshot(
                     new MetadataLogState(last, state.image().brokers().keySet(), state));
         }
     }

@@ -75,12 +75,12 @@ sealed interface MetadataLogFrame {
             out.writeByte(2);
             out.writeLong(commit.version());
             EntryFields.writeChanges(out, commit.changes());
-        } else if (this instanceof Replicated stamped) {
+        } else if (this instanceof Replicated replicated) {
             out.writeByte(3);
-            EntryFields.writeEntry(out, stamped.entry());
-        } else if (this instanceof Vote promise) {
+            EntryFields.writeEntry(out, replicated.entry());
+        } else if (this instanceof Vote vote) {
             out.writeByte(4);
-            out.writeLong(promise.term());
+            out.writeLong(vote.term());
         } else if (this instanceof Summary summary) {
             out.writeByte(5);
             EntryFields.writeEntryId(out, summary.last());

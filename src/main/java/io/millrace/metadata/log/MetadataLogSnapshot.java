@@ -51,18 +51,18 @@ final class MetadataLogSnapshot {
      *
      * @return the file, open for appending
      */
-    static FileChannel write(Path path, MetadataLogState journal, long promisedTerm) throws IOException {
+    static FileChannel write(Path path, MetadataLogState logState, long votedTerm) throws IOException {
         List<ByteBuffer> frames = new ArrayList<>();
         long end = HEADER_BYTES;
-        List<MetadataChange> changes = journal.state().toChanges();
+        List<MetadataChange> changes = logState.state().toChanges();
         for (int from = 0; from < changes.size(); from += CHANGES_PER_FRAME) {
             List<MetadataChange> part = changes.subList(from, Math.min(changes.size(), from + CHANGES_PER_FRAME));
-            ByteBuffer frame = new MetadataLogFrame.Snapshot(journal.last().version(), part).encode();
+            ByteBuffer frame = new MetadataLogFrame.Snapshot(logState.last().version(), part).encode();
             end += frame.remaining();
             frames.add(frame);
         }
-        if (journal.last().term() > 0 || promisedTerm > 0) {
-            ByteBuffer frame = new MetadataLogFrame.Summary(journal.last(), journal.voters(), promisedTerm).encode();
+        if (logState.last().term() > 0 || votedTerm > 0) {
+            ByteBuffer frame = new MetadataLogFrame.Summary(logState.last(), logState.voters(), votedTerm).encode();
             end += frame.remaining();
             frames.add(frame);
         }

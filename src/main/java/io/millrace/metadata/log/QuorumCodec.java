@@ -55,21 +55,21 @@ public final class QuorumCodec {
         } else if (message instanceof Message.AppendResponse appended) {
             out.writeByte(APPEND_RESPONSE);
             EntryFields.writeEntryId(out, appended.last());
-        } else if (message instanceof Message.Rejected refused) {
+        } else if (message instanceof Message.Rejected rejected) {
             out.writeByte(REJECTED);
-            out.writeLong(refused.votedTerm());
-        } else if (message instanceof Message.VoteRequest prepare) {
+            out.writeLong(rejected.votedTerm());
+        } else if (message instanceof Message.VoteRequest request) {
             out.writeByte(VOTE_REQUEST);
-            out.writeLong(prepare.term());
-        } else if (message instanceof Message.VoteResponse promised) {
+            out.writeLong(request.term());
+        } else if (message instanceof Message.VoteResponse vote) {
             out.writeByte(VOTE_RESPONSE);
-            writeVoteResponse(out, promised);
+            writeVoteResponse(out, vote);
         } else if (message instanceof Message.CatchUp catchUp) {
             writeCatchUp(out, catchUp);
-        } else if (message instanceof Message.CommitNotice effective) {
+        } else if (message instanceof Message.CommitNotice notice) {
             out.writeByte(COMMIT_NOTICE);
-            EntryFields.writeEntryId(out, effective.last());
-            out.writeLong(effective.term());
+            EntryFields.writeEntryId(out, notice.last());
+            out.writeLong(notice.term());
         } else {
             writeElectionMessage(out, message);
         }
@@ -91,13 +91,13 @@ public final class QuorumCodec {
         } else if (message instanceof Message.SnapshotChunk chunk) {
             out.writeByte(SNAPSHOT_CHUNK);
             CatchUpFields.writeChunk(out, chunk);
-        } else if (message instanceof Message.Snapshot history) {
+        } else if (message instanceof Message.Snapshot snapshot) {
             out.writeByte(SNAPSHOT);
-            writeSnapshot(out, history);
-        } else if (message instanceof Message.BootstrapResponse vouched) {
+            writeSnapshot(out, snapshot);
+        } else if (message instanceof Message.BootstrapResponse response) {
             out.writeByte(BOOTSTRAP_RESPONSE);
-            out.writeLong(vouched.nonce());
-            writeSnapshot(out, vouched.snapshot());
+            out.writeLong(response.nonce());
+            writeSnapshot(out, response.snapshot());
         } else {
             throw new IllegalArgumentException(
                     "no encoding for " + message.getClass().getSimpleName());
@@ -107,23 +107,23 @@ public final class QuorumCodec {
     private static void writeElectionMessage(DataOutput out, Message message) throws IOException {
         if (message instanceof Message.PreVoteRequest) {
             out.writeByte(PRE_VOTE_REQUEST);
-        } else if (message instanceof Message.PreVoteResponse polled) {
+        } else if (message instanceof Message.PreVoteResponse response) {
             out.writeByte(PRE_VOTE_RESPONSE);
-            out.writeLong(polled.term());
-            writeVoteResponse(out, polled.logStatus());
-        } else if (message instanceof Message.Heartbeat beat) {
+            out.writeLong(response.term());
+            writeVoteResponse(out, response.logStatus());
+        } else if (message instanceof Message.Heartbeat heartbeat) {
             out.writeByte(HEARTBEAT);
-            out.writeLong(beat.term());
-            out.writeLong(beat.number());
-            EntryFields.writeEntryId(out, beat.committed());
-        } else if (message instanceof Message.HeartbeatResponse follows) {
+            out.writeLong(heartbeat.term());
+            out.writeLong(heartbeat.number());
+            EntryFields.writeEntryId(out, heartbeat.committed());
+        } else if (message instanceof Message.HeartbeatResponse response) {
             out.writeByte(HEARTBEAT_RESPONSE);
-            out.writeLong(follows.term());
-            out.writeLong(follows.number());
-            EntryFields.writeEntryId(out, follows.last());
-        } else if (message instanceof Message.BootstrapRequest ask) {
+            out.writeLong(response.term());
+            out.writeLong(response.number());
+            EntryFields.writeEntryId(out, response.last());
+        } else if (message instanceof Message.BootstrapRequest request) {
             out.writeByte(BOOTSTRAP_REQUEST);
-            out.writeLong(ask.nonce());
+            out.writeLong(request.nonce());
         } else if (message instanceof Message.Propose propose) {
             out.writeByte(PROPOSE);
             EntryFields.writeEntry(out, propose.entry());
@@ -167,12 +167,12 @@ public final class QuorumCodec {
         };
     }
 
-    private static void writeVoteResponse(DataOutput out, Message.VoteResponse promised) throws IOException {
-        out.writeLong(promised.term());
-        EntryFields.writeEntryId(out, promised.last());
-        EntryFields.writeVoters(out, promised.voters());
-        out.writeUTF(promised.clusterId());
-        out.writeBoolean(promised.changed());
+    private static void writeVoteResponse(DataOutput out, Message.VoteResponse vote) throws IOException {
+        out.writeLong(vote.term());
+        EntryFields.writeEntryId(out, vote.last());
+        EntryFields.writeVoters(out, vote.voters());
+        out.writeUTF(vote.clusterId());
+        out.writeBoolean(vote.changed());
     }
 
     private static Message.VoteResponse readVoteResponse(DataInputStream in) throws IOException {
@@ -180,10 +180,10 @@ public final class QuorumCodec {
                 in.readLong(), EntryFields.readEntryId(in), EntryFields.readVoters(in), in.readUTF(), in.readBoolean());
     }
 
-    private static void writeSnapshot(DataOutput out, Message.Snapshot history) throws IOException {
-        writeLogState(out, history.logState());
-        EntryFields.writeEntryId(out, history.committed());
-        Fields.writeList(out, history.recent(), EntryFields::writeEntryId);
+    private static void writeSnapshot(DataOutput out, Message.Snapshot snapshot) throws IOException {
+        writeLogState(out, snapshot.logState());
+        EntryFields.writeEntryId(out, snapshot.committed());
+        Fields.writeList(out, snapshot.recent(), EntryFields::writeEntryId);
     }
 
     private static Message.Snapshot readSnapshot(DataInputStream in) throws IOException {
@@ -191,10 +191,10 @@ public final class QuorumCodec {
                 readLogState(in), EntryFields.readEntryId(in), Fields.readList(in, EntryFields::readEntryId));
     }
 
-    private static void writeLogState(DataOutput out, MetadataLogState journal) throws IOException {
-        EntryFields.writeEntryId(out, journal.last());
-        EntryFields.writeVoters(out, journal.voters());
-        EntryFields.writeChanges(out, journal.state().toChanges());
+    private static void writeLogState(DataOutput out, MetadataLogState logState) throws IOException {
+        EntryFields.writeEntryId(out, logState.last());
+        EntryFields.writeVoters(out, logState.voters());
+        EntryFields.writeChanges(out, logState.state().toChanges());
     }
 
     private static MetadataLogState readLogState(DataInputStream in) throws IOException {

@@ -37,14 +37,15 @@ public final class StandaloneClusterStore implements ClusterStore {
      *     belongs to a cluster member, which must not change metadata on its own
      */
     public static StandaloneClusterStore open(Path directory, int nodeId) throws IOException {
-        FileMetadataLog journal = FileMetadataLog.open(directory, ClusterState.empty(nodeId));
-        if (journal.tail().last().term() > 0) {
-            String voters = journal.tail().voters().stream().sorted().toList().toString();
-            journal.close();
+        FileMetadataLog metadataLog = FileMetadataLog.open(directory, ClusterState.empty(nodeId));
+        if (metadataLog.tail().last().term() > 0) {
+            String voters =
+                    metadataLog.tail().voters().stream().sorted().toList().toString();
+            metadataLog.close();
             throw new IOException(directory.toAbsolutePath() + " belongs to a member of a cluster with voters " + voters
                     + ". Start the broker with --cluster, or set log.dirs to a different directory.");
         }
-        return new StandaloneClusterStore(journal);
+        return new StandaloneClusterStore(metadataLog);
     }
 
     @Override

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * appends the first entry of its term to that log. Owned by the {@link QuorumNode}.
  *
  * <pre>
- *   Canvassing ──pre-vote won──► Campaigning ──vote won──► (FetchingBase) ──► Starting ──► {@link LeaderRole}
+ *   Prospective ──pre-vote won──► Candidate ──vote won──► (FetchingSnapshot) ──► StartingTerm ──► {@link LeaderRole}
  * </pre>
  *
  * <p>The pre-vote is non-binding and writes nothing to disk. A node that is in contact with another leader does not
@@ -71,18 +71,18 @@ final class CandidateRole {
     void runForElection() throws IOException {
         MetadataLogState tail = quorumLog.tail();
         Set<Integer> voters = tail.isEmpty() ? peers.alive() : tail.voters();
-        int turn = peers.oldestFirst().stream()
+        int rank = peers.oldestFirst().stream()
                 .filter(node -> voters.contains(node) && !leaderTracker.hasResigned(node))
                 .toList()
                 .indexOf(nodeId);
-        if (turn < 0) {
+        if (rank < 0) {
             quorumState.setWaitReason("voters %s have not elected a leader yet".formatted(voters));
             leaderTracker.resetElectionTimer();
         } else if (!Majority.isReached(voters, peers.alive())
                 && quorumLog.voteResponse(NO_TERM).changed()) {
             quorumState.setWaitReason(Majority.describeMissing(voters, peers.alive()));
             leaderTracker.resetElectionTimer();
-        } else if (leaderTracker.tryStartElection(turn, quorumState.nowMs())) {
+        } else if (leaderTracker.tryStartElection(rank, quorumState.nowMs())) {
             startPreVote();
         }
     }
@@ -93,11 +93,11 @@ final class CandidateRole {
             quorumState.setWaitReason(missing);
             return;
         }
-        VoteTally canvass = new VoteTally(NO_TERM, initialVoters);
-        canvass.onVoteResponse(nodeId, quorumLog.voteResponse(NO_TERM));
-        quorumState.transitionTo(new Prospective(canvass));
+        VoteTally tally = new VoteTally(NO_TERM, initialVoters);
+        tally.onVoteResponse(nodeId, quorumLog.voteResponse(NO_TERM));
+        quorumState.transitionTo(new Prospective(tally));
         peers.broadcast(new PreVoteRequest());
-        preVote(canvass);
+        countPreVotes(tally);
     }
 
     /** Sends the pre-vote request to a node that was not yet listening when it was broadcast. */
@@ -108,9 +108,9 @@ final class CandidateRole {
     }
 
     /** Yields to a concurrent candidate that comes earlier in the member order, to avoid a split vote. */
-    void yieldTo(int asker) {
+    void yieldTo(int otherCandidate) {
         List<Integer> inOrder = peers.oldestFirst();
-        if (inOrder.contains(asker) && inOrder.indexOf(asker) < inOrder.indexOf(nodeId)) {
+        if (inOrder.contains(otherCandidate) && inOrder.indexOf(otherCandidate) < inOrder.indexOf(nodeId)) {
             leaderTracker.resetElectionTimer();
             if (quorumState.role() instanceof Prospective) {
                 quorumState.becomeFollower();
@@ -124,18 +124,18 @@ final class CandidateRole {
     }
 
     /** Handles a pre-vote response. */
-    void onPreVoteResponse(int from, PreVoteResponse polled) throws IOException {
-        quorumLog.observeTerm(polled.term());
-        if (quorumState.role() instanceof Prospective canvassing) {
-            canvassing.tally().onVoteResponse(from, polled.logStatus());
-            preVote(canvassing.tally());
+    void onPreVoteResponse(int from, PreVoteResponse response) throws IOException {
+        quorumLog.observeTerm(response.term());
+        if (quorumState.role() instanceof Prospective prospective) {
+            prospective.tally().onVoteResponse(from, response.logStatus());
+            countPreVotes(prospective.tally());
         }
     }
 
-    private void preVote(VoteTally startPreVote) throws IOException {
-        if (startPreVote.result() instanceof VoteTally.Won won) {
-            boolean founding = won.base().equals(EntryId.NONE);
-            if (quorumLog.tail().isEmpty() == founding) {
+    private void countPreVotes(VoteTally tally) throws IOException {
+        if (tally.result() instanceof VoteTally.Won won) {
+            boolean bootstrapping = won.base().equals(EntryId.NONE);
+            if (quorumLog.tail().isEmpty() == bootstrapping) {
                 requestVotes();
             }
         }
@@ -153,16 +153,16 @@ final class CandidateRole {
 
     /** Resends the vote request, in case messages were lost. */
     void resendVoteRequest() {
-        if (quorumState.role() instanceof Candidate campaigning) {
-            peers.broadcast(new VoteRequest(campaigning.tally().term()));
+        if (quorumState.role() instanceof Candidate candidate) {
+            peers.broadcast(new VoteRequest(candidate.tally().term()));
         }
     }
 
     /** Handles a granted vote. */
-    void onVoteResponse(int from, VoteResponse promised) throws IOException {
-        if (quorumState.role() instanceof Candidate campaigning) {
-            campaigning.tally().onVoteResponse(from, promised);
-            countVotes(campaigning.tally());
+    void onVoteResponse(int from, VoteResponse vote) throws IOException {
+        if (quorumState.role() instanceof Candidate candidate) {
+            candidate.tally().onVoteResponse(from, vote);
+            countVotes(candidate.tally());
         }
     }
 
@@ -179,14 +179,14 @@ final class CandidateRole {
     }
 
     /** Starts the term if this snapshot is the base that it was waiting for, and returns whether it was. */
-    boolean acceptSnapshot(Snapshot history) throws IOException {
+    boolean acceptSnapshot(Snapshot snapshot) throws IOException {
         if (quorumState.role() instanceof FetchingSnapshot fetching
-                && history.logState().last().equals(fetching.won().base())) {
+                && snapshot.logState().last().equals(fetching.won().base())) {
             startTermAfter(
                     fetching.tally(),
                     fetching.won(),
-                    history.logState(),
-                    start -> quorumLog.installSnapshot(history.logState(), start, history.recent()));
+                    snapshot.logState(),
+                    start -> quorumLog.installSnapshot(snapshot.logState(), start, snapshot.recent()));
             return true;
         }
         return false;

@@ -36,15 +36,15 @@ final class CheckQuorum {
         voters.forEach(voter -> acks.put(voter, new Ack(0, nowMs)));
     }
 
-    void onHeartbeatResponse(int from, long beat, long nowMs) {
-        acks.merge(from, new Ack(beat, nowMs), (old, now) -> new Ack(Math.max(old.heartbeat(), beat), nowMs));
+    void onHeartbeatResponse(int from, long heartbeat, long nowMs) {
+        acks.merge(from, new Ack(heartbeat, nowMs), (old, now) -> new Ack(Math.max(old.heartbeat(), heartbeat), nowMs));
     }
 
     /** Returns whether a majority, including this node, has responded within the timeout. */
     boolean hasQuorum(Set<Integer> voters, long nowMs, long timeoutMs) {
         Set<Integer> fresh = new HashSet<>(Set.of(nodeId));
-        acks.forEach((node, answer) -> {
-            if (nowMs - answer.atMs() < timeoutMs) {
+        acks.forEach((node, ack) -> {
+            if (nowMs - ack.atMs() < timeoutMs) {
                 fresh.add(node);
             }
         });
@@ -52,12 +52,12 @@ final class CheckQuorum {
     }
 
     /** Records a snapshot request, and returns whether it is new. */
-    boolean addRequest(int from, long nonce, long nextBeat) {
+    boolean addRequest(int from, long nonce, long nextHeartbeat) {
         PendingRequest known = pendingRequests.get(from);
         if (known != null && known.nonce() == nonce) {
             return false;
         }
-        pendingRequests.put(from, new PendingRequest(nonce, nextBeat));
+        pendingRequests.put(from, new PendingRequest(nonce, nextHeartbeat));
         return true;
     }
 
@@ -67,15 +67,15 @@ final class CheckQuorum {
         for (Iterator<Map.Entry<Integer, PendingRequest>> all =
                         pendingRequests.entrySet().iterator();
                 all.hasNext(); ) {
-            Map.Entry<Integer, PendingRequest> asked = all.next();
+            Map.Entry<Integer, PendingRequest> request = all.next();
             Set<Integer> since = new HashSet<>(Set.of(nodeId));
-            acks.forEach((node, answer) -> {
-                if (answer.heartbeat() >= asked.getValue().since() && !node.equals(asked.getKey())) {
+            acks.forEach((node, ack) -> {
+                if (ack.heartbeat() >= request.getValue().since() && !node.equals(request.getKey())) {
                     since.add(node);
                 }
             });
             if (Majority.isReached(voters, since)) {
-                nonces.put(asked.getKey(), asked.getValue().nonce());
+                nonces.put(request.getKey(), request.getValue().nonce());
                 all.remove();
             }
         }

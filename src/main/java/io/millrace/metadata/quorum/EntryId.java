@@ -4,14 +4,13 @@ package io.millrace.metadata.quorum;
  * The position of an entry in the metadata log, and the identity of its proposer. Immutable.
  *
  * <p>Term and version, the equivalent of Raft's term and index, order all entries. Within a term each version is
- * assigned once, by the leader. A term starts
- * after everything committed before it. Writer and sequence distinguish entries that were proposed for the same
- * position.
+ * assigned once, by the leader. A term starts after everything committed before it. Proposer and sequence distinguish
+ * entries that were proposed for the same position.
  *
  * @param term increases with every election
  * @param version the image version after this entry
  * @param proposer the proposer's node ID
- * @param sequence never reused by a writer, even after a restart
+ * @param sequence never reused by a proposer, even after a restart
  */
 public record EntryId(long term, long version, int proposer, long sequence) {
     /** The position of an empty log. */

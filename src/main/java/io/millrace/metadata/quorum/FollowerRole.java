@@ -64,9 +64,9 @@ final class FollowerRole {
         if (entryId.term() >= quorumLog.term()) {
             recordLeaderContact(from, entryId.term());
         }
-        Optional<Message> answer = quorumLog.handleAppendRequest(append);
-        if (answer.isPresent()) {
-            peers.send(from, answer.get());
+        Optional<Message> response = quorumLog.handleAppendRequest(append);
+        if (response.isPresent()) {
+            peers.send(from, response.get());
         } else {
             fetchMissing(from, entryId.term());
         }
@@ -75,19 +75,21 @@ final class FollowerRole {
     /**
      * Handles a leader's heartbeat. A node with an empty log does not count toward the quorum, so it does not respond.
      */
-    void onHeartbeat(int from, Heartbeat beat) {
-        if (beat.term() < quorumLog.term()) {
+    void onHeartbeat(int from, Heartbeat heartbeat) {
+        if (heartbeat.term() < quorumLog.term()) {
             peers.send(from, new Rejected(quorumLog.term()));
             return;
         }
-        recordLeaderContact(from, beat.term());
-        leaderCommit = beat.committed();
-        onCommitNotice(from, new CommitNotice(beat.committed(), beat.term()));
+        recordLeaderContact(from, heartbeat.term());
+        leaderCommit = heartbeat.committed();
+        onCommitNotice(from, new CommitNotice(heartbeat.committed(), heartbeat.term()));
         if (!quorumLog.tail().isEmpty()) {
             peers.send(
                     from,
                     new HeartbeatResponse(
-                            beat.term(), beat.number(), quorumLog.tail().last()));
+                            heartbeat.term(),
+                            heartbeat.number(),
+                            quorumLog.tail().last()));
         }
     }
 
@@ -101,9 +103,9 @@ final class FollowerRole {
     }
 
     /** Handles another node's commit position. */
-    void onCommitNotice(int from, CommitNotice said) {
-        EntryId last = said.last();
-        quorumLog.observeTerm(said.term());
+    void onCommitNotice(int from, CommitNotice notice) {
+        EntryId last = notice.last();
+        quorumLog.observeTerm(notice.term());
         quorumLog.onMajority(last);
         if (quorumLog.isMissing(last)) {
             fetchMissing(from, last.term());
@@ -136,21 +138,21 @@ final class FollowerRole {
     }
 
     /** Handles a snapshot from another node. */
-    void onSnapshot(int from, Snapshot history) throws IOException {
-        if (quorumLog.acceptsSnapshotFrom(history.logState().last().term())) {
-            install(from, history);
+    void onSnapshot(int from, Snapshot snapshot) throws IOException {
+        if (quorumLog.acceptsSnapshotFrom(snapshot.logState().last().term())) {
+            install(from, snapshot);
         }
     }
 
     /** Handles a snapshot from a leader that confirmed its leadership after receiving the request. */
-    void onBootstrapResponse(int from, BootstrapResponse vouched) throws IOException {
-        if (vouched.nonce() == nonce) {
-            install(from, vouched.snapshot());
+    void onBootstrapResponse(int from, BootstrapResponse response) throws IOException {
+        if (response.nonce() == nonce) {
+            install(from, response.snapshot());
         }
     }
 
-    private void install(int from, Snapshot history) throws IOException {
-        if (quorumLog.installSnapshot(history)) {
+    private void install(int from, Snapshot snapshot) throws IOException {
+        if (quorumLog.installSnapshot(snapshot)) {
             onFetched(from);
         }
     }

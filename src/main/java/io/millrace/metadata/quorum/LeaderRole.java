@@ -93,17 +93,17 @@ final class LeaderRole {
     }
 
     /** Handles a heartbeat response. */
-    void onHeartbeatResponse(int from, HeartbeatResponse follows) {
-        if (quorumState.isLeader() && follows.term() == quorumLog.tail().last().term()) {
-            checkQuorum.onHeartbeatResponse(from, follows.number(), quorumState.nowMs());
+    void onHeartbeatResponse(int from, HeartbeatResponse response) {
+        if (quorumState.isLeader() && response.term() == quorumLog.tail().last().term()) {
+            checkQuorum.onHeartbeatResponse(from, response.number(), quorumState.nowMs());
             sendConfirmedSnapshots();
         }
-        onAppendResponse(from, new AppendResponse(follows.last()));
+        onAppendResponse(from, new AppendResponse(response.last()));
     }
 
     /** Handles a snapshot request from a node with an empty log. */
-    void onBootstrapRequest(int from, BootstrapRequest ask) {
-        if (quorumState.isLeader() && checkQuorum.addRequest(from, ask.nonce(), heartbeat + 1)) {
+    void onBootstrapRequest(int from, BootstrapRequest request) {
+        if (quorumState.isLeader() && checkQuorum.addRequest(from, request.nonce(), heartbeat + 1)) {
             heartbeat();
         }
     }

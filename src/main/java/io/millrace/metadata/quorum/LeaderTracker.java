@@ -129,18 +129,18 @@ final class LeaderTracker {
      * Returns whether a node without a leader should start an election now, and if so sets the backoff for the next
      * attempt.
      *
-     * @param turn the number of candidates ahead of this node
+     * @param rank the number of candidates ahead of this node
      */
-    boolean tryStartElection(int turn, long nowMs) {
+    boolean tryStartElection(int rank, long nowMs) {
         if (!silent) {
             silent = true;
             silentSinceMs = nowMs;
         }
-        if (!isBackoffOver(nowMs) || nowMs - silentSinceMs < (long) CANDIDATE_STAGGER_MS * turn) {
+        if (!isBackoffOver(nowMs) || nowMs - silentSinceMs < (long) CANDIDATE_STAGGER_MS * rank) {
             return false;
         }
         notBeforeMs =
-                nowMs + RETRY_BACKOFF_MS + (long) CANDIDATE_STAGGER_MS * turn + random.nextInt(CANDIDATE_STAGGER_MS);
+                nowMs + RETRY_BACKOFF_MS + (long) CANDIDATE_STAGGER_MS * rank + random.nextInt(CANDIDATE_STAGGER_MS);
         return true;
     }
 }

@@ -34,5 +34,5 @@ public interface MetadataLog {
     int encodedBytes(MetadataChange change);
 
     /** Replaces the log with a snapshot that is more up to date. */
-    void installSnapshot(MetadataLogState history) throws IOException;
+    void installSnapshot(MetadataLogState snapshot) throws IOException;
 }

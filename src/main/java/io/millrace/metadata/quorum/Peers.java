@@ -62,11 +62,11 @@ public final class Peers {
 
     /** Records a message from a node, which shows that it is also listening. Returns whether it was the first. */
     boolean onMessageFrom(int member) {
-        boolean news = alive.contains(member) && responsive.add(member);
-        if (news) {
+        boolean isFirst = alive.contains(member) && responsive.add(member);
+        if (isFirst) {
             lastNotice = null;
         }
-        return news;
+        return isFirst;
     }
 
     /** Returns the live nodes, oldest first. The order is normally the same on all nodes. */
@@ -94,14 +94,14 @@ public final class Peers {
     }
 
     /** Announces the commit position again if that is due. */
-    public void maybeAnnounceCommit(CommitNotice effective, long nowMs) {
-        if (!effective.equals(lastNotice)) {
-            lastNotice = effective;
+    public void maybeAnnounceCommit(CommitNotice notice, long nowMs) {
+        if (!notice.equals(lastNotice)) {
+            lastNotice = notice;
             eagerResendUntilMs = nowMs + EAGER_RESEND_MS;
         }
         if (nowMs < eagerResendUntilMs || nowMs - lastNoticeAtMs >= RESEND_INTERVAL_MS) {
             lastNoticeAtMs = nowMs;
-            broadcast(effective);
+            broadcast(notice);
         }
     }
 

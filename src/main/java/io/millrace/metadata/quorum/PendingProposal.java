@@ -49,17 +49,18 @@ final class PendingProposal {
      * @return empty if the entry would add or remove more than one voter, because the old and new majorities might not
      *     overlap
      */
-    Optional<Entry> entryAfter(MetadataLogState history, int writer, long sequence) {
+    Optional<Entry> entryAfter(MetadataLogState committed, int proposer, long sequence) {
         Entry tried = entry;
         if (tried != null) {
-            Invariants.check(tried.base().equals(history.last()), "%s was proposed after %s", tried, history.last());
+            Invariants.check(
+                    tried.base().equals(committed.last()), "%s was proposed after %s", tried, committed.last());
             return Optional.of(tried);
         }
-        EntryId last = history.last();
+        EntryId last = committed.last();
         Entry made = new Entry(
-                new EntryId(last.term(), last.version() + 1, writer, sequence),
+                new EntryId(last.term(), last.version() + 1, proposer, sequence),
                 last,
-                history.voters(),
+                committed.voters(),
                 proposal.changes());
         Set<Integer> after = made.votersAfter();
         long moved = after.stream().filter(id -> !made.voters().contains(id)).count()
@@ -72,12 +73,12 @@ final class PendingProposal {
     }
 
     /** Returns the proposal's result once the committed log determines it. */
-    Optional<Result> result(MetadataLogState effective, RecentEntryIds recent) {
+    Optional<Result> result(MetadataLogState committed, RecentEntryIds recent) {
         Entry tried = entry;
-        long version = effective.last().version();
+        long version = committed.last().version();
         if (tried == null) {
             return version > proposal.expectedVersion()
-                    ? Optional.of(new Decided(new Conflict(effective.state())))
+                    ? Optional.of(new Decided(new Conflict(committed.state())))
                     : Optional.empty();
         }
         if (version < tried.id().version()) {
@@ -89,6 +90,6 @@ final class PendingProposal {
                     "too many entries have been committed since to determine the outcome of this change"));
         }
         boolean mine = winner.get().equals(tried.id());
-        return Optional.of(new Decided(mine ? new Committed(effective.state()) : new Conflict(effective.state())));
+        return Optional.of(new Decided(mine ? new Committed(committed.state()) : new Conflict(committed.state())));
     }
 }

@@ -112,14 +112,14 @@ final class Proposals {
      * Handles another node's proposal. A non-leader forwards it once, since the sender may be the only node that cannot
      * reach the leader.
      */
-    void onPropose(int from, Propose propose, CommitNotice here) throws IOException {
+    void onPropose(int from, Propose propose, CommitNotice commitNotice) throws IOException {
         if (quorumState.isLeader()) {
             leaderRole.onPropose(from, propose);
         } else if (!propose.forwarded()) {
             if (leaderTracker.hasLeaderOtherThan(from, quorumState.nowMs())) {
                 peers.send(leaderTracker.leader(), new Propose(propose.entry(), true));
             }
-            peers.send(from, here);
+            peers.send(from, commitNotice);
         }
     }
 

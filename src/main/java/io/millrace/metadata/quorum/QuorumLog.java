@@ -39,7 +39,7 @@ final class QuorumLog {
     private int votedFor = NO_NODE;
 
     /**
-     * Creates a keeper for an open log.
+     * Wraps an open log.
      *
      * @param onCommitted called whenever the commit position advances
      */
@@ -84,9 +84,9 @@ final class QuorumLog {
     VoteResponse voteResponse(long term) {
         ClusterState state = tail().state();
         ClusterState blank = MetadataLogState.EMPTY.state();
-        ClusterState founded = blank.apply(List.of(new QuorumElectionsEnabled()));
+        ClusterState bootstrapped = blank.apply(List.of(new QuorumElectionsEnabled()));
         boolean changed =
-                !state.withVersion(0).equals(blank) && !state.withVersion(0).equals(founded.withVersion(0));
+                !state.withVersion(0).equals(blank) && !state.withVersion(0).equals(bootstrapped.withVersion(0));
         return new VoteResponse(
                 term, tail().last(), tail().voters(), state.image().clusterId(), changed);
     }
@@ -209,14 +209,14 @@ final class QuorumLog {
     }
 
     /** Installs a snapshot followed by an entry that the caller created or read. */
-    void installSnapshot(MetadataLogState base, Entry entry, List<EntryId> recentStamps) throws IOException {
+    void installSnapshot(MetadataLogState base, Entry entry, List<EntryId> recentIds) throws IOException {
         Invariants.check(
                 entry.id().term() >= term(),
                 "entry term %d is below the current term %d",
                 entry.id().term(),
                 term());
         metadataLog.installSnapshot(base.with(entry));
-        recent.replaceBy(recentStamps);
+        recent.replaceBy(recentIds);
         recent.add(entry.id());
         if (!entry.startsTerm()) {
             markCommitted(base);

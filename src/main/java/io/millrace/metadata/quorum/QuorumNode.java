@@ -77,7 +77,7 @@ public final class QuorumNode {
             RandomGenerator random) {
         this.environment = environment;
         this.peers = new Peers(nodeId, environment, random);
-        this.quorumLog = new QuorumLog(metadataLog, effective -> environment.onCommit(effective.state()));
+        this.quorumLog = new QuorumLog(metadataLog, committed -> environment.onCommit(committed.state()));
         this.leaderTracker = new LeaderTracker(random);
         this.snapshotSender = new SnapshotSender(quorumLog, peers, quorumState, random.nextLong());
         this.snapshotReceiver = new SnapshotReceiver(quorumLog, peers, quorumState);
@@ -210,12 +210,12 @@ public final class QuorumNode {
         }
         if (message instanceof AppendRequest append) {
             followerRole.onAppend(from, append);
-        } else if (message instanceof Heartbeat beat) {
-            followerRole.onHeartbeat(from, beat);
-        } else if (message instanceof CommitNotice told) {
-            followerRole.onCommitNotice(from, told);
-        } else if (message instanceof VoteRequest prepare) {
-            onVoteRequest(from, prepare);
+        } else if (message instanceof Heartbeat heartbeat) {
+            followerRole.onHeartbeat(from, heartbeat);
+        } else if (message instanceof CommitNotice notice) {
+            followerRole.onCommitNotice(from, notice);
+        } else if (message instanceof VoteRequest request) {
+            onVoteRequest(from, request);
         } else if (message instanceof PreVoteRequest) {
             onPreVoteRequest(from);
         } else if (message instanceof CatchUp catchUp) {
@@ -248,10 +248,10 @@ public final class QuorumNode {
             if (assembled.isPresent()) {
                 onCatchUp(from, assembled.get());
             }
-        } else if (message instanceof Snapshot history) {
-            onSnapshot(from, history);
-        } else if (message instanceof BootstrapResponse vouched) {
-            followerRole.onBootstrapResponse(from, vouched);
+        } else if (message instanceof Snapshot snapshot) {
+            onSnapshot(from, snapshot);
+        } else if (message instanceof BootstrapResponse response) {
+            followerRole.onBootstrapResponse(from, response);
         }
     }
 
@@ -271,30 +271,30 @@ public final class QuorumNode {
     private void onResponse(int from, Message message) throws IOException {
         if (message instanceof AppendResponse appended) {
             leaderRole.onAppendResponse(from, appended);
-        } else if (message instanceof HeartbeatResponse follows) {
-            leaderRole.onHeartbeatResponse(from, follows);
-        } else if (message instanceof BootstrapRequest ask) {
-            leaderRole.onBootstrapRequest(from, ask);
-        } else if (message instanceof PreVoteResponse polled) {
-            candidateRole.onPreVoteResponse(from, polled);
-        } else if (message instanceof VoteResponse promised) {
-            candidateRole.onVoteResponse(from, promised);
-        } else if (message instanceof Rejected refused) {
-            onRejected(refused.votedTerm());
+        } else if (message instanceof HeartbeatResponse response) {
+            leaderRole.onHeartbeatResponse(from, response);
+        } else if (message instanceof BootstrapRequest request) {
+            leaderRole.onBootstrapRequest(from, request);
+        } else if (message instanceof PreVoteResponse response) {
+            candidateRole.onPreVoteResponse(from, response);
+        } else if (message instanceof VoteResponse vote) {
+            candidateRole.onVoteResponse(from, vote);
+        } else if (message instanceof Rejected rejected) {
+            onRejected(rejected.votedTerm());
         }
     }
 
     private void onRejected(long term) {
-        boolean isNews = term > quorumLog.highestTerm();
+        boolean isHigherTerm = term > quorumLog.highestTerm();
         quorumLog.observeTerm(term);
-        if (isNews && quorumState.role().canTimeOut()) {
+        if (isHigherTerm && quorumState.role().canTimeOut()) {
             candidateRole.abandon();
         }
     }
 
-    private void onVoteRequest(int from, VoteRequest prepare) throws IOException {
+    private void onVoteRequest(int from, VoteRequest request) throws IOException {
         long before = quorumLog.term();
-        Message response = quorumLog.handleVoteRequest(from, prepare);
+        Message response = quorumLog.handleVoteRequest(from, request);
         if (quorumLog.term() > before) {
             quorumState.becomeFollower();
             leaderTracker.onVoteGranted(quorumState.nowMs());
@@ -313,9 +313,9 @@ public final class QuorumNode {
         }
     }
 
-    private void onSnapshot(int from, Snapshot history) throws IOException {
-        if (!candidateRole.acceptSnapshot(history)) {
-            followerRole.onSnapshot(from, history);
+    private void onSnapshot(int from, Snapshot snapshot) throws IOException {
+        if (!candidateRole.acceptSnapshot(snapshot)) {
+            followerRole.onSnapshot(from, snapshot);
         }
     }
 

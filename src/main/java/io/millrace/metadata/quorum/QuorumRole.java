@@ -32,13 +32,13 @@ sealed interface QuorumRole {
 
     /** Returns what this role is waiting for, as a sentence fragment. */
     default Optional<String> waitReason() {
-        Optional<VoteTally> asking = Optional.empty();
-        if (this instanceof Prospective canvassing) {
-            asking = Optional.of(canvassing.tally());
-        } else if (this instanceof Candidate campaigning) {
-            asking = Optional.of(campaigning.tally());
+        Optional<VoteTally> tally = Optional.empty();
+        if (this instanceof Prospective prospective) {
+            tally = Optional.of(prospective.tally());
+        } else if (this instanceof Candidate candidate) {
+            tally = Optional.of(candidate.tally());
         }
-        return asking.map(VoteTally::result)
+        return tally.map(VoteTally::result)
                 .filter(VoteTally.Waiting.class::isInstance)
                 .map(verdict -> ((VoteTally.Waiting) verdict).reason())
                 .or(() -> pending().map(ReplicationRound::toString));

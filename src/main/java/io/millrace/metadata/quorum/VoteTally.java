@@ -42,15 +42,15 @@ public final class VoteTally {
         return term;
     }
 
-    public void onVoteResponse(int from, VoteResponse promised) {
-        if (promised.term() == term) {
-            votes.put(from, promised);
+    public void onVoteResponse(int from, VoteResponse vote) {
+        if (vote.term() == term) {
+            votes.put(from, vote);
         }
     }
 
     public Result result() {
         Set<Integer> written = votes.entrySet().stream()
-                .filter(promise -> !promise.getValue().last().equals(EntryId.NONE))
+                .filter(vote -> !vote.getValue().last().equals(EntryId.NONE))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
         if (written.isEmpty()) {
@@ -66,13 +66,14 @@ public final class VoteTally {
                                     + " data directory of this cluster")
                             .formatted(written, clusters));
         }
-        Map.Entry<Integer, VoteResponse> longest = votes.entrySet().stream()
+        Map.Entry<Integer, VoteResponse> mostRecent = votes.entrySet().stream()
                 .reduce((one, other) -> last(other).isAfter(last(one)) ? other : one)
                 .orElseThrow();
-        Set<Integer> voters = longest.getValue().voters();
-        boolean foundedOnly = !longest.getValue().changed() && votes.keySet().containsAll(voters);
-        return Majority.isReached(voters, written) || isHalfEnough(voters, written) || foundedOnly
-                ? new Won(longest.getKey(), last(longest), voters)
+        Set<Integer> voters = mostRecent.getValue().voters();
+        boolean bootstrapInterrupted =
+                !mostRecent.getValue().changed() && votes.keySet().containsAll(voters);
+        return Majority.isReached(voters, written) || isHalfEnough(voters, written) || bootstrapInterrupted
+                ? new Won(mostRecent.getKey(), last(mostRecent), voters)
                 : new Waiting(Majority.describeMissing(voters, written));
     }
 
@@ -93,7 +94,7 @@ public final class VoteTally {
                 : new Waiting(missing);
     }
 
-    private static EntryId last(Map.Entry<Integer, VoteResponse> promise) {
-        return promise.getValue().last();
+    private static EntryId last(Map.Entry<Integer, VoteResponse> vote) {
+        return vote.getValue().last();
     }
 }

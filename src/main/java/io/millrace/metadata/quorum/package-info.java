@@ -3,8 +3,8 @@
  * and tolerates network partitions and lost messages. Pure. May use common and metadata.
  *
  * <p><b>Log and commit.</b> An entry is atomic, holds any number of changes, and has a position ({@link
- * io.millrace.metadata.quorum.EntryId}): term, version, writer and sequence. It is committed ({@code effective} in the
- * code) once it is in the logs of a majority of the voters, and only then is it acknowledged, published and applied.
+ * io.millrace.metadata.quorum.EntryId}): term, version (Raft's index), proposer and sequence. It is committed
+ * once it is in the logs of a majority of the voters, and only then is it acknowledged, published and applied.
  * The voters are the registered brokers. They change one at a time, and such an entry needs a majority of both the old
  * and the new voter set.
  *

@@ -68,8 +68,8 @@ public final class HazelcastLink {
         RestoreDirectories.requireFinished(config.logDirs());
         DirectoryContents.inspect(config.logDirs(), config.nodeId()); // Fail before the other brokers see this one.
         Optional<InterBrokerTls> secured = InterBrokerTls.of(config, own, clock);
-        FileMetadataLog journal = FileMetadataLog.open(config.logDirs().get(0));
-        steps.done("the metadata log", journal::close);
+        FileMetadataLog metadataLog = FileMetadataLog.open(config.logDirs().get(0));
+        steps.done("the metadata log", metadataLog::close);
         UUID incarnation = new UUID(random.nextLong(), random.nextLong());
         KnownPeersFile met = KnownPeersFile.load(config.logDirs().get(0));
         HazelcastNode node = HazelcastNode.start(
@@ -115,7 +115,7 @@ public final class HazelcastLink {
         node.keepReachable(vertx);
         beforeMetadata.accept(vertx);
         ClusterStore store =
-                HazelcastClusterStore.open(vertx, node, journal, config.nodeId(), clock, random, onWaiting);
+                HazelcastClusterStore.open(vertx, node, metadataLog, config.nodeId(), clock, random, onWaiting);
         steps.done("the metadata store", store::close);
         node.persistKnownPeers(vertx, met, () -> store.state().image().brokers().keySet());
         return new ClusterLink(

@@ -160,7 +160,7 @@ public final class StaleAclGuard implements Supplier<Optional<OperationError>> {
 
     /** Older brokers do not support this commit. */
     private Future<?> catchUp() {
-        boolean confirms = cluster.featureLevel() >= ChangeKind.TERM_CHECKS.number();
+        boolean confirms = cluster.featureLevel() >= ChangeKind.LEADER_EPOCH_CHECKS.number();
         return metadata.submit(state ->
                         new Decision<>(confirms ? List.of(FeatureLevelDecisions.noOpChange(state)) : List.of(), true))
                 .timeout(COMMIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)

@@ -77,7 +77,7 @@ class LeaderEpochConfirmationTest {
 
     @Test
     void olderNodesAreNotAskedButAMinorityKnowsBetterThanToAnswer(@TempDir Path dir) throws IOException {
-        level = ChangeKind.SHELVED_TOPIC.number();
+        level = ChangeKind.SOFT_DELETED_TOPIC.number();
         try (ReplicatedNodes nodes = three(dir)) {
             nodes.cutOff(1);
             assertThat(doubt(nodes)).isEmpty();
