@@ -6,6 +6,7 @@ import static io.millrace.common.config.ReplicationTransport.SOCKET;
 
 import io.millrace.common.Clock;
 import io.millrace.common.config.ReplicationTransport;
+import io.millrace.kafka.net.replica.SocketReplicaTransport.UnreachablePortException;
 import io.millrace.partition.replication.ReceivedMessage;
 import io.millrace.partition.replication.ReplicaTransport;
 import io.vertx.core.Future;
@@ -63,7 +64,7 @@ final class ReplicaRoute {
     /** The last failed probe, until a response over the event bus shows that the leader itself is up. */
     private @Nullable FailedProbe unconfirmed;
 
-    private boolean fallbackLogged;
+    private boolean unreachableLogged;
     private volatile @Nullable ReplicationTransport inUse;
 
     /** What all routes of a broker share. */
@@ -123,7 +124,7 @@ final class ReplicaRoute {
             if (response.succeeded()) {
                 onResponse(via);
             } else {
-                onFailure(via);
+                onFailure(via, response.cause());
             }
             next.promise().handle(response);
             advance();
@@ -132,11 +133,11 @@ final class ReplicaRoute {
 
     private void onResponse(ReplicationTransport via) {
         inUse = via;
-        if (via == SOCKET && fallbackLogged) {
-            fallbackLogged = false;
+        if (via == SOCKET && unreachableLogged) {
+            unreachableLogged = false;
             log.info("The replication port of broker {} is reachable again. Fetching over the socket", leaderId);
-        } else if (via == EVENTBUS && !fallbackLogged && unconfirmed != null) {
-            fallbackLogged = true;
+        } else if (via == EVENTBUS && !unreachableLogged && unconfirmed != null) {
+            unreachableLogged = true;
             log.warn(
                     "Cannot reach the replication port of broker {} at {} ({}). Fetching over the event bus, which"
                             + " uses more CPU, until the port is reachable. Set replication.port on that broker to a"
@@ -148,11 +149,23 @@ final class ReplicaRoute {
         unconfirmed = null;
     }
 
-    private void onFailure(ReplicationTransport via) {
+    private void onFailure(ReplicationTransport via, Throwable cause) {
         inUse = null;
         unconfirmed = null;
         if (via == SOCKET) {
             chosen = transports.configured();
+        }
+        if (transports.configured() == SOCKET
+                && !unreachableLogged
+                && cause instanceof UnreachablePortException unreachable) {
+            unreachableLogged = true;
+            log.warn(
+                    "Cannot reach the replication port of broker {} at {} ({}). This broker cannot replicate from it"
+                            + " until the port is reachable. Set replication.port on that broker to a fixed port and"
+                            + " open it to the other brokers, or set replication.transport=auto",
+                    leaderId,
+                    unreachable.address(),
+                    unreachable.getMessage());
         }
     }
 

@@ -50,6 +50,20 @@ final class SocketReplicaTransport implements ReplicaTransport {
     private @Nullable NetClient client;
     private Optional<ReplicaServer> server = Optional.empty();
 
+    /** The broker reported its replication endpoint over the event bus, so it is running, but connecting failed. */
+    static final class UnreachablePortException extends IOException {
+        private final String address;
+
+        UnreachablePortException(String message, ReplicaEndpoint endpoint) {
+            super(message);
+            this.address = endpoint.toString();
+        }
+
+        String address() {
+            return address;
+        }
+    }
+
     /** Creates a broker's transport. No socket is opened until first use. */
     SocketReplicaTransport(
             Vertx vertx, Clock clock, ByteBufAllocator allocator, int nodeId, ReplicaSocketOptions options) {
@@ -79,7 +93,7 @@ final class SocketReplicaTransport implements ReplicaTransport {
                         new JsonObject(),
                         new DeliveryOptions().setSendTimeout(CONNECT_TIMEOUT_MS))
                 .map(reply -> ReplicaEndpoint.of(reply.body()))
-                .recover(failure -> Future.failedFuture(cannotConnect(toNodeId, failure)));
+                .recover(failure -> Future.failedFuture(new IOException(cannotConnect(toNodeId, failure))));
     }
 
     /**
@@ -101,14 +115,16 @@ final class SocketReplicaTransport implements ReplicaTransport {
             previous.close(new IOException("the connection was replaced"));
         }
         endpoint.onComplete(
-                found -> open(found, context, link).onFailure(failure -> link.close(cannotConnect(toNodeId, failure))),
+                found -> open(found, context, link)
+                        .onFailure(failure ->
+                                link.close(new UnreachablePortException(cannotConnect(toNodeId, failure), found))),
                 link::close);
         checkLinks();
         return link;
     }
 
-    private static IOException cannotConnect(int toNodeId, Throwable failure) {
-        return new IOException("cannot connect to broker " + toNodeId + ": " + SocketErrorMessages.describe(failure));
+    private static String cannotConnect(int toNodeId, Throwable failure) {
+        return "cannot connect to broker " + toNodeId + ": " + SocketErrorMessages.describe(failure);
     }
 
     private Future<?> open(ReplicaEndpoint endpoint, ContextInternal context, ReplicaLink link) {

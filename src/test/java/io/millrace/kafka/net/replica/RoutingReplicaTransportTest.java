@@ -9,6 +9,7 @@ import io.millrace.partition.replication.OutgoingMessage;
 import io.millrace.partition.replication.ReplicaTransport;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.FreePorts;
+import io.millrace.testkit.LogCapture;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
@@ -130,6 +131,22 @@ class RoutingReplicaTransportTest extends ReplicaTransportContract {
 
         assertThat(await(ask(new byte[] {1}, TIMEOUT_MS))).asString().contains("cannot connect to broker 1");
         assertThat(inUse()).isEmpty();
+    }
+
+    @Test
+    void socketLogsAnUnreachablePortOnce() {
+        configure(ReplicationTransport.SOCKET);
+        serveAt(FreePorts.next(), ReplicaTransportContract::echo);
+
+        try (LogCapture log = new LogCapture(ReplicaRoute.class)) {
+            Await.until("the port is reported", () -> {
+                await(ask(new byte[] {1}, TIMEOUT_MS));
+                return !log.messages().isEmpty();
+            });
+            await(ask(new byte[] {1}, TIMEOUT_MS));
+
+            assertThat(log.messages()).singleElement().asString().contains(":" + reportedPort, "replication.port");
+        }
     }
 
     @Test
