@@ -1,12 +1,15 @@
 package io.millrace.partition;
 
+import io.millrace.common.OperationError;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.controller.IsrOutcome;
 import io.millrace.metadata.controller.IsrProposal;
 import io.millrace.partition.replica.LeaderState;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Submits a leader's ISR change requests and routes each result to the partition's owner at that time. Owned by the
@@ -16,6 +19,9 @@ final class IsrUpdates {
     private static final Logger log = LoggerFactory.getLogger(IsrUpdates.class);
 
     private final HostedPartition partition;
+
+    /** The last outcome, if it was a rejection. Retries are rejected every second while a follower starts or stops. */
+    private @Nullable OperationError lastRejection;
 
     IsrUpdates(HostedPartition partition) {
         this.partition = partition;
@@ -31,19 +37,23 @@ final class IsrUpdates {
     }
 
     void logOutcome(PartitionRegistration before, IsrProposal proposal, Optional<IsrOutcome> outcome) {
+        OperationError previousRejection = lastRejection;
+        lastRejection = null;
         if (outcome.isEmpty()) {
             log.warn(
                     "{} epoch {}: the outcome of the ISR update to {} is unknown; retrying",
                     partition.topicPartition(),
                     proposal.leaderEpoch(),
                     proposal.isr());
-        } else if (outcome.get() instanceof IsrOutcome.Rejected refused) {
-            log.info(
-                    "{} epoch {}: ISR update rejected, the ISR remains {}: {}",
-                    partition.topicPartition(),
-                    proposal.leaderEpoch(),
-                    before.isr(),
-                    refused.error().message());
+        } else if (outcome.get() instanceof IsrOutcome.Rejected rejected) {
+            lastRejection = rejected.error();
+            log.atLevel(rejected.error().equals(previousRejection) ? Level.DEBUG : Level.INFO)
+                    .log(
+                            "{} epoch {}: ISR update rejected, the ISR remains {}: {}",
+                            partition.topicPartition(),
+                            proposal.leaderEpoch(),
+                            before.isr(),
+                            rejected.error().message());
         } else {
             logChange(
                     before,

@@ -31,6 +31,7 @@ import io.millrace.partition.role.PartitionLeadership;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.GatedDisk;
 import io.millrace.testkit.HostedNode;
+import io.millrace.testkit.LogCapture;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.IOException;
@@ -253,6 +254,17 @@ class IdlePartitionTest {
         stepped.passMs(8 * TICK_MS);
 
         assertThat(stepped.proposedIsrs).hasSizeGreaterThan(3).containsOnly(BOTH);
+    }
+
+    @Test
+    void logsARepeatedIsrRejectionOnce() throws IOException {
+        HostedPartition hosted = idleLeader(BOTH, ALONE, Map.of());
+        try (LogCapture log = new LogCapture(IsrUpdates.class)) {
+            hosted.onFollowerFetch(2, 1, 0, 0, 0);
+            stepped.passMs(8 * TICK_MS);
+
+            assertThat(log.messages()).singleElement().asString().contains("orders-0", "fenced");
+        }
     }
 
     @Test

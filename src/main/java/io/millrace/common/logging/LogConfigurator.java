@@ -35,14 +35,14 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
         appender.setName("stderr");
         appender.setTarget("System.err");
         appender.setEncoder(encoder);
-        appender.addFilter(new StoppedWorkerFilter());
+        appender.addFilter(new RoutineEventFilter());
         appender.start();
 
         ch.qos.logback.classic.Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
         root.setLevel(level);
         root.addAppender(appender);
         RecentLog.OF_PROCESS.setContext(context);
-        RecentLog.OF_PROCESS.addFilter(new StoppedWorkerFilter());
+        RecentLog.OF_PROCESS.addFilter(new RoutineEventFilter());
         RecentLog.OF_PROCESS.start();
         root.addAppender(RecentLog.OF_PROCESS);
         if (level.isGreaterOrEqual(Level.INFO)) {

@@ -6,11 +6,15 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.spi.FilterReply;
+import io.vertx.core.VertxException;
+import io.vertx.core.eventbus.impl.clustered.ClusteredEventBus;
+import java.net.ConnectException;
 import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 
-class StoppedWorkerFilterTest {
+class RoutineEventFilterTest {
     private static final String NETTY = "io.netty.channel.AbstractChannelHandlerContext";
+    private static final String EVENT_BUS = ClusteredEventBus.class.getName();
 
     @Test
     void leavesOutTasksForAWorkerThatWasStopped() {
@@ -18,7 +22,15 @@ class StoppedWorkerFilterTest {
     }
 
     @Test
-    void keepsEveryOtherWord() {
+    void leavesOutMessagesToABrokerWhoseEventBusHasNotStarted() {
+        assertThat(decide(EVENT_BUS, new VertxException("Not a member of the cluster")))
+                .isEqualTo(FilterReply.DENY);
+    }
+
+    @Test
+    void keepsAllOtherEvents() {
+        assertThat(decide(EVENT_BUS, new ConnectException("Connection refused")))
+                .isEqualTo(FilterReply.NEUTRAL);
         assertThat(decide(NETTY, new IllegalStateException("bug"))).isEqualTo(FilterReply.NEUTRAL);
         assertThat(decide("io.millrace.kafka.net.KafkaConnection", new RejectedExecutionException("full")))
                 .isEqualTo(FilterReply.NEUTRAL);
@@ -26,7 +38,7 @@ class StoppedWorkerFilterTest {
 
     private static FilterReply decide(String logger, Throwable thrown) {
         LoggerContext context = new LoggerContext();
-        return new StoppedWorkerFilter()
+        return new RoutineEventFilter()
                 .decide(new LoggingEvent(
                         "caller", context.getLogger(logger), Level.WARN, "said", thrown, new Object[0]));
     }

@@ -1,0 +1,37 @@
+package io.millrace.common.logging;
+
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxy;
+import ch.qos.logback.core.filter.Filter;
+import ch.qos.logback.core.spi.FilterReply;
+import java.util.concurrent.RejectedExecutionException;
+
+/** Filters out the warnings that libraries log during every normal startup or shutdown of a broker. Stateless. */
+final class RoutineEventFilter extends Filter<ILoggingEvent> {
+    private static final String NETTY_PIPELINE = "io.netty.channel.AbstractChannelHandlerContext";
+    private static final String EVENT_BUS = "io.vertx.core.eventbus.impl.clustered.ClusteredEventBus";
+
+    @Override
+    public FilterReply decide(ILoggingEvent event) {
+        String logger = event.getLoggerName();
+        boolean routine = event.getThrowableProxy() instanceof ThrowableProxy proxy
+                && (isOfStoppedWorker(logger, proxy.getThrowable()) || isOfUnlistedPeer(logger, proxy.getThrowable()));
+        return routine ? FilterReply.DENY : FilterReply.NEUTRAL;
+    }
+
+    /**
+     * Vert.x binds an event bus connection to the first worker that needs it, and closes it after that worker has
+     * stopped. Nothing waits for that close.
+     */
+    private static boolean isOfStoppedWorker(String logger, Throwable thrown) {
+        return logger.equals(NETTY_PIPELINE) && thrown instanceof RejectedExecutionException;
+    }
+
+    /**
+     * A starting broker is a member before it has published its event bus endpoint, so each heartbeat to it fails until
+     * then. Senders retry, and report a peer that stays unreachable themselves.
+     */
+    private static boolean isOfUnlistedPeer(String logger, Throwable thrown) {
+        return logger.equals(EVENT_BUS) && "Not a member of the cluster".equals(thrown.getMessage());
+    }
+}
