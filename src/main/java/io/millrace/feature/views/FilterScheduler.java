@@ -13,6 +13,7 @@ import java.util.Deque;
 import java.util.PriorityQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 
 /**
  * Shares the filter threads between views, so that an expensive filter slows only its own readers.
@@ -20,8 +21,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * <ul>
  *   <li>A task runs for one time slice. The tasks of a view run in order, one at a time.
  *   <li>The next task is that of the view that has used the least time (start-time fair queuing).
- *   <li>The evaluation of one record cannot be interrupted. A view whose tasks overrun their time slice therefore moves
- *       to a separate thread, until they no longer do.
+ *   <li>A running task cannot be interrupted, so views share threads only with views whose recent tasks were about as
+ *       long. There is a lane for short tasks, one for those that fill a time slice, and one for those that overrun it.
  * </ul>
  *
  * <p>Thread-safe because its state is confined to one event loop. The queues are bounded by the fetches in flight.
@@ -29,12 +30,14 @@ import java.util.concurrent.atomic.AtomicLong;
 final class FilterScheduler {
     static final long TIME_SLICE_NANOS = 5 * Clock.NANOS_PER_MS;
 
+    private static final long SHORT_NANOS = TIME_SLICE_NANOS / 5;
     private static final long OVERRUN_NANOS = 5 * TIME_SLICE_NANOS;
 
     private final Vertx vertx;
     private final Context owner;
     private final Clock clock;
-    private final Lane normal;
+    private final Lane fast;
+    private final Lane busy;
     private final Lane slow;
 
     /** The tasks of one view. Owned by the scheduler. */
@@ -43,11 +46,11 @@ final class FilterScheduler {
         private boolean scheduled;
         private long virtualNanos;
 
-        /** The duration of a recent long task. It halves with every shorter one. */
-        private long peakNanos;
+        /** The duration of a recent long task. It halves with every shorter one. A new view starts in the busy lane. */
+        private long peakNanos = 2 * SHORT_NANOS;
     }
 
-    private record Task<T>(Callable<T> work, Promise<T> result) {}
+    private record Task<T>(Callable<T> work, Predicate<T> isTypical, Promise<T> result) {}
 
     /** Threads, and the views that wait for them. */
     private static final class Lane {
@@ -69,15 +72,21 @@ final class FilterScheduler {
         this.vertx = vertx;
         this.owner = vertx.getOrCreateContext();
         this.clock = clock;
-        this.normal = new Lane(vertx, "millrace-views", Math.max(2, processors / 2));
+        this.fast = new Lane(vertx, "millrace-views", Math.max(2, processors / 4));
+        this.busy = new Lane(vertx, "millrace-busy-views", Math.max(1, processors / 2));
         this.slow = new Lane(vertx, "millrace-slow-views", 1);
     }
 
     /** Runs a task on a filter thread. The future completes on the caller's context. */
     <T> Future<T> run(Queue queue, Callable<T> work) {
+        return run(queue, work, result -> true);
+    }
+
+    /** Like {@link #run(Queue, Callable)}, but a task changes the lane of its view only if its result is typical. */
+    <T> Future<T> run(Queue queue, Callable<T> work, Predicate<T> isTypical) {
         Promise<T> result = ((ContextInternal) vertx.getOrCreateContext()).promise();
         owner.runOnContext(unused -> {
-            queue.tasks.add(new Task<>(work, result));
+            queue.tasks.add(new Task<>(work, isTypical, result));
             if (!queue.scheduled) {
                 schedule(queue);
             }
@@ -87,11 +96,14 @@ final class FilterScheduler {
 
     /** Fails the tasks that have not started, and completes when the others have ended. */
     Future<?> drain() {
-        return Future.join(normal.pool.drain(), slow.pool.drain());
+        return Future.join(fast.pool.drain(), busy.pool.drain(), slow.pool.drain());
     }
 
     private Lane laneOf(Queue queue) {
-        return queue.peakNanos > OVERRUN_NANOS ? slow : normal;
+        if (queue.peakNanos <= SHORT_NANOS) {
+            return fast;
+        }
+        return queue.peakNanos <= OVERRUN_NANOS ? busy : slow;
     }
 
     private void schedule(Queue queue) {
@@ -123,13 +135,22 @@ final class FilterScheduler {
         });
         ended.onComplete(task.result());
         // A drained pool fails at once, which must not recurse through all queued tasks.
-        ended.onComplete(unused -> owner.runOnContext(later -> onEnded(lane, queue, tookNanos.get())));
+        ended.onComplete(outcome -> owner.runOnContext(later -> {
+            if (outcome.failed() || task.isTypical().test(outcome.result())) {
+                updatePeak(lane, queue, tookNanos.get());
+            }
+            onEnded(lane, queue, tookNanos.get());
+        }));
+    }
+
+    /** One long task may be a pause of the JVM, so it does not move a view from the fast lane to the slow one. */
+    private void updatePeak(Lane lane, Queue queue, long tookNanos) {
+        queue.peakNanos = Math.max(lane == fast ? Math.min(tookNanos, OVERRUN_NANOS) : tookNanos, queue.peakNanos / 2);
     }
 
     private void onEnded(Lane lane, Queue queue, long tookNanos) {
         lane.idleThreads++;
         queue.scheduled = false;
-        queue.peakNanos = Math.max(tookNanos, queue.peakNanos / 2);
         // Each lane has its own virtual time.
         queue.virtualNanos = laneOf(queue) == lane ? queue.virtualNanos + tookNanos : 0;
         if (!queue.tasks.isEmpty()) {

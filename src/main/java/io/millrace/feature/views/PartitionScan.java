@@ -137,9 +137,12 @@ final class PartitionScan {
 
     private void resume(SliceFilter filter, PayloadDecoder decoder, FilterRound round, Promise<Void> ended) {
         runtime.scheduler()
-                .run(view.queue(), () -> round.isOver() ? Stop.END_OF_SLICE : runTimeSlice(filter, round))
+                .run(
+                        view.queue(),
+                        () -> round.isOver() ? Stop.ROUND_OVER : runTimeSlice(filter, round),
+                        stop -> stop != Stop.ROUND_OVER)
                 .compose(stop -> switch (stop) {
-                    case END_OF_SLICE -> Future.succeededFuture(false);
+                    case END_OF_SLICE, ROUND_OVER -> Future.succeededFuture(false);
                     case TIME_SLICE_OVER -> Future.succeededFuture(!round.isOver());
                     case RESPONSE_FULL -> block().map(false);
                     case SCHEMA_MISSING ->

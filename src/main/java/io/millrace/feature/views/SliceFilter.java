@@ -30,6 +30,8 @@ final class SliceFilter {
     enum Stop {
         END_OF_SLICE,
         TIME_SLICE_OVER,
+        /** It did not begin, because the {@link FilterRound} was over. */
+        ROUND_OVER,
         RESPONSE_FULL,
         /** The next record needs the {@link #missingSchemas}. */
         SCHEMA_MISSING

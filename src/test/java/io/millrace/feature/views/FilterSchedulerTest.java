@@ -6,12 +6,14 @@ import io.millrace.testkit.Await;
 import io.millrace.testkit.ManualClock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The clock advances only when a task says how long it took. */
 class FilterSchedulerTest {
@@ -24,22 +26,53 @@ class FilterSchedulerTest {
         vertx.close().await();
     }
 
-    @Test
-    void viewsThatOverranTheirTimeSliceDoNotOccupyTheThreadsOfOthers() throws Exception {
-        CountDownLatch release = new CountDownLatch(1);
-        List<Future<Boolean>> stuck = new ArrayList<>();
-        for (int view = 0; view < 3; view++) {
-            FilterScheduler.Queue expensive = new FilterScheduler.Queue();
-            await(scheduler.run(expensive, () -> {
-                clock.advanceMs(1_000);
-                return true;
-            }));
-            stuck.add(scheduler.run(expensive, () -> release.await(1, TimeUnit.MINUTES)));
+    @ParameterizedTest
+    @CsvSource({"5, 0", "1000, 0", "1000, 5"})
+    void viewsWithLongerTasksDoNotOccupyTheThreadsOfOthers(int expensiveMs, int cheapMs) throws Exception {
+        FilterScheduler.Queue cheap = new FilterScheduler.Queue();
+        run(cheap, cheapMs, true);
+        List<FilterScheduler.Queue> expensive =
+                Stream.generate(FilterScheduler.Queue::new).limit(3).toList();
+        for (FilterScheduler.Queue view : expensive) {
+            run(view, expensiveMs, true);
+            for (int partition = 0; partition < 20; partition++) {
+                run(view, 0, false);
+            }
         }
 
-        Object cheap = await(scheduler.run(new FilterScheduler.Queue(), () -> "done"));
+        assertIsNotDelayed(cheap, expensive);
+    }
 
-        assertThat(cheap).isEqualTo("done");
+    @Test
+    void onePauseDoesNotPutAFastViewBehindSlowOnes() throws Exception {
+        FilterScheduler.Queue cheap = new FilterScheduler.Queue();
+        FilterScheduler.Queue expensive = new FilterScheduler.Queue();
+        run(expensive, 1_000, true);
+        run(cheap, 0, true);
+
+        run(cheap, 1_000, true);
+
+        assertIsNotDelayed(cheap, List.of(expensive));
+    }
+
+    private void run(FilterScheduler.Queue view, int tookMs, boolean isTypical) throws Exception {
+        await(scheduler.run(
+                view,
+                () -> {
+                    clock.advanceMs(tookMs);
+                    return isTypical;
+                },
+                result -> result));
+    }
+
+    private void assertIsNotDelayed(FilterScheduler.Queue cheap, List<FilterScheduler.Queue> others) throws Exception {
+        CountDownLatch release = new CountDownLatch(1);
+        List<Future<Boolean>> stuck = others.stream()
+                .map(view -> scheduler.run(view, () -> release.await(1, TimeUnit.MINUTES)))
+                .toList();
+
+        assertThat(await(scheduler.run(cheap, () -> "done"))).isEqualTo("done");
+
         assertThat(stuck).noneMatch(Future::isComplete);
         release.countDown();
         await(Future.all(stuck));
