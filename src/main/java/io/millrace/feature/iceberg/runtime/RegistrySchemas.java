@@ -20,7 +20,7 @@ public final class RegistrySchemas implements RowSchemas {
     private final SchemaLookup lookup;
 
     public RegistrySchemas(SchemaLookup lookup) {
-        this.lookup = lookup;
+        this.lookup = lookup.strict(); // A row is written once, so an outage must not count as a missing schema.
     }
 
     /**
