@@ -132,7 +132,7 @@ public final class CrowdCluster implements AutoCloseable {
     }
 
     /** The sum of the end offsets of a topic. */
-    long recordCount(String topic) throws Exception {
+    public long recordCount(String topic) throws Exception {
         Map<TopicPartition, OffsetSpec> latest = partitionsByLeader(topic).values().stream()
                 .flatMap(List::stream)
                 .collect(Collectors.toMap(index -> new TopicPartition(topic, index), index -> OffsetSpec.latest()));

@@ -31,6 +31,17 @@ final class Delivered {
         return record;
     }
 
+    /** Returns a record without a key for a partition. */
+    static ProducerRecord<String, String> recordIn(String topic, int partition, String value, String header) {
+        return new ProducerRecord<>(
+                topic,
+                partition,
+                (Long) null,
+                null,
+                value,
+                record(topic, null, value, header).headers());
+    }
+
     static Map<String, String> headers(ConsumerRecord<?, ?> record) {
         Map<String, String> headers = new HashMap<>();
         record.headers()

@@ -28,11 +28,11 @@ final class PendingRecordsCrowd implements Crowd {
     private final String target;
     private final String topic;
 
-    PendingRecordsCrowd(int count, boolean withIds, int probes) {
+    PendingRecordsCrowd(String target, int count, boolean withIds, int probes) {
         this.count = count;
         this.withIds = withIds;
         this.probes = probes;
-        this.target = withIds ? "due-with-ids" : "due";
+        this.target = target;
         this.topic = target + "-later";
     }
 

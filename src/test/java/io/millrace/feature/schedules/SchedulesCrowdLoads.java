@@ -11,9 +11,15 @@ public final class SchedulesCrowdLoads implements CrowdLoads {
         return longForm
                 ? Map.of(
                         "schedules",
-                        new PendingRecordsCrowd(10_000_000, false, 2_000),
+                        new PendingRecordsCrowd("due", 10_000_000, false, 2_000),
                         "schedule-ids",
-                        new PendingRecordsCrowd(10_000_000, true, 2_000))
-                : Map.of("schedule-ids", new PendingRecordsCrowd(30_000, true, 50));
+                        new PendingRecordsCrowd("due-with-ids", 10_000_000, true, 2_000),
+                        "schedule-repeats",
+                        new RepeatingRecordsCrowd(1_000_000),
+                        "schedule-partitions",
+                        new SchedulePartitionsCrowd(2_000),
+                        "schedule-transaction",
+                        new OpenTransactionCrowd(1_000_000))
+                : Map.of("schedule-ids", new PendingRecordsCrowd("due-with-ids", 30_000, true, 50));
     }
 }

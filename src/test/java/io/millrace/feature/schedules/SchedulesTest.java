@@ -23,6 +23,7 @@ import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.InvalidRecordException;
@@ -68,6 +69,8 @@ class SchedulesTest {
                 "allow.everyone.if.no.acl.found",
                 "true",
                 "transaction.state.log.num.partitions",
+                "1",
+                "offsets.topic.num.partitions",
                 "1",
                 "log.retention.check.interval.ms",
                 "100",
@@ -138,6 +141,25 @@ class SchedulesTest {
 
         awaitPending("tick", 0);
         assertThat(command("list")).containsPattern("tick-later +tick +0");
+    }
+
+    @Test
+    void reportsNoLagForTheMarkerAfterTheLastDelivery() throws Exception {
+        create("lag", Map.of(), Map.of());
+        send("lag", "only");
+        long next = read("lag", 1).get(0).offset() + 1;
+
+        admin.alterConsumerGroupOffsets("readers", Map.of(new TopicPartition("lag", 0), new OffsetAndMetadata(next)))
+                .all()
+                .get();
+
+        JsonObject partition = broker.http()
+                .get("/admin/groups/readers/lag")
+                .json()
+                .getJsonArray("partitions")
+                .getJsonObject(0);
+        assertThat(partition.getLong("end_offset")).isEqualTo(next + 1);
+        assertThat(partition.getLong("lag")).isZero();
     }
 
     @Test
@@ -251,6 +273,11 @@ class SchedulesTest {
         assertThat(Delivered.headers(read("small-later.dlq", 1).get(0)))
                 .containsEntry("dlq.reason", "undeliverable")
                 .containsEntry("__dlq.errors.offset", Long.toString(tooLarge));
+        assertThat(broker.http().get("/admin/dead-letters").json().getJsonArray("topics").stream()
+                        .map(JsonObject.class::cast))
+                .filteredOn(dlq -> dlq.getString("topic").equals("small-later.dlq"))
+                .extracting(dlq -> dlq.getLong("open"))
+                .containsExactly(1L);
         assertThat(alter("small", "max.message.bytes", "5000")).isNull();
         Answer redrive = broker.http().post("/admin/dead-letters/small-later.dlq/redrive", "{\"all\":true}");
         assertThat(redrive.status() / 100).as(redrive.body()).isEqualTo(2);

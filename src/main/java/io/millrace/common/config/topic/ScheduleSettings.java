@@ -10,6 +10,7 @@ import java.util.Map;
  * @param deliveryTimeoutMs how long records wait for an unavailable target before they go to the DLQ
  */
 public record ScheduleSettings(String target, long maxDelayMs, long deliveryTimeoutMs) {
+    public static final String DLQ_SUFFIX = ".dlq";
     public static final String TARGET_KEY = "schedule.target";
     public static final String MAX_DELAY_KEY = "schedule.max.delay.ms";
     public static final String DELIVERY_TIMEOUT_KEY = "schedule.delivery.timeout.ms";
@@ -37,6 +38,6 @@ public record ScheduleSettings(String target, long maxDelayMs, long deliveryTime
 
     /** Returns the name of the topic that receives a schedule topic's undeliverable records. */
     public static String deadLetterTopic(String scheduleTopic) {
-        return scheduleTopic + ".dlq";
+        return scheduleTopic + DLQ_SUFFIX;
     }
 }

@@ -101,7 +101,9 @@ final class DeliveryHealth {
         Optional<String> unavailable = round.unavailable();
         if (unavailable.isEmpty()) {
             onHealthy();
-        } else if (!round.givesUp()) {
+        } else if (round.givesUp()) {
+            error = unavailable;
+        } else {
             onUnavailable();
             onError(unavailable.get());
         }

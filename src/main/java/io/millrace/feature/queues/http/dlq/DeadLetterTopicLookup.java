@@ -1,11 +1,13 @@
 package io.millrace.feature.queues.http.dlq;
 
+import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.feature.queues.dlq.DeadLetterTopics;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.ScheduleTopics;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -55,6 +57,14 @@ final class DeadLetterTopicLookup {
                 .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.TOPIC_NOT_FOUND,
                         "Topic '" + name + "' does not exist. Use GET /topics to list topics."));
+    }
+
+    /** Returns whether a topic is the DLQ of a schedule topic, which is written in transactions. */
+    boolean isOfScheduleTopic(String name) {
+        int end = name.length() - ScheduleSettings.DLQ_SUFFIX.length();
+        return name.endsWith(ScheduleSettings.DLQ_SUFFIX)
+                && !ScheduleTopics.targetOf(cluster.image(), name.substring(0, end))
+                        .isEmpty();
     }
 
     /** Returns the groups whose config names this DLQ topic. */

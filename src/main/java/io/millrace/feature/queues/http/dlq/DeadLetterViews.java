@@ -18,6 +18,7 @@ import io.millrace.http.decoding.PayloadDecoder;
 import io.millrace.log.filter.RecordFilter;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -27,6 +28,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -81,8 +84,9 @@ final class DeadLetterViews {
     }
 
     private Future<ApiReply> list(ApiRequest request) {
+        Sequence reading = new Sequence();
         List<Future<JsonObject>> found =
-                topics.all().stream().map(this::summary).toList();
+                topics.all().stream().map(topic -> summary(topic, reading)).toList();
         return Future.join(found).map(done -> {
             JsonArray all = new JsonArray();
             found.forEach(topic -> all.add(topic.result()));
@@ -90,14 +94,10 @@ final class DeadLetterViews {
         });
     }
 
-    private Future<JsonObject> summary(TopicRegistration topic) {
+    private Future<JsonObject> summary(TopicRegistration topic, Sequence reading) {
         List<Future<Long>> open = IntStream.range(0, topic.partitions().size())
                 .mapToObj(partition -> Future.all(reads.span(topic, partition), ledger.load(topic, partition))
-                        .map(found -> {
-                            DeadLetterReader.Span span = found.resultAt(0);
-                            ResolvedDeadLetters settled = found.resultAt(1);
-                            return settled.openCount(span);
-                        }))
+                        .compose(found -> openCount(topic, partition, found.resultAt(0), found.resultAt(1), reading)))
                 .toList();
         return Future.join(open).transform(done -> {
             boolean all = done.succeeded();
@@ -109,6 +109,34 @@ final class DeadLetterViews {
         });
     }
 
+    /** Leaves out the transaction markers of a schedule topic's DLQ, as far as one read reaches. */
+    private Future<Long> openCount(
+            TopicRegistration topic,
+            int partition,
+            DeadLetterReader.Span span,
+            ResolvedDeadLetters resolved,
+            Sequence reading) {
+        long offsets = resolved.openCount(span);
+        if (offsets == 0 || !topics.isOfScheduleTopic(topic.name())) {
+            return Future.succeededFuture(offsets);
+        }
+        return reading.next(() -> reads.read(topic, partition, Math.max(span.first(), resolved.startOffset()))
+                .map(chunk -> offsets
+                        - chunk.gaps().stream()
+                                .filter(gap -> gap < span.end() && resolved.isOpen(gap))
+                                .count()));
+    }
+
+    /** Runs the reads of a request one at a time, which bounds their memory. Thread-safe. */
+    private static final class Sequence {
+        private final AtomicReference<Future<Long>> last = new AtomicReference<>(Future.succeededFuture(0L));
+
+        Future<Long> next(Supplier<Future<Long>> read) {
+            Promise<Long> done = Promise.promise();
+            return last.getAndSet(done.future()).transform(before -> read.get()).andThen(done);
+        }
+    }
+
     /** A single scan of the unresolved records yields both the oldest record and the failure reasons. */
     private Future<ApiReply> describe(ApiRequest request, ScanCaller asker) {
         TopicRegistration topic = topics.find(request.pathParameter("topic"));
@@ -116,7 +144,7 @@ final class DeadLetterViews {
         long[] oldestMs = {Long.MAX_VALUE};
         int[] counted = {0};
         DeadLetterSelection all = new DeadLetterSelection(Map.of(), "", true, MAX_COUNTED);
-        return summary(topic)
+        return summary(topic, new Sequence())
                 .compose(summary -> new DeadLetterScan(
                                 reads, ledger, topic, all, RecordFilter.allOf(List.of()), Long.MAX_VALUE, asker)
                         .run(found -> {
