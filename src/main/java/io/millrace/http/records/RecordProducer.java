@@ -55,11 +55,15 @@ public final class RecordProducer {
         TopicConfig config = configs.effective(topic);
         batches.maxBytes = Math.min(MAX_BATCH_BYTES, config.maxMessageBytes());
         int keyless = nextKeyless(topic);
-        batches.expectedBytes = expectedBytes(records, topic.partitions().size());
+        int[] partitions = new int[records.size()];
+        for (int index = 0; index < records.size(); index++) {
+            partitions[index] = partitionOf(topic, records.get(index), keyless);
+            batches.expect(partitions[index], records.get(index));
+        }
         long nowMs = clock.nowMs();
         for (int index = 0; index < records.size(); index++) {
             IncomingRecord record = records.get(index);
-            int partition = partitionOf(topic, record, keyless);
+            int partition = partitions[index];
             if (partition >= topic.partitions().size()) {
                 batches.outcomes[index] = Outcome.refused(
                         Reason.UNKNOWN_TOPIC_OR_PARTITION,
@@ -75,17 +79,6 @@ public final class RecordProducer {
             return Future.succeededFuture(batches.all());
         }
         return appends.append(commands, ACKS_ALL, TIMEOUT_MS).map(batches::placed);
-    }
-
-    private static int expectedBytes(List<IncomingRecord> records, int partitions) {
-        long bytes = RecordBatch.HEADER_BYTES;
-        boolean keyed = false;
-        for (IncomingRecord record : records) {
-            bytes += record.sizeBytes() + RECORD_OVERHEAD_BYTES;
-            keyed |= record.key() != null;
-        }
-        long ofOne = keyed ? 2 * bytes / (partitions + 1) : bytes; // Some partitions get more than the average.
-        return (int) Math.min(MAX_BATCH_BYTES, ofOne);
     }
 
     private static int partitionOf(TopicRegistration topic, IncomingRecord record, int keyless) {
@@ -115,21 +108,30 @@ public final class RecordProducer {
         private final @Nullable Outcome<RecordLocation>[] outcomes;
         private final List<Batch> closed = new ArrayList<>();
         private final @Nullable Batch[] open;
+        /** By partition, the size of the records that have not been added yet. It sizes the batches' buffers. */
+        private final long[] expectedBytes;
+
         private int maxBytes;
-        /** The expected batch size if records are spread evenly. Records without a key all go to one partition. */
-        private int expectedBytes;
 
         Batches(TopicRegistration topic, int recordCount) {
             this.topic = topic;
             this.outcomes = newArray(recordCount);
             this.open = new Batch[topic.partitions().size()];
+            this.expectedBytes = new long[open.length];
+        }
+
+        void expect(int partition, IncomingRecord record) {
+            if (partition < expectedBytes.length) {
+                expectedBytes[partition] += record.sizeBytes() + RECORD_OVERHEAD_BYTES;
+            }
         }
 
         void add(int index, int partition, IncomingRecord record, long nowMs) {
             Batch batch = open[partition];
             int sizeBytes = record.sizeBytes() + RECORD_OVERHEAD_BYTES;
             if (batch == null || batch.builder.sizeBytes() + sizeBytes > maxBytes) {
-                batch = new Batch(partition, Math.min(maxBytes, expectedBytes));
+                batch = new Batch(
+                        partition, (int) Math.min(maxBytes, RecordBatch.HEADER_BYTES + expectedBytes[partition]));
                 open[partition] = batch;
                 closed.add(batch);
             }
@@ -140,6 +142,7 @@ public final class RecordProducer {
                 batch.builder.append(timestampMs, record.key(), record.value(), record.headers());
             }
             batch.indexes.add(index);
+            expectedBytes[partition] -= sizeBytes;
         }
 
         List<AppendCommand> commands() {

@@ -9,6 +9,8 @@ import io.millrace.testkit.Clients;
 import io.millrace.testkit.HttpProbe;
 import java.time.Duration;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 
 /** Many schedule partitions, each with a record that is due at the same time and one that stays pending. */
@@ -29,7 +31,11 @@ final class SchedulePartitionsCrowd implements Crowd {
         cluster.createTopic(TARGET, 4, Map.of());
         cluster.createTopic(TOPIC, partitions, Map.of("schedule.target", TARGET));
         HttpProbe http = new HttpProbe(cluster.node(1).http());
-        produce(cluster, "deliver-after=1d");
+        String records = IntStream.range(0, partitions)
+                .mapToObj(partition -> "{\"partition\":%d,\"value\":\"%s\",\"deliver_after\":\"1d\"}"
+                        .formatted(partition, "v".repeat(100)))
+                .collect(Collectors.joining(",", "{\"records\":[", "]}"));
+        assertThat(http.postKafka("/topics/" + TOPIC, "json", records).status()).isEqualTo(200);
         Delivered.awaitPending(http, TOPIC, partitions, LOAD_PATIENCE);
         long dueMs = System.currentTimeMillis() + DELAY_MS;
         produce(cluster, "deliver-at=" + dueMs);
