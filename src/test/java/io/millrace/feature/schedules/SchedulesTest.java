@@ -144,6 +144,26 @@ class SchedulesTest {
     }
 
     @Test
+    void limitsOnlyRepeatingRecordsToTheBrokersCurrentRate() throws Exception {
+        create("limited", Map.of(), Map.of());
+        create("free", Map.of(), Map.of());
+        setRepeatRate("1");
+        try {
+            send("limited", "tick", "deliver-every=100", "schedule-id=a");
+            read("limited", 1);
+
+            send("free", "once", "deliver-after=300");
+
+            read("free", 1);
+            assertThat(read("limited", 1)).hasSize(1);
+        } finally {
+            setRepeatRate("1000000");
+        }
+        read("limited", 2);
+        send("limited", null, "schedule-id=a");
+    }
+
+    @Test
     void reportsNoLagForTheMarkerAfterTheLastDelivery() throws Exception {
         create("lag", Map.of(), Map.of());
         send("lag", "only");
@@ -415,10 +435,21 @@ class SchedulesTest {
     }
 
     private Object alter(String topic, String key, String value) throws InterruptedException {
+        return alter(new ConfigResource(ConfigResource.Type.TOPIC, topic), key, value);
+    }
+
+    private void setRepeatRate(String bytesPerSecond) throws InterruptedException {
+        assertThat(alter(
+                        new ConfigResource(ConfigResource.Type.BROKER, ""),
+                        "schedule.repeat.max.bytes.per.second",
+                        bytesPerSecond))
+                .isNull();
+    }
+
+    private Object alter(ConfigResource resource, String key, String value) throws InterruptedException {
         AlterConfigOp set = new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
-        return Await.completed(admin.incrementalAlterConfigs(
-                        Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic), List.of(set)))
-                .all());
+        return Await.completed(
+                admin.incrementalAlterConfigs(Map.of(resource, List.of(set))).all());
     }
 
     private long send(String target, @Nullable String value, String... headers) throws Exception {
