@@ -130,7 +130,7 @@ final class Consumer {
     }
 
     boolean subscribed() {
-        return !membership.topics().isEmpty() || membership.pattern().isPresent() || membership.joined();
+        return membership.isSubscribed() || membership.joined();
     }
 
     boolean polling() {
@@ -204,7 +204,6 @@ final class Consumer {
     Future<Void> unsubscribe() {
         manualAssignment.assign(Set.of());
         return positions.maybeAutoCommit().eventually(membership::leave).eventually(() -> {
-            membership.subscribe(List.of(), Optional.empty());
             positions.retain(Set.of());
             return Future.succeededFuture();
         });

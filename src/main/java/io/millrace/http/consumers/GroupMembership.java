@@ -89,6 +89,10 @@ final class GroupMembership {
         return topics;
     }
 
+    boolean isSubscribed() {
+        return !topics.isEmpty() || pattern.isPresent();
+    }
+
     void setCaller(CallerPermissions caller) {
         callerPermissions = caller;
     }
@@ -115,8 +119,11 @@ final class GroupMembership {
         if (!inFlightHeartbeat.isComplete()) {
             return reportOwned ? inFlightHeartbeat.transform(heard -> heartbeat()) : inFlightHeartbeat;
         }
-        inFlightHeartbeat = sendHeartbeat();
-        return inFlightHeartbeat;
+        if (joined || isSubscribed()) {
+            inFlightHeartbeat = sendHeartbeat();
+            return inFlightHeartbeat;
+        }
+        return Future.succeededFuture(); // It was queued behind a leave, and must not rejoin.
     }
 
     /** If the previous heartbeat may have been lost, sends the full state and gets a full response. */
@@ -182,8 +189,9 @@ final class GroupMembership {
         return !joined || reportOwned;
     }
 
-    /** Leaves the group. */
+    /** Ends the subscription and leaves the group. */
     Future<Void> leave() {
+        subscribe(List.of(), Optional.empty());
         inFlightHeartbeat =
                 inFlightHeartbeat.transform(heard -> knownToCoordinator ? sendLeave() : Future.succeededFuture());
         return inFlightHeartbeat;

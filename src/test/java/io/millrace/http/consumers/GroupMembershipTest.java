@@ -120,6 +120,32 @@ class GroupMembershipTest {
     }
 
     @Test
+    void aHeartbeatThatIsQueuedBehindALeaveDoesNotRejoin() {
+        join();
+        membership.leave();
+        Future<Void> queued = membership.heartbeat();
+
+        groups.welcome(1, LEAVES);
+
+        assertThat(groups.heard).extracting(ConsumerGroupHeartbeat::memberEpoch).containsExactly(0, LEAVES);
+        assertThat(queued.succeeded()).isTrue();
+        assertThat(membership.joined()).isFalse();
+    }
+
+    @Test
+    void aSubscriptionDuringALeaveRejoinsAfterIt() {
+        join();
+        membership.leave();
+        membership.subscribe(List.of("payments"), Optional.empty());
+        membership.heartbeat();
+
+        groups.welcome(1, LEAVES);
+
+        assertThat(groups.heard.get(2).memberEpoch()).isZero();
+        assertThat(groups.heard.get(2).subscribedTopicNames()).contains(List.of("payments"));
+    }
+
+    @Test
     void whoTookAMemberOverSaysGoodbyeForIt() {
         membership.resume();
 

@@ -83,6 +83,9 @@ final class ShareMembership {
 
     /** Sends a heartbeat. Heartbeats are sent sequentially. */
     Future<Void> heartbeat() {
+        if (!joined() && topics.isEmpty()) {
+            return Future.succeededFuture(); // A poll that outlasts its subscription must not rejoin.
+        }
         if (lastHeartbeat.isComplete()) {
             lastHeartbeat = sendHeartbeat();
         }
