@@ -34,8 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** How an owner's work ends: nothing is acknowledged that is not on disk, and nothing touches a file afterwards. */
 class PartitionOwnerTest {
-    private static final long DEADLINE_NANOS = SystemClock.INSTANCE.nowNanos() + 60_000_000_000L;
-
+    private final long deadlineNanos = SystemClock.INSTANCE.nowNanos() + Await.PATIENCE.toNanos();
     private final GatedDisk disk = new GatedDisk();
     private final Vertx vertx = Vertx.vertx();
     private final Context context = vertx.getOrCreateContext();
@@ -165,7 +164,7 @@ class PartitionOwnerTest {
     }
 
     private Future<AppendOutcome> append(ByteBuffer records) {
-        AppendBatch batch = new AppendBatch(context, 1, (short) -1, DEADLINE_NANOS);
+        AppendBatch batch = new AppendBatch(context, 1, (short) -1, deadlineNanos);
         hosted.append(batch, 0, records);
         owner.wake();
         return batch.outcomes().map(outcomes -> outcomes.get(0));

@@ -333,18 +333,20 @@ class SchedulesTest {
                 Map.of("retention.ms", "1", "internal.segment.bytes", "2000", "min.cleanable.dirty.ratio", "0"));
         send("kept", "far", "deliver-after=1h");
         send("kept", "hourly", "deliver-after=0", "deliver-every=1h", "schedule-id=a");
-        send("kept", "replaced", "deliver-after=1h", "schedule-id=b");
+        long replaced = send("kept", "replaced", "deliver-after=1h", "schedule-id=b");
         for (int index = 0; index < 30; index++) {
             send("kept", "x".repeat(900), "schedule-id=" + (index == 0 ? "b" : index));
         }
         awaitPending("kept", 2);
         TopicPartition partition = new TopicPartition("kept-later", 0);
-        Await.until(
-                "delivered records are cleaned",
-                () -> Delivered.readAll(broker.bootstrap(), "kept-later").stream()
-                                .filter(record -> record.value().length() == 900)
-                                .count()
-                        < 10);
+        Await.until("delivered records are cleaned", () -> {
+            // The cleaner may have run before the deliveries, and runs again only after a segment is rolled.
+            send("kept", "", "schedule-cancel=" + replaced);
+            return Delivered.readAll(broker.bootstrap(), "kept-later").stream()
+                            .filter(record -> record.value().length() == 900)
+                            .count()
+                    < 10;
+        });
         Object deletion = Await.completed(admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(-1)))
                 .all());
         String before = broker.http().get("/admin/schedules/kept-later").body();
