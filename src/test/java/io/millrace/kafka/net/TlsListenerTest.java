@@ -203,7 +203,8 @@ class TlsListenerTest {
 
     private static void assertRefused(int port, SSLContext client, String alert) {
         assertThatThrownBy(() -> {
-                    try (WireClient refused = connect(client, port)) {
+                    try (WireClient refused = new WireClient(() -> client.getSocketFactory()
+                            .createSocket(new WriteOnReadSocket(port), "127.0.0.1", port, true))) {
                         who(refused);
                     }
                 })
