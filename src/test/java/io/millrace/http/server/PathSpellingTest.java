@@ -80,6 +80,7 @@ class PathSpellingTest {
             }
             letIn.addAll(letIn(asked));
         } finally {
+            client.close().await(); // Also keeps it from being garbage collected, which would close its connections.
             vertx.close().await();
         }
 

@@ -9,9 +9,11 @@ import io.millrace.testkit.Await;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import java.io.IOException;
@@ -29,6 +31,13 @@ import org.junit.jupiter.api.Test;
 class HttpsAcceptorTest {
     private final Vertx vertx =
             Vertx.builder().withTransport(new GuardedTransport()).build();
+
+    // Fields, because Vert.x closes the connections of a client that is garbage collected.
+    private final HttpClient httpsClient =
+            vertx.createHttpClient(new HttpClientOptions().setSsl(true).setTrustAll(true));
+    private final NetClient tlsClient = vertx.createNetClient(
+            new NetClientOptions().setSsl(true).setTrustAll(true).setHostnameVerificationAlgorithm(""));
+
     private int port;
 
     @BeforeEach
@@ -63,9 +72,8 @@ class HttpsAcceptorTest {
 
     @Test
     void letsTlsThrough() {
-        var client = vertx.createHttpClient(new HttpClientOptions().setSsl(true).setTrustAll(true));
-
-        String answer = client.request(HttpMethod.GET, port, "localhost", "/")
+        String answer = httpsClient
+                .request(HttpMethod.GET, port, "localhost", "/")
                 .compose(request -> request.send().compose(response -> response.body()))
                 .await()
                 .toString();
@@ -96,10 +104,7 @@ class HttpsAcceptorTest {
                 .listen(0, "127.0.0.1")
                 .await()
                 .actualPort();
-        var behindTls = vertx.createNetClient(
-                        new NetClientOptions().setSsl(true).setTrustAll(true).setHostnameVerificationAlgorithm(""))
-                .connect(encrypted, "localhost")
-                .await();
+        var behindTls = tlsClient.connect(encrypted, "localhost").await();
         Promise<Void> closed = Promise.promise();
         behindTls.handler(answer -> {}).closeHandler(closed::complete);
 
