@@ -137,6 +137,11 @@ public final class HostedPartition {
         return writer.followerEnd(followerId);
     }
 
+    /** Returns whether this broker is the leader and knows another broker as a follower. Any thread. */
+    public boolean hasFollower(int brokerId) {
+        return writer.hasFollower(brokerId);
+    }
+
     /**
      * Describes the disk failure of this partition as a sentence fragment, or returns empty if the disk is healthy. Any
      * thread.

@@ -136,6 +136,12 @@ final class PartitionWriter implements FlushMember {
                 : 0;
     }
 
+    /** Any thread. */
+    boolean hasFollower(int brokerId) {
+        return state.role() instanceof ReplicaRole.Leader leader
+                && leader.state().hasFollower(brokerId);
+    }
+
     boolean deleteRecords(long beforeOffset, int timeoutMs, Promise<Outcome<Long>> answer) {
         Optional<OperationError> readOnly = state.leadership().readOnlyError();
         if (readOnly.isPresent()) {

@@ -151,7 +151,7 @@ public final class ReplicatedNode {
                 Optional::empty);
     }
 
-    private void wakeOwners() {
+    public void wakeOwners() {
         verticles.wakeOwners();
     }
 

@@ -215,6 +215,17 @@ public final class ReplicatedNodes implements AutoCloseable {
         publish();
     }
 
+    /** Adds a replica outside the ISR in the same leader epoch, as a reassignment does. */
+    public void addReplica(int partition, int id) {
+        change(partition, now -> {
+            List<Integer> replicas = new ArrayList<>(now.replicas());
+            replicas.add(id);
+            return new PartitionRegistration(
+                    partition, now.leader(), now.leaderEpoch(), now.partitionEpoch() + 1, replicas, now.isr());
+        });
+        publish();
+    }
+
     private interface Change {
         PartitionRegistration of(PartitionRegistration now);
     }

@@ -96,6 +96,16 @@ final class InSyncReplicas {
     }
 
     /** Any thread. */
+    boolean isFollower(int nodeId) {
+        for (FollowerProgress follower : followers) {
+            if (follower.nodeId() == nodeId) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Any thread. */
     long acknowledgedEndOf(int nodeId) {
         for (FollowerProgress follower : followers) {
             if (follower.nodeId() == nodeId) {

@@ -82,6 +82,11 @@ public final class LeaderState {
         return isr.acknowledgedEndOf(followerId);
     }
 
+    /** Returns whether a broker is among the followers, in sync or not. Any thread. */
+    public boolean hasFollower(int brokerId) {
+        return isr.isFollower(brokerId);
+    }
+
     /** Returns whether this is a valid {@code acks} value. */
     public static boolean validAcks(short acks) {
         return acks == ACKS_ALL || acks == ACKS_LEADER || acks == ACKS_NONE;

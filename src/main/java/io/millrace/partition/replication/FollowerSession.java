@@ -130,8 +130,8 @@ final class FollowerSession {
 
     /**
      * Returns the next fetch to serve. Throttled fetches are deferred, and those with nothing to return are parked
-     * until records arrive. The exception is a fetch whose acknowledgement arrived before this broker became leader,
-     * which the follower must be prompted to resend.
+     * until records arrive. The exception is a fetch whose acknowledgement arrived before this broker became leader
+     * or knew of the replica, which the follower must be prompted to resend.
      */
     private Optional<ParkedReplicaFetch> nextReady() {
         while (!ready.isEmpty()) {
@@ -227,9 +227,11 @@ final class FollowerSession {
      */
     private void processFetch(ParkedReplicaFetch standing, PartitionFetch told, boolean waits) {
         PartitionSnapshot snapshot = standing.hosted().snapshot();
-        boolean agrees = standing.errorResponse(told, snapshot).isEmpty();
-        standing.ackRecorded(agrees);
-        if (agrees) {
+        // A new replica can learn of its reassignment before the leader does.
+        boolean recorded = standing.errorResponse(told, snapshot).isEmpty()
+                && standing.hosted().hasFollower(first.followerId());
+        standing.ackRecorded(recorded);
+        if (recorded) {
             standing.hosted()
                     .onFollowerFetch(
                             first.followerId(),
@@ -241,7 +243,7 @@ final class FollowerSession {
         if (!waits) {
             return;
         }
-        if (agrees && !standing.hasRecords(snapshot)) {
+        if (recorded && !standing.hasRecords(snapshot)) {
             waitOrServe(standing, snapshot);
         } else {
             ready.put(told.key(), standing);
@@ -291,8 +293,7 @@ final class FollowerSession {
             return true;
         }
         if (!fetch.hasRecords(snapshot)) {
-            reply.addNotLeader(
-                    fetch.fetch()); // It was not the leader when the fetch arrived; the follower resends its position.
+            reply.addNotLeader(fetch.fetch()); // Its acknowledgement was not recorded, so the follower must resend it.
             return true;
         }
         fetch.markSent(snapshot);

@@ -11,6 +11,7 @@ import io.millrace.metadata.ClusterState;
 import io.millrace.partition.replica.FetchPoint;
 import io.millrace.partition.replication.ReplicationThrottle.Side;
 import io.millrace.partition.waiting.BlockingPool;
+import io.millrace.testkit.Await;
 import io.millrace.testkit.ReplicatedNodes;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -28,6 +29,7 @@ class FollowerSessionTest {
     private static final int PARTITIONS = 20;
     private static final int IDLE = 0;
     private static final int BUSY = 1;
+    private static final int UNASSIGNED = PARTITIONS;
     private static final int TIMEOUT_MS = 15_000;
     private static final int MAX_WAIT_MS = 200;
 
@@ -38,7 +40,8 @@ class FollowerSessionTest {
     private int sequence;
 
     FollowerSessionTest(@TempDir Path dir) throws IOException {
-        nodes = new ReplicatedNodes(dir, 1, PARTITIONS, Map.of(), Map.of());
+        nodes = new ReplicatedNodes(dir, 1, PARTITIONS + 1, Map.of(), Map.of());
+        IntStream.range(0, PARTITIONS).forEach(partition -> nodes.addReplica(partition, FOLLOWER));
         context = nodes.vertx.getOrCreateContext();
         coldReads = new BlockingPool(nodes.vertx, "test-cold-reads", 1);
         ReplicationThrottle unlimited = new ReplicationThrottle(
@@ -83,6 +86,22 @@ class FollowerSessionTest {
         OutgoingMessage reply = await(take(request(64_000)));
 
         assertThat(reply.sizeBytes()).isGreaterThan(ReplicaMessages.RESPONSE_HEADER_BYTES);
+    }
+
+    /** Otherwise it would join the ISR only after the next append, and the reassignment of an idle partition would hang. */
+    @Test
+    void aReplicaThatFetchesBeforeItsLeaderKnowsOfItIsAskedAgain() {
+        await(take(request(0, at(UNASSIGNED, 0))));
+        nodes.addReplica(UNASSIGNED, FOLLOWER);
+
+        OutgoingMessage reply = await(take(request(64_000)));
+
+        assertThat(reply.sizeBytes()).isGreaterThan(ReplicaMessages.RESPONSE_HEADER_BYTES);
+        await(take(request(64_000, at(UNASSIGNED, 0))));
+        nodes.node(1).wakeOwners();
+        Await.until(
+                "the replica is in the ISR",
+                () -> nodes.registration(UNASSIGNED).isr().contains(FOLLOWER));
     }
 
     @Test
