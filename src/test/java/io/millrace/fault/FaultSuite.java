@@ -125,6 +125,9 @@ public final class FaultSuite {
         boolean kept;
         try (JepsenHistory history = args.length > 5 ? JepsenHistory.to(Path.of(args[5])) : null) {
             kept = run(home, nodes, names, duration, new Random(seed), history);
+        } catch (Exception | AssertionError failed) {
+            failed.printStackTrace(System.out);
+            kept = false; // Exit in any case, because clients that have started would keep this process alive.
         }
         if (kept && !Boolean.getBoolean("millrace.fault.keep")) {
             Utils.delete(home.toFile());

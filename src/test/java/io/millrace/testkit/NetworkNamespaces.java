@@ -65,6 +65,7 @@ public final class NetworkNamespaces implements AutoCloseable {
     }
 
     private void create() throws IOException, InterruptedException {
+        keepSubnetLocal();
         ip("link", "add", name, "type", "bridge");
         bringUp(name);
         ip("route", "add", "local", testHost(), "dev", name);
@@ -81,6 +82,17 @@ public final class NetworkNamespaces implements AutoCloseable {
             ip("-n", namespace, "link", "set", "eth0", "up");
             ip("-n", namespace, "link", "set", "lo", "up");
         }
+    }
+
+    /**
+     * Adds a route that takes effect when the bridge is deleted. Without it, a client that outlives the network would reconnect through
+     * the machine's default route. A shell deletes the route when its input closes, which happens however this process ends.
+     */
+    private void keepSubnetLocal() throws IOException, InterruptedException {
+        String range = subnet + "0/24";
+        ip("route", "replace", "unreachable", range, "metric", "1000");
+        new ProcessBuilder("sh", "-c", "trap '' INT TERM; read -r _; ip route del unreachable $0 metric 1000", range)
+                .start();
     }
 
     /** Brings up an interface of the test's namespace without giving it an address. */
