@@ -27,6 +27,7 @@ final class LayerRules {
     private static final List<String> LAYERS = List.of(
             "common",
             "log",
+            "filter",
             "security",
             "metadata",
             "cluster",

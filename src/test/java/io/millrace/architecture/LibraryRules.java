@@ -67,7 +67,7 @@ final class LibraryRules {
     static final ArchRule fastcsv = confined("de.siegmar.fastcsv..", "cli.csv");
 
     @ArchTest
-    static final ArchRule cel = confined("dev.cel..", "log.filter.cel");
+    static final ArchRule cel = confined("dev.cel..", "filter.cel");
 
     @ArchTest
     static final ArchRule cron = confined("com.cronutils..", "feature.schedules.timing");

@@ -1,9 +1,9 @@
 package io.millrace.feature.views;
 
+import io.millrace.filter.Payloads;
 import io.millrace.http.decoding.DecodedPayload;
 import io.millrace.http.decoding.DecodedRecord;
 import io.millrace.http.masking.HiddenFields;
-import io.millrace.log.filter.Payloads;
 import io.millrace.log.record.Compression;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;

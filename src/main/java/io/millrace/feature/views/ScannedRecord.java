@@ -1,7 +1,7 @@
 package io.millrace.feature.views;
 
-import io.millrace.log.filter.CandidateRecord;
-import io.millrace.log.filter.Payloads;
+import io.millrace.filter.CandidateRecord;
+import io.millrace.filter.Payloads;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordHeader;
 import io.millrace.log.record.RecordReader;

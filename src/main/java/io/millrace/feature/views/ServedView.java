@@ -1,7 +1,7 @@
 package io.millrace.feature.views;
 
 import io.millrace.common.TopicId;
-import io.millrace.log.filter.RecordFilter;
+import io.millrace.filter.RecordFilter;
 import io.millrace.metadata.ViewRegistration;
 import java.util.concurrent.atomic.AtomicLong;
 

@@ -1,10 +1,10 @@
 package io.millrace.feature.views;
 
 import io.millrace.common.Clock;
+import io.millrace.filter.RecordFilter;
 import io.millrace.http.decoding.DecodedRecord;
 import io.millrace.http.decoding.PayloadDecoder;
 import io.millrace.http.masking.HiddenFields;
-import io.millrace.log.filter.RecordFilter;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordReader;

@@ -2,7 +2,7 @@ package io.millrace.feature.views;
 
 import io.millrace.common.text.Amounts;
 import io.millrace.common.text.NameSuggestions;
-import io.millrace.log.filter.RecordFilter;
+import io.millrace.filter.RecordFilter;
 import io.millrace.log.record.RecordHeader;
 import java.util.List;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package io.millrace.feature.views;
 
-import io.millrace.log.filter.CandidateRecord;
-import io.millrace.log.filter.FilterCompilation;
-import io.millrace.log.filter.RecordFilter;
-import io.millrace.log.filter.cel.CelFilters;
+import io.millrace.filter.CandidateRecord;
+import io.millrace.filter.FilterCompilation;
+import io.millrace.filter.RecordFilter;
+import io.millrace.filter.cel.CelFilters;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.millrace.http.decoding;
 
-import io.millrace.log.filter.CandidateRecord;
+import io.millrace.filter.CandidateRecord;
 import io.millrace.log.record.RecordHeader;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.millrace.http.decoding;
 
-import io.millrace.log.filter.CandidateRecord;
+import io.millrace.filter.CandidateRecord;
 import io.millrace.log.record.RecordHeader;
 import io.millrace.log.record.SchemaTag;
 import io.vertx.core.Future;

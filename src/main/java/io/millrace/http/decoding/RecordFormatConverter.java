@@ -1,11 +1,11 @@
 package io.millrace.http.decoding;
 
+import io.millrace.filter.PayloadFormat;
+import io.millrace.filter.Payloads;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.http.records.OutgoingRecord;
-import io.millrace.log.filter.PayloadFormat;
-import io.millrace.log.filter.Payloads;
 import io.millrace.log.record.RecordHeader;
 import io.millrace.log.record.SchemaTag;
 import io.vertx.core.Future;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.millrace.common.text.FieldNames;
-import io.millrace.log.filter.Payloads;
+import io.millrace.filter.Payloads;
 import io.millrace.log.record.RecordHeader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package io.millrace.http.masking;
 
+import io.millrace.filter.CandidateRecord;
+import io.millrace.filter.RecordFilter;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RoutePermission;
-import io.millrace.log.filter.CandidateRecord;
-import io.millrace.log.filter.RecordFilter;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.security.access.Operation;

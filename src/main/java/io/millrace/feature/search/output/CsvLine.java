@@ -1,8 +1,8 @@
 package io.millrace.feature.search.output;
 
-import io.millrace.log.filter.CandidateRecord;
-import io.millrace.log.filter.PayloadFormat;
-import io.millrace.log.filter.Payloads;
+import io.millrace.filter.CandidateRecord;
+import io.millrace.filter.PayloadFormat;
+import io.millrace.filter.Payloads;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordHeader;
 import java.nio.ByteBuffer;

@@ -2,9 +2,9 @@ package io.millrace.feature.search.output;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.millrace.filter.Payloads;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
-import io.millrace.log.filter.Payloads;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -140,6 +140,6 @@ public record FieldPath(String text, boolean isKey, List<Object> steps) {
             return new String(bytes, begin, end - begin, StandardCharsets.UTF_8);
         }
         ByteBuffer beginning = ByteBuffer.wrap(bytes, begin, end - begin);
-        return Payloads.text(beginning, io.millrace.log.filter.PayloadFormat.TEXT, MAX_TEXT_BYTES) + "…";
+        return Payloads.text(beginning, io.millrace.filter.PayloadFormat.TEXT, MAX_TEXT_BYTES) + "…";
     }
 }

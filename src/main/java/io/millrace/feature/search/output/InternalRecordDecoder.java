@@ -5,7 +5,7 @@ import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.EventCodec;
 import io.millrace.coordinator.InternalTopicCodec;
-import io.millrace.log.filter.CandidateRecord;
+import io.millrace.filter.CandidateRecord;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.lang.reflect.RecordComponent;

@@ -1,6 +1,6 @@
 package io.millrace.feature.search.output;
 
-import io.millrace.log.filter.CandidateRecord;
+import io.millrace.filter.CandidateRecord;
 import io.millrace.log.record.RecordBatch;
 
 /** Serializes matching records. Called on the search's workers, one at a time. */

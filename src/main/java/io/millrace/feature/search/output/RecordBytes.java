@@ -1,8 +1,8 @@
 package io.millrace.feature.search.output;
 
+import io.millrace.filter.CandidateRecord;
+import io.millrace.filter.Payloads;
 import io.millrace.http.records.IncomingRecord;
-import io.millrace.log.filter.CandidateRecord;
-import io.millrace.log.filter.Payloads;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordHeader;
 import java.io.ByteArrayOutputStream;

@@ -2,7 +2,7 @@ package io.millrace.feature.search.output;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.millrace.log.filter.CandidateRecord;
+import io.millrace.filter.CandidateRecord;
 import io.millrace.log.record.RecordBatch;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

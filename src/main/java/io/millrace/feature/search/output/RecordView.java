@@ -1,11 +1,11 @@
 package io.millrace.feature.search.output;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.millrace.filter.CandidateRecord;
+import io.millrace.filter.PayloadFormat;
+import io.millrace.filter.Payloads;
 import io.millrace.http.decoding.DecodedPayload;
 import io.millrace.http.decoding.DecodedRecord;
-import io.millrace.log.filter.CandidateRecord;
-import io.millrace.log.filter.PayloadFormat;
-import io.millrace.log.filter.Payloads;
 import io.millrace.log.record.Compression;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordHeader;

@@ -2,10 +2,10 @@ package io.millrace.feature.search.query;
 
 import io.millrace.common.Clock;
 import io.millrace.feature.search.output.MatchWriter;
+import io.millrace.filter.CandidateRecord;
+import io.millrace.filter.RecordFilter;
 import io.millrace.http.cluster.InMemoryFetchResult;
 import io.millrace.http.decoding.SchemaNotLoadedException;
-import io.millrace.log.filter.CandidateRecord;
-import io.millrace.log.filter.RecordFilter;
 import io.millrace.log.record.AbortedProducers;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;

@@ -1,11 +1,11 @@
 package io.millrace.feature.search.query;
 
 import io.millrace.feature.search.output.MatchWriter;
+import io.millrace.filter.CandidateRecord;
+import io.millrace.filter.RecordFilter;
 import io.millrace.http.decoding.DecodedRecord;
 import io.millrace.http.decoding.PayloadDecoder;
 import io.millrace.http.masking.RecordMask;
-import io.millrace.log.filter.CandidateRecord;
-import io.millrace.log.filter.RecordFilter;
 import io.millrace.log.record.RecordBatch;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.millrace.feature.search.query;
 
+import io.millrace.filter.CandidateRecord;
+import io.millrace.filter.RecordFilter;
 import io.millrace.http.QueryParameters;
-import io.millrace.log.filter.CandidateRecord;
-import io.millrace.log.filter.RecordFilter;
 import io.millrace.metadata.TopicRegistration;
 import java.util.ArrayList;
 import java.util.List;

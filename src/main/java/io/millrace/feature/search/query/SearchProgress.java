@@ -1,6 +1,6 @@
 package io.millrace.feature.search.query;
 
-import io.millrace.log.filter.RecordFilter;
+import io.millrace.filter.RecordFilter;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;

@@ -1,11 +1,11 @@
 package io.millrace.feature.search.query;
 
 import io.millrace.feature.search.output.FieldPath;
+import io.millrace.filter.TextFilter;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.QueryParameters;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.OffsetSelector;
-import io.millrace.log.filter.TextFilter;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;

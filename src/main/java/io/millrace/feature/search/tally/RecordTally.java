@@ -1,7 +1,7 @@
 package io.millrace.feature.search.tally;
 
-import io.millrace.log.filter.CandidateRecord;
-import io.millrace.log.filter.RecordFilter;
+import io.millrace.filter.CandidateRecord;
+import io.millrace.filter.RecordFilter;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;

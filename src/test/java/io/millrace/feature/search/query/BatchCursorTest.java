@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.AbortedTransaction;
 import io.millrace.feature.search.output.RecordView;
+import io.millrace.filter.RecordFilter;
+import io.millrace.filter.RecordFilter.Verdict;
 import io.millrace.http.cluster.InMemoryFetchResult;
-import io.millrace.log.filter.RecordFilter;
-import io.millrace.log.filter.RecordFilter.Verdict;
 import io.millrace.log.record.Compression;
 import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.testkit.ManualClock;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.millrace.feature.search.tally.RecordTally.Stats;
-import io.millrace.log.filter.FakeCandidate;
-import io.millrace.log.filter.RecordFilter.Verdict;
+import io.millrace.filter.FakeCandidate;
+import io.millrace.filter.RecordFilter.Verdict;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;

@@ -1,10 +1,10 @@
 package io.millrace.feature.queues.http.dlq;
 
 import io.millrace.feature.queues.dlq.DeadLetterHeaders;
+import io.millrace.filter.PayloadFormat;
+import io.millrace.filter.Payloads;
 import io.millrace.http.decoding.DecodedPayload;
 import io.millrace.http.decoding.DecodedRecord;
-import io.millrace.log.filter.PayloadFormat;
-import io.millrace.log.filter.Payloads;
 import io.millrace.log.record.RecordHeader;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -1,8 +1,8 @@
 package io.millrace.feature.queues.http.dlq;
 
 import io.millrace.feature.queues.dlq.DeadLetterHeaders;
+import io.millrace.filter.CandidateRecord;
 import io.millrace.http.records.OutgoingRecord;
-import io.millrace.log.filter.CandidateRecord;
 import io.millrace.log.record.RecordHeader;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.millrace.feature.queues.http.dlq;
 
 import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.ScanCaller;
+import io.millrace.filter.RecordFilter;
 import io.millrace.http.AsyncLoop;
 import io.millrace.http.decoding.DecodedRecord;
 import io.millrace.http.decoding.PayloadDecoder;
-import io.millrace.log.filter.RecordFilter;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import java.util.ArrayList;

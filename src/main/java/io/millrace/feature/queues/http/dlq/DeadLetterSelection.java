@@ -1,13 +1,13 @@
 package io.millrace.feature.queues.http.dlq;
 
+import io.millrace.filter.FilterCompilation;
+import io.millrace.filter.RecordFilter;
+import io.millrace.filter.RecordFilter.Verdict;
+import io.millrace.filter.cel.CelFilters;
 import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.decoding.DecodedRecord;
-import io.millrace.log.filter.FilterCompilation;
-import io.millrace.log.filter.RecordFilter;
-import io.millrace.log.filter.RecordFilter.Verdict;
-import io.millrace.log.filter.cel.CelFilters;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

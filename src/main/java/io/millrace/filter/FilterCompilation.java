@@ -1,4 +1,4 @@
-package io.millrace.log.filter;
+package io.millrace.filter;
 
 /** The result of compiling a filter expression. */
 public sealed interface FilterCompilation {

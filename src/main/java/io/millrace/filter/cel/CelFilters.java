@@ -1,4 +1,4 @@
-package io.millrace.log.filter.cel;
+package io.millrace.filter.cel;
 
 import dev.cel.checker.CelStandardDeclarations;
 import dev.cel.checker.CelStandardDeclarations.StandardFunction.Overload.Arithmetic;
@@ -18,9 +18,9 @@ import dev.cel.runtime.CelRuntime;
 import dev.cel.runtime.CelRuntimeFactory;
 import dev.cel.runtime.CelStandardFunctions;
 import dev.cel.runtime.standard.AddOperator.AddOverload;
-import io.millrace.log.filter.FilterCompilation;
-import io.millrace.log.filter.FilterCompilation.Compiled;
-import io.millrace.log.filter.FilterCompilation.Invalid;
+import io.millrace.filter.FilterCompilation;
+import io.millrace.filter.FilterCompilation.Compiled;
+import io.millrace.filter.FilterCompilation.Invalid;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.millrace.log.filter;
+package io.millrace.filter;
 
 import io.millrace.log.record.RecordHeader;
 import java.nio.ByteBuffer;

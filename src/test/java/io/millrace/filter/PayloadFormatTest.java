@@ -1,4 +1,4 @@
-package io.millrace.log.filter;
+package io.millrace.filter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

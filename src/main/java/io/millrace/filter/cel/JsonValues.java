@@ -1,10 +1,10 @@
-package io.millrace.log.filter.cel;
+package io.millrace.filter.cel;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.cel.common.values.NullValue;
-import io.millrace.log.filter.Payloads;
+import io.millrace.filter.Payloads;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

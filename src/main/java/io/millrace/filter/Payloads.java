@@ -1,4 +1,4 @@
-package io.millrace.log.filter;
+package io.millrace.filter;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,15 +1,15 @@
-package io.millrace.log.filter.cel;
+package io.millrace.filter.cel;
 
-import static io.millrace.log.filter.RecordFilter.Verdict.ACCEPTED;
-import static io.millrace.log.filter.RecordFilter.Verdict.FAILED;
-import static io.millrace.log.filter.RecordFilter.Verdict.REJECTED;
+import static io.millrace.filter.RecordFilter.Verdict.ACCEPTED;
+import static io.millrace.filter.RecordFilter.Verdict.FAILED;
+import static io.millrace.filter.RecordFilter.Verdict.REJECTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.log.filter.FakeCandidate;
-import io.millrace.log.filter.FilterCompilation.Compiled;
-import io.millrace.log.filter.FilterCompilation.Invalid;
-import io.millrace.log.filter.RecordFilter;
-import io.millrace.log.filter.RecordFilter.Verdict;
+import io.millrace.filter.FakeCandidate;
+import io.millrace.filter.FilterCompilation.Compiled;
+import io.millrace.filter.FilterCompilation.Invalid;
+import io.millrace.filter.RecordFilter;
+import io.millrace.filter.RecordFilter.Verdict;
 import java.nio.ByteBuffer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

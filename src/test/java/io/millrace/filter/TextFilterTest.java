@@ -1,10 +1,10 @@
-package io.millrace.log.filter;
+package io.millrace.filter;
 
-import static io.millrace.log.filter.RecordFilter.Verdict.ACCEPTED;
-import static io.millrace.log.filter.RecordFilter.Verdict.REJECTED;
+import static io.millrace.filter.RecordFilter.Verdict.ACCEPTED;
+import static io.millrace.filter.RecordFilter.Verdict.REJECTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.log.filter.TextFilter.Part;
+import io.millrace.filter.TextFilter.Part;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,11 +1,11 @@
-package io.millrace.log.filter.cel;
+package io.millrace.filter.cel;
 
 import dev.cel.common.values.CelByteString;
 import dev.cel.common.values.NullValue;
 import dev.cel.runtime.CelVariableResolver;
-import io.millrace.log.filter.CandidateRecord;
-import io.millrace.log.filter.PayloadFormat;
-import io.millrace.log.filter.Payloads;
+import io.millrace.filter.CandidateRecord;
+import io.millrace.filter.PayloadFormat;
+import io.millrace.filter.Payloads;
 import io.millrace.log.record.RecordHeader;
 import java.nio.ByteBuffer;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-package io.millrace.log.filter;
+package io.millrace.filter;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;

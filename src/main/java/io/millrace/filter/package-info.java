@@ -3,6 +3,6 @@
  * values, so that filters and displayed output agree. Pure: confined to its caller. May use common and log.record.
  */
 @NullMarked
-package io.millrace.log.filter;
+package io.millrace.filter;
 
 import org.jspecify.annotations.NullMarked;

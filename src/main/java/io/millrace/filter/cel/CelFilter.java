@@ -1,10 +1,10 @@
-package io.millrace.log.filter.cel;
+package io.millrace.filter.cel;
 
 import dev.cel.runtime.CelEvaluationException;
 import dev.cel.runtime.CelRuntime;
-import io.millrace.log.filter.CandidateRecord;
-import io.millrace.log.filter.RecordFilter;
-import io.millrace.log.filter.cel.CelFilters.SizeClass;
+import io.millrace.filter.CandidateRecord;
+import io.millrace.filter.RecordFilter;
+import io.millrace.filter.cel.CelFilters.SizeClass;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

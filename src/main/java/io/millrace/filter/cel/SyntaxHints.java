@@ -1,4 +1,4 @@
-package io.millrace.log.filter.cel;
+package io.millrace.filter.cel;
 
 import java.util.Locale;
 import java.util.Map;

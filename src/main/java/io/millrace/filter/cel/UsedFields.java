@@ -1,4 +1,4 @@
-package io.millrace.log.filter.cel;
+package io.millrace.filter.cel;
 
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.ast.CelConstant;
