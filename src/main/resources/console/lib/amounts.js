@@ -2,9 +2,9 @@
 import { bytes, duration, plural } from './format.js';
 
 const PART = /([0-9]+(?:\.[0-9]+)?)\s*([a-z]+)\s*/gy;
-const TIMES = { ms: 1, s: 1e3, sec: 1e3, m: 6e4, min: 6e4, h: 36e5, d: 864e5, w: 6048e5, millisecond: 1, second: 1e3, minute: 6e4, hour: 36e5, day: 864e5, week: 6048e5 };
+const TIMES = { ms: 1, s: 1e3, sec: 1e3, m: 6e4, min: 6e4, h: 36e5, hr: 36e5, d: 864e5, w: 6048e5, millisecond: 1, second: 1e3, minute: 6e4, hour: 36e5, day: 864e5, week: 6048e5 };
 const SIZES = { b: 1, byte: 1 };
-['k', 'm', 'g', 't', 'p'].forEach((prefix, power) => [prefix, `${prefix}b`, `${prefix}ib`].forEach((name) => { SIZES[name] = 1024 ** (power + 1); }));
+['k', 'm', 'g', 't', 'p'].forEach((prefix, power) => [prefix, `${prefix}b`, `${prefix}i`, `${prefix}ib`].forEach((name) => { SIZES[name] = 1024 ** (power + 1); }));
 
 function read(text, units) {
   const typed = String(text ?? '').trim().toLowerCase();

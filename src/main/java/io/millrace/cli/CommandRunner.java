@@ -154,6 +154,9 @@ public final class CommandRunner {
         boolean node = parsed.hasSubcommand()
                 && "start".equals(parsed.subcommand().commandSpec().name());
         LogSettings.apply(root.logLevel().or(this::logLevelFromEnv).orElse(node ? LogLevel.INFO : LogLevel.WARN));
+        if (!node) { // The config loader reports those of a broker.
+            DurationText.warnings(parsed).forEach(warning -> printError("Warning: " + warning));
+        }
         try {
             profileNote = ProfileSelection.apply(parsed, profiles, console);
         } catch (CommandFailure unusable) {

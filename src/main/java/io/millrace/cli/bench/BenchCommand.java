@@ -1,10 +1,12 @@
 package io.millrace.cli.bench;
 
+import io.millrace.cli.client.ByteCount;
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.ProducerOptions;
 import io.millrace.cli.client.Topics;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DurationText;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.Clock;
 import io.millrace.common.config.Quantity;
@@ -66,12 +68,14 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = {"-d", "--duration"},
             paramLabel = "seconds",
+            converter = DurationText.Seconds.class,
             description = "Stop after this many seconds. Default: 10, or unlimited with --records.")
     private Optional<Double> duration = Optional.empty();
 
     @Option(
             names = "--size",
             paramLabel = "bytes",
+            converter = ByteCount.AsInt.class,
             defaultValue = "100",
             description = "Record value size in bytes. Default: 100.")
     private int valueBytes = 100;

@@ -14,4 +14,16 @@ public final class ByteCount implements ITypeConverter<Long> {
             throw new TypeConversionException("'" + value + "' is not a valid size, such as 1000000 or 50MB");
         }
     }
+
+    /** The same for an option of type int. */
+    public static final class AsInt implements ITypeConverter<Integer> {
+        @Override
+        public Integer convert(String value) {
+            long bytes = new ByteCount().convert(value);
+            if (bytes != (int) bytes) {
+                throw new TypeConversionException("'" + value + "' is not a size below 2GB");
+            }
+            return (int) bytes;
+        }
+    }
 }

@@ -1,6 +1,7 @@
 package io.millrace.cli.client;
 
 import io.millrace.cli.terminal.CommandFailure;
+import io.millrace.cli.terminal.DurationText;
 import io.millrace.common.EmbeddedMessage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -38,6 +39,7 @@ public final class ClientOptions implements ConnectionOptions {
     @Option(
             names = "--timeout",
             paramLabel = "seconds",
+            converter = DurationText.Seconds.class,
             defaultValue = "15",
             description = "Request timeout in seconds. Default: ${DEFAULT-VALUE}.")
     private int timeoutSeconds = 15;

@@ -7,6 +7,7 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
+import io.millrace.cli.terminal.DurationText;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.controller.replica.ReplicaRestart;
@@ -60,6 +61,7 @@ final class NodeReplaceDiskCommand implements Callable<Integer> {
     @Option(
             names = "--max-wait",
             paramLabel = "seconds",
+            converter = DurationText.Seconds.class,
             defaultValue = "3600",
             description = "Fail after this long without progress. Default: ${DEFAULT-VALUE}.")
     private int maxWaitSeconds;

@@ -6,6 +6,7 @@ import io.millrace.cli.terminal.BuildVersion;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
+import io.millrace.cli.terminal.DurationText;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.Clock;
 import io.vertx.core.json.JsonObject;
@@ -65,6 +66,7 @@ final class BundleCommand implements Callable<Integer> {
     @Option(
             names = "--timeout",
             paramLabel = "seconds",
+            converter = DurationText.Seconds.class,
             defaultValue = "20",
             description = "How long to wait for each broker. Default: ${DEFAULT-VALUE}.")
     private int timeoutSeconds = 20;

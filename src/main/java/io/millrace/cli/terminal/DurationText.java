@@ -1,26 +1,59 @@
 package io.millrace.cli.terminal;
 
+import io.millrace.common.config.Quantity;
+import io.millrace.common.text.Durations;
 import java.time.Duration;
-import java.time.format.DateTimeParseException;
-import java.util.Locale;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.TypeConversionException;
 
 /** Parses durations from the command line. */
 public final class DurationText {
     private DurationText() {}
 
-    /** Reads {@code 30s}, {@code 15m}, {@code 12h}, {@code 7d}, or ISO-8601 such as {@code PT1H30M}. */
+    /** Converts the value of an option of type {@link Duration}. */
     public static Duration parse(String text) {
-        String iso = text.toUpperCase(Locale.ROOT);
-        if (iso.matches("[0-9]+D")) {
-            iso = "P" + iso;
-        } else if (iso.matches("([0-9]+[HMS])+")) {
-            iso = "PT" + iso;
+        return Durations.parse(text)
+                .orElseThrow(() ->
+                        new TypeConversionException("'" + text + "' is not a duration such as " + Durations.EXAMPLES));
+    }
+
+    /** Converts a duration for an option that also takes a plain number of seconds. */
+    public static final class Seconds implements ITypeConverter<Integer> {
+        @Override
+        public Integer convert(String text) {
+            try {
+                return Integer.valueOf(Quantity.normalize("seconds", text));
+            } catch (NumberFormatException invalid) {
+                throw new TypeConversionException(
+                        "'" + text + "' is not a whole number of seconds or a duration such as " + Durations.EXAMPLES);
+            }
         }
-        try {
-            return Duration.parse(iso);
-        } catch (DateTimeParseException notOne) {
-            throw new TypeConversionException("'" + text + "' is not a duration such as 30m, 12h, 7d or PT1H30M");
+    }
+
+    /** Returns warnings about the durations in a command line, including those in {@code key=value} arguments. */
+    public static List<String> warnings(ParseResult parsed) {
+        if (parsed.hasSubcommand()) {
+            return warnings(parsed.subcommand());
         }
+        return parsed.matchedArgs().stream()
+                .flatMap(argument ->
+                        argument.originalStringValues().stream().flatMap(text -> warning(argument, text).stream()))
+                .distinct()
+                .toList();
+    }
+
+    private static Optional<String> warning(ArgSpec argument, String text) {
+        int equals = text.indexOf('=');
+        if (argument.typeInfo().isMap() && equals > 0) {
+            return Quantity.warning(text.substring(0, equals), text.substring(equals + 1));
+        }
+        boolean isDuration = List.of(argument.auxiliaryTypes()).contains(Duration.class)
+                || Arrays.stream(argument.converters()).anyMatch(Seconds.class::isInstance);
+        return isDuration ? Durations.warning(text) : Optional.empty();
     }
 }

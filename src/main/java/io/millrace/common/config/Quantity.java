@@ -1,54 +1,19 @@
 package io.millrace.common.config;
 
+import io.millrace.common.text.ByteSizes;
+import io.millrace.common.text.Durations;
 import java.math.BigDecimal;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Optional;
 
-/**
- * Parses human-readable durations and sizes, such as {@code 3d}, {@code 1h30m} or {@code 10 MB}, for keys whose names
- * state their unit. Stateless.
- *
- * <p>Size units are powers of 1024, as in the console, whether written KB or KiB.
- */
+/** Converts {@link Durations} and {@link ByteSizes} to plain numbers, for keys whose names state their unit. Stateless. */
 public final class Quantity {
-    private static final Pattern PART = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)\\s*([a-z]+)\\s*");
-    private static final Map<String, Long> BYTES = bytes();
-    private static final Map<String, Long> TIMES = new HashMap<>();
-    private static final Map<String, String> UNITS =
-            Map.of("bytes", "b", "ms", "ms", "seconds", "s", "minutes", "m", "hours", "h");
-
-    static {
-        times(1, "ms", "millisecond", "milliseconds");
-        times(1_000, "s", "sec", "second", "seconds");
-        times(60_000, "m", "min", "minute", "minutes");
-        times(3_600_000, "h", "hour", "hours");
-        times(86_400_000, "d", "day", "days");
-        times(604_800_000, "w", "week", "weeks");
-    }
+    private static final String BYTES = "bytes";
+    private static final Map<String, Long> UNIT_MILLIS = Map.of(
+            "ms", 1L, "seconds", 1_000L, "secs", 1_000L, "minutes", 60_000L, "hours", 3_600_000L, "days", 86_400_000L);
 
     private Quantity() {}
-
-    private static void times(long ms, String... names) {
-        for (String name : names) {
-            TIMES.put(name, ms);
-        }
-    }
-
-    private static Map<String, Long> bytes() {
-        Map<String, Long> bytes = new HashMap<>(Map.of("b", 1L, "byte", 1L, "bytes", 1L));
-        long factor = 1;
-        for (String prefix : new String[] {"k", "m", "g", "t", "p"}) {
-            factor <<= 10;
-            bytes.put(prefix, factor);
-            bytes.put(prefix + "b", factor);
-            bytes.put(prefix + "ib", factor);
-        }
-        return bytes;
-    }
 
     /** Returns the configs with all quantities converted to plain numbers. */
     public static Map<String, String> normalize(Map<String, String> settings) {
@@ -62,28 +27,28 @@ public final class Quantity {
      * has no unit.
      */
     public static String normalize(String key, String given) {
-        String unit = UNITS.get(unitName(key));
+        String unit = unitName(key);
         // Rates are displayed as "5 MB/s", so accept that form.
         String value =
                 isRate(key) && given.strip().endsWith("/s") ? given.strip().replaceFirst("\\s*/s$", "") : given;
-        if (unit == null || value.isEmpty() || !Character.isLetter(value.charAt(value.length() - 1))) {
+        if (value.isEmpty() || Character.isDigit(value.charAt(value.length() - 1))) {
             return value;
         }
-        Map<String, Long> names = unit.equals("b") ? BYTES : TIMES;
-        BigDecimal sum = BigDecimal.ZERO;
-        Matcher part = PART.matcher(value.strip().toLowerCase(Locale.ROOT));
-        int end = 0;
-        while (part.find() && part.start() == end) {
-            Long factor = names.get(part.group(2));
-            if (factor == null) {
-                return value;
-            }
-            sum = sum.add(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(factor)));
-            end = part.end();
-        }
-        BigDecimal[] whole = sum.divideAndRemainder(BigDecimal.valueOf(names.getOrDefault(unit, 1L)));
-        boolean exact = end == value.strip().length() && whole[1].signum() == 0;
-        return exact ? whole[0].toBigInteger().toString() : value;
+        Optional<BigDecimal> amount = UNIT_MILLIS.containsKey(unit)
+                ? Durations.parseMillis(value)
+                : unit.equals(BYTES) ? ByteSizes.parse(value) : Optional.empty();
+        return amount.filter(exact -> exact.signum() >= 0)
+                .map(exact -> exact.divideAndRemainder(BigDecimal.valueOf(UNIT_MILLIS.getOrDefault(unit, 1L))))
+                .filter(division -> division[1].signum() == 0)
+                .map(division -> division[0].toBigInteger().toString())
+                .orElse(value);
+    }
+
+    /** Returns a warning if the key is a duration and its value is easily misread. */
+    public static Optional<String> warning(String key, String value) {
+        return UNIT_MILLIS.containsKey(unitName(key))
+                ? Durations.warning(value).map(warning -> key + "=" + warning)
+                : Optional.empty();
     }
 
     /** Returns whether the key is a broker rate limit or client quota in bytes per second. */
@@ -94,6 +59,6 @@ public final class Quantity {
     /** Returns the segment of a key's name that states its unit, normally the last. */
     private static String unitName(String key) {
         boolean bytes = isRate(key) || key.endsWith("buffer.size") || key.endsWith("receive.size");
-        return bytes ? "bytes" : key.substring(key.lastIndexOf('.') + 1);
+        return bytes ? BYTES : key.substring(key.lastIndexOf('.') + 1);
     }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine.TypeConversionException;
 
 class DurationTextTest {
@@ -17,5 +19,12 @@ class DurationTextTest {
         assertThatThrownBy(() -> DurationText.parse("soon"))
                 .isInstanceOf(TypeConversionException.class)
                 .hasMessageContaining("30m");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1h30m, 5400", "15min, 900", "1w, 604800", "1d 12h, 129600", "6M, 360"})
+    void acceptsTheUnitsOfConfigs(String text, int seconds) {
+        assertThat(DurationText.parse(text)).hasSeconds(seconds);
+        assertThat(new DurationText.Seconds().convert(text)).isEqualTo(seconds);
     }
 }

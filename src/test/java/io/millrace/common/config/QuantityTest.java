@@ -2,6 +2,7 @@ package io.millrace.common.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,6 +14,10 @@ class QuantityTest {
         "retention.ms, 1h30m, 5400000",
         "retention.ms, 2 Weeks, 1209600000",
         "retention.ms, 1.5h, 5400000",
+        "retention.ms, 15min, 900000",
+        "retention.ms, PT1H30M, 5400000",
+        "retention.ms, -PT0.001S, -PT0.001S",
+        "retention.bytes, 10Gi, 10737418240",
         "log.retention.hours, 3d, 72",
         "log.retention.minutes, 90s, 90s",
         "segment.bytes, 10MB, 10485760",
@@ -34,5 +39,13 @@ class QuantityTest {
     @ValueSource(strings = {"-1", "86400000", "-3d", "3 dogs", "d", "3d4", "3d,4h", "1e3", "3d 10MB", ""})
     void leavesAloneWhatIsNone(String value) {
         assertThat(Quantity.normalize("retention.ms", value)).isEqualTo(value);
+    }
+
+    @Test
+    void warnsThatACapitalMIsMinutes() {
+        assertThat(Quantity.warning("retention.ms", "6M").orElseThrow()).contains("retention.ms", "6 minutes");
+        assertThat(Quantity.warning("retention.ms", "6m")).isEmpty();
+        assertThat(Quantity.warning("retention.ms", "PT6M")).isEmpty();
+        assertThat(Quantity.warning("retention.bytes", "6M")).isEmpty();
     }
 }

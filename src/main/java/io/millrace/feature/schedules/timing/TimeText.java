@@ -1,13 +1,12 @@
 package io.millrace.feature.schedules.timing;
 
 import io.millrace.common.Clock;
+import io.millrace.common.text.Durations;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
-import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Optional;
 
 /** Parses the times and durations in headers. Fractions of a millisecond are rounded up, so nothing is early. Stateless. */
 final class TimeText {
@@ -16,10 +15,6 @@ final class TimeText {
 
     /** Later times are after the year 5138. The limit also keeps sums of times and durations from overflowing. */
     private static final long MAX_MS = 100_000_000_000_000L;
-
-    private static final Pattern AMOUNT = Pattern.compile("(\\d+) ?(ms|s|m|h|d)");
-    private static final Map<String, Long> UNIT_MS =
-            Map.of("ms", 1L, "s", 1_000L, "m", 60_000L, "h", 3_600_000L, "d", 86_400_000L);
 
     private TimeText() {}
 
@@ -58,23 +53,21 @@ final class TimeText {
         if (isNumber(text)) {
             return Math.min(MAX_MS, number(text));
         }
-        Matcher amount = AMOUNT.matcher(text);
-        if (amount.matches()) {
-            long unitMs = UNIT_MS.getOrDefault(amount.group(2), 1L);
-            return Math.min(MAX_MS / unitMs, number(amount.group(1))) * unitMs;
+        Duration duration = Durations.parse(text)
+                .orElseThrow(() -> new InvalidHeaderException(
+                        header,
+                        text,
+                        "is not a duration. Use a whole number of milliseconds, or units as in " + Durations.EXAMPLES
+                                + "."));
+        if (duration.isNegative()) {
+            throw new InvalidHeaderException(header, text, "is negative. Use a duration of 0 or more.");
         }
-        try {
-            Duration duration = Duration.parse(text);
-            if (duration.isNegative()) {
-                throw new InvalidHeaderException(header, text, "is negative. Use a duration of 0 or more.");
-            }
-            return Math.min(MAX_MS, duration.plusNanos(Clock.NANOS_PER_MS - 1).toMillis());
-        } catch (DateTimeException | ArithmeticException invalid) {
-            throw new InvalidHeaderException(
-                    header,
-                    text,
-                    "is not a duration. Use a whole number of milliseconds, a whole number with the unit ms, s, m, h or d, or ISO 8601 in days or less, such as PT15M.");
+        // A produce response cannot carry a warning.
+        Optional<String> warning = Durations.warning(text);
+        if (warning.isPresent()) {
+            throw new InvalidHeaderException(header, text, "is ambiguous: " + warning.get());
         }
+        return Math.min(MAX_MS, duration.toMillis());
     }
 
     static boolean isNumber(String text) {

@@ -25,6 +25,7 @@ class ScheduleHeadersTest {
             deliver-at=2020-01-01T00:00:00Z                             | 2030-01-31T12:00:00.250Z
             deliver-after=750                                           | 2030-01-31T12:00:01Z
             deliver-after=15m                                           | 2030-01-31T12:15:00.250Z
+            deliver-after=1w1h30min                                     | 2030-02-07T13:30:00.250Z
             deliver-after=P1DT1H                                        | 2030-02-01T13:00:00.250Z
             schedule-id=a;deliver-every=1h                              | 2030-01-31T13:00:00.250Z
             schedule-id=a;deliver-every=1h;deliver-after=0              | 2030-01-31T12:00:00.250Z
@@ -49,6 +50,7 @@ class ScheduleHeadersTest {
             deliver-at=                                        | is empty
             deliver-after=-5                                   | not a duration
             deliver-after=-PT5S                                | negative
+            deliver-after=6M                                   | 6 minutes
             deliver-after=P1M                                  | not a duration
             deliver-after=1;deliver-after=2                    | more than once
             deliver-after=1;deliver-at=1900000000000           | cannot be combined
