@@ -1,5 +1,5 @@
 # Prometheus alerting rules for brokers that are scraped as the job "millrace". A test checks that /metrics exports every metric used here.
-# A rule has the same severity as the corresponding built-in alert. See docs/monitoring.md for what to do about each alert.
+# See docs/monitoring.md for what to do about each alert.
 groups:
   - name: millrace
     rules:
@@ -94,7 +94,7 @@ groups:
           summary: A consumer group is stalled. It has members and lag, but its committed offsets are not advancing. See /admin/alerts for the group.
       - alert: GroupLosesRecords
         expr: sum(millrace_group_alerts{kind="data-loss"}) > 0
-        labels: {severity: warning}
+        labels: {severity: critical}
         annotations:
           summary: Retention has deleted, or is about to delete, records that a group has not consumed. See /admin/alerts for the group.
       - alert: GroupLosesMembers
@@ -110,7 +110,7 @@ groups:
           summary: Failed records cannot be written to a DLQ topic. See /admin/alerts for the cause.
       - alert: GroupGivesUpTooMuch
         expr: sum(millrace_group_alerts{kind="dead-letter-flood"}) > 0
-        labels: {severity: warning}
+        labels: {severity: critical}
         annotations:
           summary: A share group has exceeded share.deadletter.max.per.minute, so a downstream dependency may be down. See /admin/alerts for the group.
       - alert: PoisonMessage
