@@ -68,7 +68,7 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = {"-d", "--duration"},
             paramLabel = "seconds",
-            converter = DurationText.Seconds.class,
+            converter = DurationText.FractionalSeconds.class,
             description = "Stop after this many seconds. Default: 10, or unlimited with --records.")
     private Optional<Double> duration = Optional.empty();
 

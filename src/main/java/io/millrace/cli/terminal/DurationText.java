@@ -35,6 +35,18 @@ public final class DurationText {
         }
     }
 
+    /** Like {@link Seconds}, for an option of type double. */
+    public static final class FractionalSeconds implements ITypeConverter<Double> {
+        @Override
+        public Double convert(String text) {
+            try {
+                return text.matches(".*[a-zA-Z]") ? parse(text).toMillis() / 1_000.0 : Double.parseDouble(text);
+            } catch (NumberFormatException invalid) {
+                throw new TypeConversionException("'" + text + "' is not a number of seconds");
+            }
+        }
+    }
+
     /** Returns warnings about the durations in a command line, including those in {@code key=value} arguments. */
     public static List<String> warnings(ParseResult parsed) {
         if (parsed.hasSubcommand()) {
@@ -53,7 +65,8 @@ public final class DurationText {
             return Quantity.warning(text.substring(0, equals), text.substring(equals + 1));
         }
         boolean isDuration = List.of(argument.auxiliaryTypes()).contains(Duration.class)
-                || Arrays.stream(argument.converters()).anyMatch(Seconds.class::isInstance);
+                || Arrays.stream(argument.converters())
+                        .anyMatch(converter -> converter instanceof Seconds || converter instanceof FractionalSeconds);
         return isDuration ? Durations.warning(text) : Optional.empty();
     }
 }

@@ -27,4 +27,10 @@ class DurationTextTest {
         assertThat(DurationText.parse(text)).hasSeconds(seconds);
         assertThat(new DurationText.Seconds().convert(text)).isEqualTo(seconds);
     }
+
+    @ParameterizedTest
+    @CsvSource({"0.5, 0.5", "500ms, 0.5", "1d, 86400"})
+    void acceptsFractionsOfASecond(String text, double seconds) {
+        assertThat(new DurationText.FractionalSeconds().convert(text)).isEqualTo(seconds);
+    }
 }
