@@ -89,6 +89,16 @@ public final class Console {
         out.flush();
     }
 
+    /** Prints a value as one line of JSON. The components of a record get snake_case names. */
+    public void printJson(Object value) {
+        out.println(JsonLine.of(value));
+    }
+
+    /** Returns a console that prints results as diagnostics. */
+    Console diagnosticsOnly() {
+        return new Console(in, err, err, true);
+    }
+
     /** Prints one diagnostic line. */
     public void printErr(String println) {
         err.println(OneLine.of(println));

@@ -5,6 +5,7 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
 import io.millrace.metadata.move.MoveImage;
 import io.vertx.core.json.JsonArray;
@@ -33,8 +34,8 @@ public final class BalanceCommand implements Callable<Integer> {
             description = "Maximum number of moves in each list. Default: ${DEFAULT-VALUE}.")
     private int limit;
 
-    @Option(names = "--json", description = "Print the response of GET /admin/balance.")
-    private boolean json;
+    @Mixin
+    private JsonOption json = new JsonOption();
 
     @Mixin
     private NodeOptions node = new NodeOptions();
@@ -49,11 +50,7 @@ public final class BalanceCommand implements Callable<Integer> {
             throw CommandFailure.usage("--limit must be between 0 and " + MoveImage.MAX_HISTORY + ".");
         }
         JsonObject status = node.httpClient().get("/admin/balance?limit=" + limit);
-        if (json) {
-            console.println(status.encodePrettily());
-        } else {
-            print(status);
-        }
+        json.print(console, status, this::print);
         return ExitCode.OK;
     }
 
